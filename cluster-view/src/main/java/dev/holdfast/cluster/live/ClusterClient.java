@@ -44,7 +44,7 @@ public final class ClusterClient {
     /**
      * The same.
      *
-     * @param quiet how long a watch may say nothing; whole seconds, at least one
+     * @param quiet how long a connection may say nothing; whole seconds, at least one
      */
     static KubernetesClient of(Config config, Duration quiet) {
         return new KubernetesClientBuilder()
@@ -76,6 +76,9 @@ public final class ClusterClient {
         @Override
         protected void additionalConfig(
                 WebClientOptions requests, WebSocketClientOptions watches, PoolOptions pool) {
+            // The time limit of a request ends with the head of its answer.
+            requests.setIdleTimeoutUnit(TimeUnit.SECONDS)
+                    .setReadIdleTimeout(Math.toIntExact(quiet.toSeconds()));
             watches.setIdleTimeoutUnit(TimeUnit.SECONDS)
                     .setReadIdleTimeout(Math.toIntExact(quiet.toSeconds()));
         }

@@ -176,7 +176,7 @@ public final class LiveView implements AutoCloseable {
                 }
             }
             writer.tell(new Event.Looked(unknown));
-            writer.sources().forEach(source -> source.ask(impatient));
+            writer.sources().forEach(source -> source.ask(impatient, Source.LAST_ATTEMPT));
         } catch (RuntimeException e) {
             LOG.atWarn().setCause(e).log("look for storage systems failed");
         } finally {

@@ -43,7 +43,7 @@ final class Source implements FirstLists.Resource {
     private static final Duration RENEWAL = Duration.ofSeconds(5);
 
     /** An informer lets up to 32 s pass between two attempts. */
-    private static final Duration LAST_ATTEMPT = Duration.ofSeconds(40);
+    static final Duration LAST_ATTEMPT = Duration.ofSeconds(40);
 
     private final StorageProfile.Resource resource;
     private final String namespace;
@@ -231,16 +231,20 @@ final class Source implements FirstLists.Resource {
     /**
      * Finds out why the watch does not come back, if it does not; waits for the API server. What
      * was never listed says so itself.
+     *
+     * @param lastAttempt after so long a silence, the watch starts over
      */
-    void ask(KubernetesClient impatient) {
+    void ask(KubernetesClient impatient, Duration lastAttempt) {
         if (!listed || isWatching() || !isSilentFor(RENEWAL)) {
             return;
         }
         try {
             scoped(impatient, resource, namespace, selector)
                     .list(new ListOptionsBuilder().withLimit(1L).build());
-            if (isSilentFor(LAST_ATTEMPT)) {
+            if (isSilentFor(lastAttempt)) {
                 failed("it can be listed, but its watch does not come back");
+                // The client waits for ever if a connection dies before the watch is accepted.
+                startOver();
             }
         } catch (KubernetesClientException e) {
             failed(Causes.of(e));
