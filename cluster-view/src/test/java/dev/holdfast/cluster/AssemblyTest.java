@@ -27,6 +27,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
@@ -77,15 +79,21 @@ class AssemblyTest {
                         tuple("ns/db-1-scratch", Map.of(), Optional.of("fast")));
     }
 
-    @Test
-    void aClaimThatIsBeingDeletedIsKnown() {
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "deletionTimestamp: '2026-01-01T00:00:00Z'",
+                "ownerReferences: [{kind: Pod, name: db-0, controller: true}]"
+            })
+    void aClaimThatGoesWithItsPodIsKnown(String metadata) {
         put(
                 """
                 apiVersion: v1
                 kind: PersistentVolumeClaim
-                metadata: {name: data-db-0, namespace: ns, deletionTimestamp: "2026-01-01T00:00:00Z"}
+                metadata: {name: data-db-0, namespace: ns, %s}
                 spec: {volumeName: pv}
-                """);
+                """
+                        .formatted(metadata));
 
         assertThat(requireNonNull(assembly.view().claim("ns", "data-db-0")).deleted()).isTrue();
     }

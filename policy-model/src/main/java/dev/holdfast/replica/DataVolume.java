@@ -75,9 +75,7 @@ public record DataVolume(
         return claim != null && claim.volume().isEmpty();
     }
 
-    /**
-     * Whether the claim is being deleted: Kubernetes keeps it, and the data, until the pod goes.
-     */
+    /** Whether Kubernetes keeps the claim, and the data, only until the pod goes. */
     public boolean isDeleted() {
         return claim != null && claim.deleted();
     }

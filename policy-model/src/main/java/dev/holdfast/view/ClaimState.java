@@ -7,7 +7,7 @@ import java.util.Optional;
  * What rules read of a PersistentVolumeClaim.
  *
  * @param volume the PersistentVolume it is bound to
- * @param deleted whether it is being deleted, which waits for its pod to go
+ * @param deleted whether it goes when its pod goes: it is being deleted, or the pod owns it
  */
 public record ClaimState(
         String namespace,

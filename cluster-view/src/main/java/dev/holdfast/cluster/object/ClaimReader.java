@@ -15,6 +15,15 @@ final class ClaimReader {
                 Shared.of(Map.copyOf(claim.at("metadata").at("labels").texts())),
                 spec.at("volumeName").nonEmptyText(),
                 spec.at("storageClassName").nonEmptyText(),
-                claim.at("metadata").at("deletionTimestamp").isPresent());
+                goesWithItsPod(claim.at("metadata")));
+    }
+
+    /**
+     * A pod owns the claim of its generic ephemeral volume, and Kubernetes deletes both together.
+     */
+    private static boolean goesWithItsPod(Field metadata) {
+        return metadata.at("deletionTimestamp").isPresent()
+                || metadata.at("ownerReferences").items().stream()
+                        .anyMatch(owner -> owner.at("kind").text().equals("Pod"));
     }
 }
