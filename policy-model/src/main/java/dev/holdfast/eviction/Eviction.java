@@ -116,23 +116,18 @@ public final class Eviction {
     public static Answer ofStorage(
             ClusterView view, Collection<PolicyMembers> policies, String node, Instant now) {
         Findings findings = new Findings();
-        Back back = Back.ELSEWHERE;
         for (PolicyMembers policy : policies) {
             for (int role = 0; role < policy.roles().size(); role++) {
                 RoleMembers members = policy.roles().get(role);
-                members.ungrouped()
-                        .forEach((name, pod) -> {
-                            if (DataVolume.allOf(view, pod).stream()
-                                    .anyMatch(DataVolume::keptByStorage)) {
-                                findings.unknown(
-                                        "the replica group of pod " + name + " is unknown");
-                            }
-                        });
-                int index = role;
-                members.groups()
-                        .forEach(group ->
-                                new GroupEviction(view, policy, index, group, now, back, findings)
-                                        .removeStorage(node));
+                for (PodState pod : members.ungrouped().values()) {
+                    if (DataVolume.allOf(view, pod).stream().anyMatch(DataVolume::keptByStorage)) {
+                        findings.unknown("the replica group of pod " + pod.name() + " is unknown");
+                    }
+                }
+                for (String group : members.groups()) {
+                    new GroupEviction(view, policy, role, group, now, Back.ELSEWHERE, findings)
+                            .removeStorage(node);
+                }
             }
         }
         return findings.answer(policies.isEmpty() ? "there is no policy" : "");

@@ -10,13 +10,14 @@ import dev.holdfast.view.PodState;
 import dev.holdfast.view.SchedulingConstraints;
 import dev.holdfast.view.VolumeState;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * Nodes that are worth the same to a pod: of one class, with the same of its replica groups on
@@ -24,7 +25,11 @@ import java.util.TreeMap;
  */
 final class AlikeNodes {
     private final BitSet occupied = new BitSet();
-    private final Map<Integer, Integer> kinds = new TreeMap<>();
+
+    /** The occupied nodes, ascending, and their kinds. */
+    private final int[] nodes;
+
+    private final int[] kinds;
     private final int count;
 
     AlikeNodes(NodeClasses classes, List<RoleValue> roles, PodState pod) {
@@ -41,11 +46,16 @@ final class AlikeNodes {
         }
         addCopies(roles.getFirst().role(), pod, true, there);
         Map<Object, Integer> alike = new HashMap<>();
-        there.forEach((node, what) -> {
-            occupied.set(node);
-            what.add(classes.of(node));
-            kinds.put(node, alike.computeIfAbsent(what, _ -> classes.count() + alike.size()));
-        });
+        this.nodes = new int[there.size()];
+        this.kinds = new int[there.size()];
+        int at = 0;
+        for (Map.Entry<Integer, List<Object>> node : there.entrySet()) {
+            nodes[at] = node.getKey();
+            occupied.set(nodes[at]);
+            node.getValue().add(classes.of(nodes[at]));
+            kinds[at++] =
+                    classes.count() + alike.computeIfAbsent(node.getValue(), _ -> alike.size());
+        }
         this.count = classes.count() + alike.size();
     }
 
@@ -56,12 +66,12 @@ final class AlikeNodes {
 
     /** The kind of a node of a class. */
     int of(int node, int some) {
-        return occupied.get(node) ? kinds.getOrDefault(node, some) : some;
+        return occupied.get(node) ? kinds[Arrays.binarySearch(nodes, node)] : some;
     }
 
     /** The nodes with anything on them, ascending. */
-    Set<Integer> occupied() {
-        return kinds.keySet();
+    IntStream occupied() {
+        return Arrays.stream(nodes);
     }
 
     /**
@@ -81,8 +91,8 @@ final class AlikeNodes {
         for (DataVolume data : DataVolume.allOf(role.view(), of)) {
             if (data.volume() != null
                     && data.volume().copies() instanceof VolumeState.Copies.Listed listed) {
-                long current = data.listedOn(role.view()).filter(role::isAlive).count();
-                if (each || current <= DataVolume.needed(role.firstRole(of).volume(), listed)) {
+                int needed = DataVolume.needed(role.firstRole(of).volume(), listed);
+                if (each || data.listedOn(role.view()).filter(role::isAlive).count() <= needed) {
                     for (VolumeState.Copy copy : listed.copies()) {
                         int node = role.view().nodeId(copy.node());
                         if (node >= 0) {

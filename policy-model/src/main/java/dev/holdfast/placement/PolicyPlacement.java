@@ -51,18 +51,8 @@ final class PolicyPlacement {
     /** How many different values the places have. */
     private int ranks;
 
-    /** The kind of each node that was asked about; empty until somebody asks about many. */
-    private @Nullable Kind[] ofNode = new @Nullable Kind[0];
-
-    /** The kinds of nodes that are excluded by themselves, by the number of the reason. */
-    private static final Kind[] EXCLUDED = new Kind[ReasonCode.NUMBERS];
-
-    static {
-        for (int number = 0; number < EXCLUDED.length; number++) {
-            EXCLUDED[number] = new Kind();
-            EXCLUDED[number].excluded = (byte) number;
-        }
-    }
+    /** The kind of the nodes that are excluded by themselves. */
+    private static final Kind EXCLUDED = new Kind();
 
     /** Nodes that are alike: one of them, what it is worth, whether its storage is down. */
     private static final class Kind {
@@ -134,9 +124,8 @@ final class PolicyPlacement {
     }
 
     private void example(int node) {
-        int some = classes.of(node);
-        Kind kind = some < 0 ? new Kind() : kinds.get(alike.of(node, some));
-        if (exclusions.of(node, some) == PLACE && kind.excluded == NOT_JUDGED) {
+        Kind kind = kind(node);
+        if (kind != EXCLUDED && kind.excluded == NOT_JUDGED) {
             kind.excluded = exclusions.ofAlike(node);
             @Nullable NodeState state = view.node(node);
             if (kind.excluded == PLACE && state != null) {
@@ -147,20 +136,8 @@ final class PolicyPlacement {
     }
 
     private Kind kind(int node) {
-        @Nullable Kind[] found = ofNode;
-        @Nullable Kind known = node < found.length ? found[node] : null;
-        return known == null ? findKind(node, found) : known;
-    }
-
-    /** Threads that ask at once find the same. */
-    private Kind findKind(int node, @Nullable Kind[] found) {
         int some = classes.of(node);
-        byte excludedBy = exclusions.of(node, some);
-        Kind kind = excludedBy == PLACE ? kinds.get(alike.of(node, some)) : EXCLUDED[excludedBy];
-        if (node < found.length) {
-            found[node] = kind;
-        }
-        return kind;
+        return exclusions.of(node, some) == PLACE ? kinds.get(alike.of(node, some)) : EXCLUDED;
     }
 
     // --- the value of places
@@ -290,7 +267,8 @@ final class PolicyPlacement {
      * @param least the least rank that is allowed
      */
     byte verdict(int node, int least) {
-        return verdict(kind(node), least);
+        byte excludedBy = exclusions.of(node, classes.of(node));
+        return excludedBy == PLACE ? verdict(kind(node), least) : excludedBy;
     }
 
     /**
@@ -299,12 +277,15 @@ final class PolicyPlacement {
      * @param into gets them where it is 0
      */
     void verdicts(int[] nodes, int least, byte[] into) {
-        if (ofNode.length == 0 && nodes.length > view.nodeBound() / 8) {
-            ofNode = new @Nullable Kind[view.nodeBound()];
+        byte[] ofKind = new byte[kinds.size()];
+        for (int kind = 0; kind < ofKind.length; kind++) {
+            ofKind[kind] = verdict(kinds.get(kind), least);
         }
         for (int i = 0; i < into.length; i++) {
             if (into[i] == PLACE) {
-                into[i] = verdict(kind(nodes[i]), least);
+                int some = classes.of(nodes[i]);
+                byte excludedBy = exclusions.of(nodes[i], some);
+                into[i] = excludedBy == PLACE ? ofKind[alike.of(nodes[i], some)] : excludedBy;
             }
         }
     }

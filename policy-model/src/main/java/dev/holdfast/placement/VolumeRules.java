@@ -114,8 +114,11 @@ final class VolumeRules {
         if (data.isEmpty() || role.dataLocality().mode() == DataLocality.Mode.Off) {
             return 1;
         }
-        return (double) data.stream().filter(each -> notLocal(each, node) == null).count()
-                / data.size();
+        double local = 0;
+        for (DataVolume each : data) {
+            local += notLocal(each, node) == null ? 1 : 0;
+        }
+        return local / data.size();
     }
 
     /**

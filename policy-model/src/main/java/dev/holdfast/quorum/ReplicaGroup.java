@@ -7,9 +7,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.function.BiPredicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The members that hold the same data, where they and their copies are, and what operations need.
@@ -27,6 +25,7 @@ public final class ReplicaGroup {
     private final Assume assume;
     private final boolean alike;
     private final List<WorstFailure> found = new ArrayList<>();
+    private final @Nullable Dependents[] dependents;
     private long work;
 
     /**
@@ -53,7 +52,12 @@ public final class ReplicaGroup {
         // At best a member that is up may be down, and leave its place to one that counts more.
         this.restarts = new Restarts(sites, assume == Assume.BEST ? List.of() : caps);
         this.assume = assume;
-        this.alike = units.stream().allMatch(unit -> unit.votes() == unit.data());
+        this.dependents = new @Nullable Dependents[2 * sites.domains()];
+        boolean same = true;
+        for (Unit unit : this.units) {
+            same &= unit.votes() == unit.data();
+        }
+        this.alike = same;
     }
 
     /** What a failure takes: members' votes, their data, or the last copies of their data. */
@@ -121,10 +125,7 @@ public final class ReplicaGroup {
      * A smallest failure, at most of the size asked for, that breaks something; if there is one.
      */
     public Optional<Breaking> breaking(Question question) {
-        int total = 0;
-        for (int count : question.lose) {
-            total += count;
-        }
+        int total = Arrays.stream(question.lose).sum();
         List<Spare> spares = spares(question.keep);
         for (int size = 0; size <= total; size++) {
             for (int[] lose : sizes(question.lose, 0, size)) {
@@ -249,48 +250,65 @@ public final class ReplicaGroup {
                 : unit.isUp(lost) || (failover && unit.canRestart(lost));
     }
 
-    /** The loss with one more value of a domain lost, by value. Not where it {@link #isJoint}. */
-    SortedMap<Integer, Integer> losses(Lost lost, int domain, Measure measure, boolean failover) {
+    /** A value of a domain, and how many units the worst choice of members loses with it. */
+    record Harm(int value, int units) {}
+
+    /** The loss with one more value of a domain lost. Not where it {@link #isJoint}. */
+    List<Harm> losses(Lost lost, int domain, Measure measure, boolean failover) {
         return byValue(
                 domain,
                 measure,
                 down(lost, measure, failover),
                 (unit, value) -> {
                     work++;
-                    Lost more = lost.andJust(new Loss(domain, value));
-                    return !isThere(unit, more, measure, failover)
+                    return !isThere(unit, lost.andJust(new Loss(domain, value)), measure, failover)
                             && isThere(unit, lost, measure, failover);
                 });
     }
 
-    /** The most that the loss of each value of a domain can add to a loss, by value. */
-    SortedMap<Integer, Integer> harms(int domain, Measure measure) {
+    /** The most that the loss of each value of a domain can add to a loss. */
+    List<Harm> harms(int domain, Measure measure) {
         return byValue(domain, measure, new int[choice.racks() + 1], (_, _) -> true);
     }
 
+    /** Whether the loss of a value takes a member that has to do with it. */
+    private interface Takes {
+        boolean test(Unit unit, int value);
+    }
+
     /**
-     * The loss of the worst choice for each value of a domain; values that take nobody are left
-     * out.
+     * The loss for each value of a domain, ascending; values that take nobody are left out.
      *
      * @param down units that are down anyway, by rack
-     * @param takes whether a value takes a member that has to do with it
      */
-    private SortedMap<Integer, Integer> byValue(
-            int domain, Measure measure, int[] down, BiPredicate<Unit, Integer> takes) {
-        SortedMap<Integer, int[]> taken = new TreeMap<>();
-        for (Unit unit : units) {
-            int weight = measure.of(unit);
-            if (weight > 0) {
-                for (int value : unit.values(sites, domain, measure == Measure.COPIES)) {
-                    if (takes.test(unit, value)) {
-                        taken.computeIfAbsent(value, _ -> down.clone())[rack(unit)] += weight;
-                    }
-                }
+    private List<Harm> byValue(int domain, Measure measure, int[] down, Takes takes) {
+        Dependents all = dependents(domain, measure == Measure.COPIES);
+        List<Harm> harms = new ArrayList<>();
+        int[] taken = down.clone();
+        boolean any = false;
+        for (int i = 0; i < all.size(); i++) {
+            Unit unit = units[all.unit(i)];
+            if (measure.of(unit) > 0 && takes.test(unit, all.value(i))) {
+                taken[rack(unit)] += measure.of(unit);
+                any = true;
+            }
+            if (any && (i + 1 == all.size() || all.value(i + 1) != all.value(i))) {
+                harms.add(new Harm(all.value(i), choice.worst(taken)));
+                System.arraycopy(down, 0, taken, 0, down.length);
+                any = false;
             }
         }
-        SortedMap<Integer, Integer> losses = new TreeMap<>();
-        taken.forEach((value, all) -> losses.put(value, choice.worst(all)));
-        return losses;
+        return harms;
+    }
+
+    private Dependents dependents(int domain, boolean copies) {
+        int at = 2 * domain + (copies ? 1 : 0);
+        @Nullable Dependents known = dependents[at];
+        if (known == null) {
+            known = new Dependents(sites, domain, units, copies);
+            dependents[at] = known;
+        }
+        return known;
     }
 
     private int rack(Unit unit) {

@@ -1,6 +1,5 @@
 package dev.holdfast.quorum;
 
-import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -52,45 +51,6 @@ public record Unit(
 
     boolean lives(Lost lost) {
         return Need.allMet(living, lost);
-    }
-
-    /**
-     * The values of a domain whose loss can change anything for it, each once.
-     *
-     * @param copies whether only the copies of its data matter
-     */
-    int[] values(Sites sites, int domain, boolean copies) {
-        int[] found = new int[4];
-        int count = 0;
-        if (!copies) {
-            count = add(sites, domain, new int[] {runsAt}, found, count);
-            found = room(found, count, mayRunAt.length);
-            count = add(sites, domain, mayRunAt, found, count);
-        }
-        for (Need need : copies ? living : serving) {
-            found = room(found, count, need.sites().length);
-            count = add(sites, domain, need.sites(), found, count);
-        }
-        return Arrays.copyOf(found, count);
-    }
-
-    private static int[] room(int[] found, int count, int more) {
-        return count + more <= found.length ? found : Arrays.copyOf(found, 2 * (count + more));
-    }
-
-    private static int add(Sites sites, int domain, int[] some, int[] found, int count) {
-        int now = count;
-        for (int site : some) {
-            int value = site < 0 ? -1 : sites.valueOf(domain, site);
-            boolean known = value < 0;
-            for (int i = 0; i < now && !known; i++) {
-                known = found[i] == value;
-            }
-            if (!known) {
-                found[now++] = value;
-            }
-        }
-        return now;
     }
 
     void describe(List<Integer> print) {

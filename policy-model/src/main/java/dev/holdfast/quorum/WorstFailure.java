@@ -1,5 +1,6 @@
 package dev.holdfast.quorum;
 
+import dev.holdfast.quorum.ReplicaGroup.Harm;
 import dev.holdfast.quorum.ReplicaGroup.Measure;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -21,16 +22,13 @@ final class WorstFailure {
     private final Measure measure;
     private final boolean failover;
     private final int[] lose;
-    private final List<List<Candidate>> candidates = new ArrayList<>();
+    private final List<List<Harm>> candidates = new ArrayList<>();
     private final int[] harmOfDomainsFrom;
     private final long begun;
     private boolean exhausted;
     private int least = -1;
     private final int most;
     private Lost worst;
-
-    /** A value that matters, and the most that its loss can take. */
-    private record Candidate(int value, int harm) {}
 
     WorstFailure(ReplicaGroup group, int[] lose, Measure measure, boolean failover) {
         this.group = group;
@@ -76,26 +74,19 @@ final class WorstFailure {
         return only;
     }
 
-    private List<Candidate> candidates(int domain) {
-        List<Candidate> found = new ArrayList<>();
-        group.harms(domain, measure)
-                .forEach((value, harm) -> {
-                    if (harm > 0) {
-                        found.add(new Candidate(value, harm));
-                    }
-                });
-        found.sort(
-                Comparator.comparingInt((Candidate each) -> -each.harm)
-                        .thenComparingInt(Candidate::value));
+    private List<Harm> candidates(int domain) {
+        List<Harm> found = group.harms(domain, measure);
+        found.removeIf(harm -> harm.units() == 0);
+        found.sort(Comparator.comparingInt(harm -> -harm.units()));
         return found;
     }
 
     /** The most that {@code count} values of a domain can take, from a position on. */
     private int harm(int domain, int from, int count) {
-        List<Candidate> all = candidates.get(domain);
+        List<Harm> all = candidates.get(domain);
         int sum = 0;
         for (int i = from; i < Math.min(all.size(), from + count); i++) {
-            sum += all.get(i).harm;
+            sum += all.get(i).units();
         }
         return sum;
     }
@@ -106,7 +97,7 @@ final class WorstFailure {
         if (domain == lose.length || exhausted) {
             return;
         }
-        List<Candidate> all = candidates.get(domain);
+        List<Harm> all = candidates.get(domain);
         int later = harmOfDomainsFrom[domain + 1];
         if (left == 1 && later == 0 && !group.isJoint(measure, failover)) {
             if (loss + harm(domain, from, 1) > least) {
@@ -118,7 +109,7 @@ final class WorstFailure {
             if (loss + harm(domain, i, left) + later <= least) {
                 return;
             }
-            Lost more = lost.with(domain, all.get(i).value);
+            Lost more = lost.with(domain, all.get(i).value());
             exhausted |= group.work() - begun > BUDGET;
             choose(domain, i + 1, left - 1, more, group.loss(more, measure, failover));
         }
@@ -129,12 +120,11 @@ final class WorstFailure {
 
     /** Looks at all members once, not once for each value. */
     private void chooseLast(int domain, Lost lost) {
-        group.losses(lost, domain, measure, failover)
-                .forEach((value, more) -> {
-                    if (more > least) {
-                        keep(lost.with(domain, value), more);
-                    }
-                });
+        for (Harm harm : group.losses(lost, domain, measure, failover)) {
+            if (harm.units() > least) {
+                keep(lost.with(domain, harm.value()), harm.units());
+            }
+        }
     }
 
     private void keep(Lost lost, int loss) {

@@ -69,16 +69,13 @@ public final class ExpectedMembers {
     /** A StatefulSet calls a claim TEMPLATE-POD. */
     private Set<String> claimTemplates() {
         Set<String> templates = new HashSet<>();
-        policy.roles()
-                .get(role)
-                .all()
-                .forEach((name, pod) -> {
-                    for (PodState.Mount mount : pod.claims()) {
-                        if (mount.claim().equals(mount.volume() + "-" + name)) {
-                            templates.add(mount.volume());
-                        }
-                    }
-                });
+        for (PodState pod : policy.roles().get(role).all().values()) {
+            for (PodState.Mount mount : pod.claims()) {
+                if (mount.claim().equals(mount.volume() + "-" + pod.name())) {
+                    templates.add(mount.volume());
+                }
+            }
+        }
         return templates;
     }
 

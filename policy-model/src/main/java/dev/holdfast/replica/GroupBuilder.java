@@ -14,6 +14,7 @@ import dev.holdfast.view.PodState;
 import dev.holdfast.view.Topology;
 import dev.holdfast.view.VolumeState;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,7 +23,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -216,7 +216,8 @@ public final class GroupBuilder {
     }
 
     private int[] copies(String volume, VolumeState.Copies.Listed listed) {
-        IntStream.Builder found = IntStream.builder();
+        int[] found = new int[listed.copies().size()];
+        int count = 0;
         for (VolumeState.Copy copy : listed.copies()) {
             int node = context.view().nodeId(copy.node());
             boolean counts =
@@ -229,10 +230,19 @@ public final class GroupBuilder {
                         }
                     };
             if (counts && context.isAlive(node) && !storageLost.contains(copy.node())) {
-                found.add(sites.of(node));
+                found[count] = sites.of(node);
+                count += isNew(found, count) ? 1 : 0;
             }
         }
-        return found.build().distinct().toArray();
+        return Arrays.copyOf(found, count);
+    }
+
+    private static boolean isNew(int[] found, int at) {
+        int first = 0;
+        while (found[first] != found[at]) {
+            first++;
+        }
+        return first == at;
     }
 
     /** The nodes where a volume can be attached, most often the one that has it. */
@@ -241,20 +251,13 @@ public final class GroupBuilder {
         if (matched.length == 1) {
             return context.isAlive(matched[0]) ? new int[] {sites.of(matched[0])} : new int[0];
         }
+        List<NodeAffinity> only = List.of(volume.affinity());
         Optional<String> emptyZone =
-                context.placing()
-                        ? Nodes.emptyZone(topology, List.of(volume.affinity()))
-                        : Optional.empty();
-        return emptyZone.isPresent()
-                ? new int[] {sites.inEmptyZone(emptyZone.get())}
-                : sitesOf(
-                        context.reach(
-                                volume.affinity(),
-                                () ->
-                                        Nodes.matching(
-                                                context,
-                                                List.of(volume.affinity()),
-                                                context::isAlive)));
+                context.placing() ? Nodes.emptyZone(topology, only) : Optional.empty();
+        if (emptyZone.isPresent()) {
+            return new int[] {sites.inEmptyZone(emptyZone.get())};
+        }
+        return sitesOf(context.reach(only, () -> Nodes.matching(context, only, context::isAlive)));
     }
 
     private int[] sitesOf(Reach reach) {
@@ -340,7 +343,11 @@ public final class GroupBuilder {
 
     /** The votes of all members. */
     public int present() {
-        return units.stream().mapToInt(Unit::votes).sum();
+        int votes = 0;
+        for (Unit unit : units) {
+            votes += unit.votes();
+        }
+        return votes;
     }
 
     /** The declared size or, if all members are to hold all data and are more, their number. */

@@ -23,7 +23,7 @@ public final class GroupSites {
     private final Map<Integer, Integer> siteOfNode = new HashMap<>();
     private final Map<Integer, Integer> siteOfCell = new HashMap<>();
     private final Map<String, Integer> siteOfEmptyZone = new HashMap<>();
-    private final Map<Integer, String> nodeOfSite = new HashMap<>();
+
     private int others;
     private int anywhere = -1;
 
@@ -66,7 +66,6 @@ public final class GroupSites {
         values[values.length - 1] = node;
         int site = sites.add(values);
         siteOfNode.put(node, site);
-        nodeOfSite.put(site, state.name());
         return site;
     }
 
@@ -114,13 +113,15 @@ public final class GroupSites {
 
     /** The name of the node of a site, null for a site without one. */
     @Nullable String node(int site) {
-        return nodeOfSite.get(site);
+        @Nullable NodeState node =
+                site < 0 ? null : view.node(sites.valueOf(topology.labelled(), site));
+        return node == null ? null : node.name();
     }
 
     /** The name of the value of a domain that a site is in; empty when nobody knows it. */
     Optional<String> valueAt(int domain, int site) {
         int value = sites.valueOf(domain, site);
-        @Nullable String node = nodeOfSite.get(site);
+        @Nullable String node = node(site);
         if (domain < topology.labelled() && value < topology.valueBound(domain) && value >= 0) {
             return Optional.of(topology.name(domain, value));
         }

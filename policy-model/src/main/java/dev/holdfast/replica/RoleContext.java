@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One role of a policy in a view, and which nodes are taken as alive: all that its replica groups
@@ -66,15 +65,8 @@ public final class RoleContext {
 
     /** A role with the nodes that are Ready now. */
     public static RoleContext now(ClusterView view, PolicyMembers policy, int roleIndex) {
-        return new RoleContext(
-                view,
-                policy,
-                roleIndex,
-                node -> {
-                    @Nullable NodeState state = view.node(node);
-                    return state != null && state.ready();
-                },
-                false);
+        IntPredicate ready = node -> view.node(node) instanceof NodeState state && state.ready();
+        return new RoleContext(view, policy, roleIndex, ready, false);
     }
 
     /**
@@ -174,11 +166,6 @@ public final class RoleContext {
      * @param key equal for equal tests
      */
     Reach reach(Object key, Supplier<int[]> nodes) {
-        @Nullable Reach known = reached.get(key);
-        if (known == null) {
-            known = Reach.of(topology, nodes.get(), mostNodesLost);
-            reached.put(key, known);
-        }
-        return known;
+        return reached.computeIfAbsent(key, _ -> Reach.of(topology, nodes.get(), mostNodesLost));
     }
 }

@@ -18,16 +18,17 @@ import org.jspecify.annotations.Nullable;
 final class Conditions {
     private final RoleContext context;
     private final List<String> found = new ArrayList<>();
+    private final Set<String> ofMembers = new TreeSet<>();
 
-    private Conditions(RoleContext context) {
+    Conditions(RoleContext context) {
         this.context = context;
     }
 
-    static List<String> of(RoleContext context) {
-        Conditions conditions = new Conditions(context);
-        conditions.members();
-        conditions.racks();
-        return conditions.found;
+    /** The conditions of the role and of the members that were added; to be asked once. */
+    List<String> all() {
+        members();
+        racks();
+        return found;
     }
 
     private void members() {
@@ -44,27 +45,28 @@ final class Conditions {
                             + replication.factor()
                             + " members may hold the same data, also of one zone");
         }
-        TreeSet<String> texts = new TreeSet<>();
-        members.ungrouped()
-                .forEach((name, _) -> texts.add("GroupUnknown: the replica group of pod " + name));
-        members.all().forEach((_, pod) -> volumes(pod, texts));
-        found.addAll(texts);
+        for (PodState pod : members.ungrouped().values()) {
+            ofMembers.add("GroupUnknown: the replica group of pod " + pod.name());
+            add(pod);
+        }
+        found.addAll(ofMembers);
     }
 
-    private void volumes(PodState pod, Set<String> texts) {
+    /** Looks at the volumes of a member. */
+    void add(PodState pod) {
         boolean runs = pod.node().filter(node -> context.view().nodeId(node) >= 0).isPresent();
         if (runs) {
             return;
         }
         for (DataVolume data : DataVolume.of(context.view(), context.firstRole(pod), pod)) {
             if (data.volume() != null && pod.node().isEmpty()) {
-                texts.add(
+                ofMembers.add(
                         "VolumeBoundBeforeMember: pod "
                                 + pod.name()
                                 + " is pending; it can run only where its volume can be attached");
             }
             LostData.of(context.view(), pod, data)
-                    .ifPresent(text -> texts.add("DataLost: " + text));
+                    .ifPresent(text -> ofMembers.add("DataLost: " + text));
         }
     }
 
@@ -77,16 +79,14 @@ final class Conditions {
         }
         Map<String, Set<String>> racksOf = new TreeMap<>();
         Map<String, Set<String>> valuesOf = new TreeMap<>();
-        context.members()
-                .all()
-                .forEach((_, pod) -> {
-                    @Nullable String name = pod.labels().get(rack.label().get());
-                    String value = value(domain, pod);
-                    if (name != null && !value.isEmpty()) {
-                        racksOf.computeIfAbsent(value, _ -> new TreeSet<>()).add(name);
-                        valuesOf.computeIfAbsent(name, _ -> new TreeSet<>()).add(value);
-                    }
-                });
+        for (PodState pod : context.members().all().values()) {
+            @Nullable String name = pod.labels().get(rack.label().get());
+            String value = value(domain, pod);
+            if (name != null && !value.isEmpty()) {
+                racksOf.computeIfAbsent(value, _ -> new TreeSet<>()).add(name);
+                valuesOf.computeIfAbsent(name, _ -> new TreeSet<>()).add(value);
+            }
+        }
         report(racksOf, " " + rack.domain() + " %s holds racks %s");
         report(valuesOf, " rack %s is in " + rack.domain() + "s %s");
     }

@@ -11,6 +11,7 @@ import dev.holdfast.policy.check.PolicyValidator;
 import dev.holdfast.reason.PolicyCode;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.RoleMembers;
 import dev.holdfast.view.Topology;
@@ -19,11 +20,10 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
 
 /** What is wrong with the policies of a view: the validator with all that the view knows. */
 public final class PolicyReview {
@@ -41,14 +41,11 @@ public final class PolicyReview {
         for (int i = 0; i < policy.roles().size(); i++) {
             Set<String> classes = new TreeSet<>();
             Role role = policy.roles().get(i).role();
-            policy.roles()
-                    .get(i)
-                    .all()
-                    .forEach((_, pod) ->
-                            DataVolume.of(view, role, pod).stream()
-                                    .map(volume -> volume.placedFirstBy(view))
-                                    .filter(Objects::nonNull)
-                                    .forEach(classes::add));
+            for (PodState pod : policy.roles().get(i).all().values()) {
+                for (DataVolume volume : DataVolume.of(view, role, pod)) {
+                    Optional.ofNullable(volume.placedFirstBy(view)).ifPresent(classes::add);
+                }
+            }
             for (String name : classes) {
                 findings.add(
                         Finding.of(
@@ -66,18 +63,13 @@ public final class PolicyReview {
         Topology topology = view.topology(members.policy());
         Map<String, Integer> values = new HashMap<>();
         Map<String, Integer> without = new HashMap<>();
-        for (int i = 0; view.nodeCount() > 0 && i < topology.domains().size(); i++) {
-            int domain = i;
+        for (int domain = 0; view.nodeCount() > 0 && domain <= topology.labelled(); domain++) {
             String name = topology.domains().get(domain).name();
             if (domain == topology.labelled()) {
                 values.put(name, view.nodeCount());
             } else {
                 values.put(name, topology.existing(domain));
-                long missing =
-                        IntStream.range(0, view.nodeBound())
-                                .filter(node -> topology.value(domain, node) == Topology.UNKNOWN)
-                                .count();
-                without.put(name, (int) missing);
+                without.put(name, view.nodeCount() - topology.nodesWithValue(domain));
             }
         }
         return new ClusterFacts(

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** What the goals and the exposure of a role come to, one replica group after the other. */
@@ -117,11 +118,7 @@ final class RoleTally {
     }
 
     List<Survival.GoalReport> goals() {
-        List<Survival.GoalReport> reports = new ArrayList<>();
-        for (int i = 0; i < goals.size(); i++) {
-            reports.add(goals.get(i).report(i));
-        }
-        return reports;
+        return IntStream.range(0, goals.size()).mapToObj(i -> goals.get(i).report(i)).toList();
     }
 
     /** The groups that are larger than declared, a condition each. */

@@ -11,7 +11,6 @@ import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.RoleMembers;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -93,9 +92,12 @@ public final class Survival {
         Collection<PodState> missing = ExpectedMembers.of(view, policy, roleIndex);
         Map<String, List<PodState>> groups = groups(members, missing);
         RoleTally tally = new RoleTally(context, true);
-        groups.forEach((name, pods) ->
-                tally.add(name, bounds(context, pods, missing, GroupBuilder::addNow)));
-        List<String> conditions = new ArrayList<>(Conditions.of(context));
+        Conditions odd = new Conditions(context);
+        groups.forEach((name, pods) -> {
+            tally.add(name, bounds(context, pods, missing, GroupBuilder::addNow));
+            pods.forEach(odd::add);
+        });
+        List<String> conditions = odd.all();
         conditions.addAll(tally.larger());
         boolean nobody = members.all().isEmpty() && missing.isEmpty();
         return new RoleReport(

@@ -144,7 +144,7 @@ final class NextView {
     private void put(DataPlacementPolicy policy) {
         PolicyMembers members = PolicyMembers.of(policy);
         for (PodState pod : pods.valuesOf(policy.namespace())) {
-            members = members.with(pod);
+            members = members.selects(pod) ? members.with(pod) : members;
         }
         nodes = nodes.declaring(policy.spec().domains());
         policies = policies.with(policy.namespace(), policy.name(), members);

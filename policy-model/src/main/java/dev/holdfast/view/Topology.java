@@ -136,11 +136,12 @@ public final class Topology {
 
     /** How many values of a labelled domain have nodes now. */
     public int existing(int domain) {
-        int existing = 0;
-        for (int count : levels[domain].counts) {
-            existing += count > 0 ? 1 : 0;
-        }
-        return existing;
+        return (int) Arrays.stream(levels[domain].counts).filter(count -> count > 0).count();
+    }
+
+    /** How many nodes have a value of a labelled domain. */
+    public int nodesWithValue(int domain) {
+        return Arrays.stream(levels[domain].counts).sum();
     }
 
     /** The name of a value, qualified by the outer domains, for example {@code a/r1}. */

@@ -48,14 +48,12 @@ public record VolumeState(String name, NodeAffinity affinity, Copies copies, Str
 
             /** Whether a current copy is on a node. */
             public boolean hasCurrent(String node) {
-                return current().anyMatch(node::equals);
+                return copies.contains(new Copy(node, Copy.State.Current));
             }
 
             /** Whether a copy is on a node whose state is unknown. */
             public boolean mayHaveCurrent(String node) {
-                return copies.stream()
-                        .anyMatch(copy ->
-                                copy.node().equals(node) && copy.state() == Copy.State.Unknown);
+                return copies.contains(new Copy(node, Copy.State.Unknown));
             }
 
             /** Whether the source is silent; its copies count all the same. */
