@@ -24,6 +24,9 @@ final class Training {
             current-context: a
             """;
 
+    /** The example cluster is YAML. */
+    private static final String JSON = "{\"kind\": \"List\", \"items\": []}";
+
     private Training() {}
 
     /** The example cluster is the only argument. */
@@ -31,12 +34,15 @@ final class Training {
         String cluster = arguments[0];
         Path nobody = Files.createTempFile("holdfast", ".yaml");
         Files.writeString(nobody, NOBODY);
+        Path json = Files.writeString(Files.createTempFile("holdfast", ".json"), JSON);
         run("survive", cluster);
         run("survive", cluster, "-o", "json");
         run("drain-check", "a1", "--state", cluster);
         run("lint", cluster);
+        run("survive", cluster, json.toString());
         run("survive", "--kubeconfig", nobody.toString());
         Files.delete(nobody);
+        Files.delete(json);
         LogQueue.end();
     }
 

@@ -9,6 +9,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.dataformat.yaml.YAMLMapper;
+import tools.jackson.dataformat.yaml.YAMLWriteFeature;
 
 /**
  * A made-up cluster as {@code kubectl get -A -o json} would write it: nodes, and databases with
@@ -32,13 +36,27 @@ final class MadeUpDump {
         this.kind = kind;
     }
 
-    /** {@code NODES DATABASES SIZE FILE}. */
+    /** {@code NODES DATABASES SIZE FILE [YAML-FILE]}. */
     public static void main(String[] arguments) throws IOException {
         of(
                         Integer.parseInt(arguments[0]),
                         Integer.parseInt(arguments[1]),
                         Integer.parseInt(arguments[2]))
                 .write(Path.of(arguments[3]));
+        if (arguments.length > 4) {
+            asYaml(Path.of(arguments[3]), Path.of(arguments[4]));
+        }
+    }
+
+    /** As {@code kubectl get -o yaml} writes it. */
+    private static void asYaml(Path json, Path yaml) {
+        YAMLMapper.builder()
+                .disable(YAMLWriteFeature.WRITE_DOC_START_MARKER)
+                .enable(YAMLWriteFeature.MINIMIZE_QUOTES)
+                .enable(YAMLWriteFeature.ALWAYS_QUOTE_NUMBERS_AS_STRINGS)
+                .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
+                .build()
+                .writeValue(yaml, new JsonMapper().readValue(json, Object.class));
     }
 
     /** Databases of three are majorities, others Cassandra. */

@@ -100,19 +100,21 @@ public final class Documents {
             throws UnreadableDocumentException {
         try {
             InputStream plain = new LimitedStream(unpacked(buffered(in)), maxBytes);
-            InputStream text = buffered(plain);
-            try (JsonParser parser = parser(text)) {
-                new Lists(new Trees(parser, name), name, sink).readAll();
-            }
+            ListParts.read(
+                    buffered(plain), (text, before, to) -> parse(text, name, before, to), sink);
         } catch (UnreadableDocumentException e) {
             throw e;
-        } catch (JacksonException e) {
-            int line = e.getLocation() == null ? 0 : Math.max(0, e.getLocation().getLineNr());
-            throw broken(name, line, e.getOriginalMessage(), e);
-        } catch (YamlEngineException e) {
-            throw broken(name, 0, String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
-            throw broken(name, 0, String.valueOf(e.getMessage()), e);
+            throw broken(name, 0, e);
+        }
+    }
+
+    private static void parse(InputStream text, String name, int linesBefore, ObjectSink sink)
+            throws IOException {
+        try (JsonParser parser = parser(text.markSupported() ? text : buffered(text))) {
+            new Lists(new Trees(parser, name, linesBefore), name, sink).readAll();
+        } catch (JacksonException | YamlEngineException e) {
+            throw broken(name, linesBefore, e);
         }
     }
 
@@ -163,7 +165,7 @@ public final class Documents {
     public static @Nullable Object value(InputStream in, String name)
             throws UnreadableDocumentException {
         try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), in)) {
-            Trees trees = new Trees(parser, name);
+            Trees trees = new Trees(parser, name, 0);
             @Nullable Object value = trees.value(trees.next());
             if (trees.next() != null) {
                 throw trees.refused("goes on after its end");
@@ -171,20 +173,27 @@ public final class Documents {
             return value;
         } catch (UnreadableDocumentException e) {
             throw e;
-        } catch (JacksonException e) {
-            int line = e.getLocation() == null ? 0 : Math.max(0, e.getLocation().getLineNr());
-            throw broken(name, line, e.getOriginalMessage(), e);
-        } catch (IOException e) {
-            throw broken(name, 0, String.valueOf(e.getMessage()), e);
+        } catch (JacksonException | IOException e) {
+            throw broken(name, 0, e);
         }
     }
 
     /** The libraries wrap what the stream said; that is what a person needs to know. */
     private static UnreadableDocumentException broken(
-            String name, int line, String message, Exception cause) {
+            String name, int linesBefore, Exception cause) {
+        int line = 0;
+        String message = String.valueOf(cause.getMessage());
+        if (cause instanceof JacksonException e) {
+            boolean located = e.getLocation() != null && e.getLocation().getLineNr() > 0;
+            line = located ? linesBefore + e.getLocation().getLineNr() : 0;
+            message = e.getOriginalMessage();
+        }
         for (@Nullable Throwable t = cause; t != null; t = t.getCause()) {
             if (t instanceof MarkedYamlEngineException marked) {
-                int at = marked.getProblemMark().map(mark -> mark.getLine() + 1).orElse(line);
+                int at =
+                        marked.getProblemMark()
+                                .map(mark -> linesBefore + mark.getLine() + 1)
+                                .orElse(line);
                 return new UnreadableDocumentException(name, at, marked.getProblem(), cause);
             }
             if (t instanceof EOFException) {

@@ -17,15 +17,17 @@ import tools.jackson.dataformat.yaml.YAMLParser;
 final class Trees {
     private final JsonParser parser;
     private final String file;
+    private final int linesBefore;
 
-    Trees(JsonParser parser, String file) {
+    Trees(JsonParser parser, String file, int linesBefore) {
+        this.linesBefore = linesBefore;
         this.parser = parser;
         this.file = file;
     }
 
     /** The line of the current token. */
     int line() {
-        return parser.currentTokenLocation().getLineNr();
+        return linesBefore + parser.currentTokenLocation().getLineNr();
     }
 
     UnreadableDocumentException refused(String message) {

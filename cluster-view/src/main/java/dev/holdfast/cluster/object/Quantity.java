@@ -3,11 +3,13 @@ package dev.holdfast.cluster.object;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Quantities as Kubernetes writes them (apimachinery, {@code resource.Quantity}). */
 final class Quantity {
     private static final int LONGEST = 64;
+    private static final Pattern NUMBER = Pattern.compile("[+-]?[0-9.]+([eE][+-]?[0-9]{1,2})?");
 
     private static final Map<String, BigDecimal> UNITS =
             Map.ofEntries(
@@ -44,9 +46,7 @@ final class Quantity {
         @Nullable BigDecimal times = UNITS.get(text.substring(unit));
         String number = text.substring(0, unit);
         // To write out a number with a huge exponent takes minutes.
-        if (times == null
-                || text.length() > LONGEST
-                || !number.matches("[+-]?[0-9.]+([eE][+-]?[0-9]{1,2})?")) {
+        if (times == null || text.length() > LONGEST || !NUMBER.matcher(number).matches()) {
             throw new NumberFormatException("\"" + text + "\" is no quantity");
         }
         BigDecimal amount =
