@@ -5,7 +5,7 @@
 
   <groupId>dev.holdfast</groupId>
   <artifactId>holdfast</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>${revision}</version>
   <packaging>pom</packaging>
   <name>Holdfast</name>
   <description>Keeps replicated databases on Kubernetes on top of their data, and keeps the data alive.</description>
@@ -30,6 +30,8 @@
   </modules>
 
   <properties>
+    <!-- The version of all modules. A test holds the chart to it. -->
+    <revision>0.1.0-SNAPSHOT</revision>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- Fixed, so that two builds of one commit give equal jars. -->
@@ -40,10 +42,10 @@
     <slf4j.version>2.0.20</slf4j.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <jmh.version>1.37</jmh.version>
-    <!-- Arguments of the JVM that runs tests; modules append. -->
-    <test.jvm.arguments>-XX:+UseSerialGC</test.jvm.arguments>
+    <!-- Arguments of the JVM that runs tests. Huge pages save page faults; only Linux knows that option. -->
+    <test.jvm.arguments>-XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</test.jvm.arguments>
     <!-- Tests end before the second compiler has paid for itself; benchmarks do not. -->
-    <test.jvm.compilers>-XX:TieredStopAtLevel=1</test.jvm.compilers>
+    <test.jvm.compilers>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m</test.jvm.compilers>
     <classes.directory>${project.build.directory}/classes</classes.directory>
     <test.classes.directory>${project.build.directory}/test-classes</test.classes.directory>
   </properties>
@@ -359,7 +361,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <argLine>${test.jvm.arguments}</argLine>
+          <argLine>${test.jvm.arguments} ${test.jvm.compilers}</argLine>
           <forkCount>2</forkCount>
           <trimStackTrace>false</trimStackTrace>
           <includes>

@@ -56,6 +56,15 @@ final class ManifestsTest {
     }
 
     @Test
+    void theChartHasTheVersionOfTheBuild() throws IOException {
+        JsonNode chart = YAML.readTree(Path.of(Helm.CHART, "Chart.yaml"));
+
+        assertThat(Files.readString(Path.of("../pom.xml")).replace("-SNAPSHOT", ""))
+                .contains("<revision>" + chart.path("version").asString() + "<")
+                .contains("<revision>" + chart.path("appVersion").asString() + "<");
+    }
+
+    @Test
     void everyAlertHasItsPage() throws IOException {
         Pattern alert = Pattern.compile("alert: (\\w+)|runbook: docs/alerts/(\\w+)\\.md");
         Set<String> named =
