@@ -92,7 +92,10 @@ public record ValuePath(List<Step> steps) {
             }
         }
 
-        /** The first object of a list whose field has this value, or any where it is empty. */
+        /**
+         * The first object of a list whose field has this value, or any where it is empty. A list
+         * with nothing but the value counts, too.
+         */
         record First(String field, String value) implements Step {
             @Override
             public @Nullable Object read(@Nullable Object tree) {
@@ -106,7 +109,9 @@ public record ValuePath(List<Step> steps) {
             private boolean matches(@Nullable Object item) {
                 return item instanceof Map<?, ?> object
                         && object.containsKey(field)
-                        && (value.isEmpty() || value.equals(String.valueOf(object.get(field))));
+                        && (value.isEmpty()
+                                || value.equals(String.valueOf(object.get(field)))
+                                || List.of(value).equals(object.get(field)));
             }
         }
     }

@@ -152,7 +152,7 @@ public record Databases(ClusterView view, Map<String, Known> known, List<String>
                 role.all().forEach((name, _) -> names.add(name));
                 choice(role, size)
                         .ifPresent(choice -> {
-                            RoleReader.Read read = reader.read(choice, size);
+                            RoleReader.Read read = read(view, reader, choice, size);
                             Map<String, Object> rules = new HashMap<>(read.role());
                             rules.keySet().removeAll(List.of("name", "selector"));
                             // The same said of the same members would only be read twice.
@@ -169,6 +169,23 @@ public record Databases(ClusterView view, Map<String, Known> known, List<String>
                                     preset,
                                     preset.document(probe.namespace(), values, roles),
                                     basis));
+        }
+
+        /** Where the resource selects other members, these are counted. */
+        private RoleReader.Read read(
+                ClusterView view, RoleReader reader, PresetRole role, int size) {
+            RoleReader.Read read = reader.read(role, size);
+            if (Objects.equals(read.role().get("selector"), role.role().get("selector"))) {
+                return read;
+            }
+            Map<String, Object> document =
+                    preset.document(probe.namespace(), values, List.of(read.role()));
+            ClusterView probed = view.apply(new Change.PolicyPut(preset.decoded(document)));
+            PolicyMembers members =
+                    Objects.requireNonNull(probed.policy(probe.namespace(), probe.name()));
+            int selected =
+                    groupSize(members.roles().getFirst(), ExpectedMembers.of(probed, members, 0));
+            return reader.read(role, Math.max(1, selected));
         }
 
         private Optional<PresetRole> choice(RoleMembers members, int size) {

@@ -1,6 +1,8 @@
 name: opensearch-opster
 database: OpenSearch (OpenSearch Operator)
 each: [opster.io/opensearch-cluster]
+selector: {matchExpressions: [{key: opster.io/opensearch-nodepool, operator: Exists}]}
+resource: {group: opensearch.opster.io, kind: OpenSearchCluster, plural: opensearchclusters, name: <opster.io/opensearch-cluster>}
 roles:
 - assumed: A majority of the cluster managers elects the leader.
   role:
@@ -8,9 +10,30 @@ roles:
     selector: {matchExpressions: [{key: opensearch.role, operator: Exists}]}
     replication: {factor: <members>}
     survive: [{lose: {zone: 1}}, {lose: {node: 1}}]
+# No label tells which nodes hold data. A manager may, and another node may only coordinate.
 - assumed: Each index has one replica, and any two nodes may hold its copies. If only some node pools hold data, add a selector on opster.io/opensearch-nodepool; if nodes know their zones, add rack.
   role:
     name: data
     replication: {by: Any, factor: <members up to 2>}
     quorum: {read: One, write: One}
     survive: [{lose: {zone: 1}}, {lose: {node: 1}}]
+  read:
+  - &dedicated
+    assumed: The cluster managers may hold data.
+    from:
+    - path: spec.nodePools[roles=cluster_manager].component
+      is: .+
+      says: no data in node pool <value>
+      role: &others
+        selector: {matchExpressions: [{key: opster.io/opensearch-nodepool, operator: NotIn, values: [<value>]}]}
+    - path: spec.nodePools[roles=master].component
+      is: .+
+      says: no data in node pool <value>
+      role: *others
+- assumed: Any node pool may be the only one with data, so each must keep a node. Remove the role pools when the role data selects only nodes with data.
+  role:
+    name: pools
+    replication: {by: Labels, labels: [opster.io/opensearch-nodepool], factor: <members>}
+    quorum: {read: One, write: One}
+    survive: [{lose: {zone: 1}}, {lose: {node: 1}}]
+  read: [*dedicated]

@@ -178,6 +178,33 @@ final class DatabasesTest {
         return (_, _, _) -> new Answer.Found(path -> values.getOrDefault(path, ""));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "opensearch.org, cluster_manager, a2, 1, FAIL",
+        "opensearch.org, master, a2 b2 c2, 2, HOLD",
+        "opster.io, master, a2, 1, FAIL",
+        "opster.io, cluster_manager, a2 b2 c2, 2, HOLD"
+    })
+    void dedicatedManagersOfOpenSearchHoldNoData(
+            String prefix, String role, String dataOn, int factor, String result) {
+        String name = prefix + "/opensearch-cluster";
+        String pool = prefix + "/opensearch-nodepool";
+        SmallCluster cluster = nodes();
+        for (String node : List.of("a1", "b1", "c1")) {
+            cluster.pod("m-" + node, node, Map.of(name, "lg", pool, "m", "opensearch.role", role));
+        }
+        for (String node : dataOn.split(" ", -1)) {
+            cluster.pod("d-" + node, node, Map.of(name, "lg", pool, "d"));
+        }
+        Resources resources = having(Map.of("spec.nodePools[roles=" + role + "].component", "m"));
+
+        ClusterView view = Databases.of(cluster.view(), Presets.builtIn(), resources).view();
+
+        PolicyMembers policy = policies(view).getFirst();
+        assertThat(results(view, policy)).containsEntry("data", List.of(result, result));
+        assertThat(policy.roles().get(1).role().replication().factor()).isEqualTo(factor);
+    }
+
     private static Databases kafka(Resources resources) throws IOException {
         return Databases.of(cluster(example("kafka")), Presets.builtIn(), resources);
     }

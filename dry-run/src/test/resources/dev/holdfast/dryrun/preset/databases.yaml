@@ -28,11 +28,21 @@
 - preset: opensearch
   pods:
   - {on: a1 b1 c1, labels: {opensearch.org/opensearch-cluster: lg, opensearch.org/opensearch-nodepool: all, opensearch.role: cluster_manager}}
-  survives: {managers: [HOLD, HOLD], data: [HOLD, HOLD]}
+  survives: {managers: [HOLD, HOLD], data: [HOLD, HOLD], pools: [HOLD, HOLD]}
 - preset: opensearch-opster
   pods:
   - {on: a1 b1, labels: {opster.io/opensearch-cluster: lg, opster.io/opensearch-nodepool: all, opensearch.role: cluster_manager}}
-  survives: {managers: [FAIL, FAIL], data: [HOLD, HOLD]}
+  survives: {managers: [FAIL, FAIL], data: [HOLD, HOLD], pools: [HOLD, HOLD]}
+- preset: opensearch # the only data node
+  pods:
+  - {on: a1 b1 c1, labels: {opensearch.org/opensearch-cluster: lg, opensearch.org/opensearch-nodepool: managers, opensearch.role: cluster_manager}}
+  - {on: a2, labels: {opensearch.org/opensearch-cluster: lg, opensearch.org/opensearch-nodepool: data}}
+  survives: {managers: [HOLD, HOLD], data: [FAIL, HOLD], pools: [FAIL, FAIL]}
+- preset: opensearch-opster # the only data node
+  pods:
+  - {on: a1 b1 c1, labels: {opster.io/opensearch-cluster: lg, opster.io/opensearch-nodepool: managers, opensearch.role: cluster_manager}}
+  - {on: a2, labels: {opster.io/opensearch-cluster: lg, opster.io/opensearch-nodepool: data}}
+  survives: {managers: [HOLD, HOLD], data: [FAIL, HOLD], pools: [FAIL, FAIL]}
 - preset: kafka
   pods:
   - {on: a1 b1 c1, labels: {strimzi.io/cluster: bus, strimzi.io/name: bus-kafka, strimzi.io/controller-role: "true", strimzi.io/broker-role: "false"}}
