@@ -2,6 +2,7 @@ package dev.holdfast.dryrun;
 
 import dev.holdfast.dryrun.preset.Databases;
 import dev.holdfast.policy.check.Finding;
+import dev.holdfast.reason.PolicyCode;
 import dev.holdfast.reason.Severity;
 import dev.holdfast.status.PolicyReview;
 import dev.holdfast.view.PolicyMembers;
@@ -56,6 +57,15 @@ public final class Init {
         List<?> roles = (List<?>) Objects.requireNonNull(spec.get("roles"));
         for (int i = 0; i < roles.size(); i++) {
             Map<Object, Object> role = new LinkedHashMap<>((Map<?, ?>) roles.get(i));
+            if (selectsByChangingLabel(i, findings)) {
+                comment(
+                        text,
+                        "  ",
+                        "Left out: the role "
+                                + role.get("name")
+                                + ". A policy cannot follow a failover, so its yes may be wrong after one.");
+                continue;
+            }
             comment(text, "  ", database.basis(String.valueOf(role.get("name"))).text());
             mistakes(i, findings, text);
             withoutHopelessGoals(role, i, findings, text);
@@ -66,6 +76,14 @@ public final class Init {
             });
         }
         return text.toString();
+    }
+
+    /** Such a role answers a question about now. A policy with it would be refused. */
+    private static boolean selectsByChangingLabel(int index, List<Finding> findings) {
+        return findings.stream()
+                .filter(finding -> finding.code().equals(PolicyCode.CHANGING_LABEL.id()))
+                .anyMatch(
+                        finding -> finding.path().startsWith("spec.roles[" + index + "].selector"));
     }
 
     /** Says what would be refused: the operator's resource may contradict itself. */

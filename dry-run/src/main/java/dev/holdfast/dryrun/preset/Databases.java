@@ -138,6 +138,7 @@ public record Databases(ClusterView view, Map<String, Known> known, List<String>
                     Objects.requireNonNull(probed.policy(probe.namespace(), probe.name()));
             List<Map<String, Object>> roles = new ArrayList<>();
             Map<String, Basis> basis = new LinkedHashMap<>();
+            Map<String, Integer> sizes = new HashMap<>();
             Set<List<Object>> different = new HashSet<>();
             for (int i = 0; i < members.roles().size(); i++) {
                 RoleMembers role = members.roles().get(i);
@@ -148,11 +149,13 @@ public record Databases(ClusterView view, Map<String, Known> known, List<String>
                     return Optional.empty();
                 }
                 int size = groupSize(role, ExpectedMembers.of(probed, members, i));
+                sizes.put(role.role().name(), Math.max(1, size));
                 Set<String> names = new TreeSet<>();
                 role.all().forEach((name, _) -> names.add(name));
                 choice(role, size)
                         .ifPresent(choice -> {
-                            RoleReader.Read read = read(view, reader, choice, size);
+                            int counted = choice.sizeOf().map(sizes::get).orElse(size);
+                            RoleReader.Read read = read(view, reader, choice, counted);
                             Map<String, Object> rules = new HashMap<>(read.role());
                             rules.keySet().removeAll(List.of("name", "selector"));
                             // The same said of the same members would only be read twice.

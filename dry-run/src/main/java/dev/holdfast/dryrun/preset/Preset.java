@@ -53,6 +53,13 @@ public record Preset(
         each = List.copyOf(each);
         selector = selector == null ? Map.of() : selector;
         roles = List.copyOf(roles);
+        List<String> names = roles.stream().map(PresetRole::name).toList();
+        for (PresetRole role : roles) {
+            List<String> earlier = names.subList(0, names.indexOf(role.name()));
+            if (!role.sizeOf().map(earlier::contains).orElse(true)) {
+                throw new IllegalArgumentException("sizeOf needs the name of an earlier role");
+            }
+        }
         if (resource.isEmpty() && roles.stream().anyMatch(role -> !role.read().isEmpty())) {
             throw new IllegalArgumentException("read needs a resource");
         }
@@ -79,11 +86,16 @@ public record Preset(
      *
      * @param assumed for people: what nothing tells, and what to change where it is wrong
      * @param when the sizes that it is for; absent: any
+     * @param sizeOf an earlier role whose members are counted in place of its own
      * @param role the role as in a policy, with placeholders
      * @param read what the resource may say about it
      */
     public record PresetRole(
-            String assumed, Optional<Sizes> when, Map<String, Object> role, List<Reading> read) {
+            String assumed,
+            Optional<Sizes> when,
+            Optional<String> sizeOf,
+            Map<String, Object> role,
+            List<Reading> read) {
         public PresetRole {
             assumed = assumed == null ? "" : assumed;
             read = read == null ? List.of() : List.copyOf(read);

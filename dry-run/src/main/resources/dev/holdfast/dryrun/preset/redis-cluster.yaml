@@ -10,9 +10,18 @@ roles:
     replication: {by: Pattern, pattern: "^(.+)-(?:leader|follower)-([0-9]+)$", factor: <members>}
     quorum: {read: One, write: One}
     survive: [{lose: {zone: 1}}, {lose: {node: 1}}]
-- assumed: The masters run in the leader pods. After a failover some run elsewhere, and this may be wrong.
+# A new pod has no label redis-role, so this role is the one that places the masters.
+- assumed: The masters start in the leader pods. Only the role masters sees a failover, by the label redis-role. Without that role a yes may be wrong.
   role:
-    name: masters
+    name: leaders
     selector: {matchLabels: {role: leader}}
     replication: {by: Pattern, pattern: "^(.+)-leader-[0-9]+$", factor: <members>}
+    survive: [{lose: {zone: 1}}, {lose: {node: 1}}]
+# The operator sets redis-role on the pods that it can reach. The others keep an old label, or have none.
+- assumed: The label redis-role tells where the masters run now. It follows a failover with a delay.
+  sizeOf: leaders
+  role:
+    name: masters
+    selector: {matchLabels: {redis-role: master}}
+    replication: {by: Pattern, pattern: "^(.+)-(?:leader|follower)-[0-9]+$", factor: <members>}
     survive: [{lose: {zone: 1}}, {lose: {node: 1}}]

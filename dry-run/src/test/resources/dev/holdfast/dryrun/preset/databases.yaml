@@ -155,7 +155,22 @@
   pods:
   - {on: a1 b1 c1, prefix: rc-leader, labels: {app: rc-leader, redis_setup_type: cluster, role: leader}}
   - {on: b1 c1 a1, prefix: rc-follower, labels: {app: rc-follower, redis_setup_type: cluster, role: follower}}
-  survives: {shards: [HOLD, HOLD], masters: [HOLD, HOLD]}
+  survives: {shards: [HOLD, HOLD], leaders: [HOLD, HOLD]}
+- preset: redis-cluster # all masters have moved, two of them into one zone
+  pods:
+  - {on: a1 b1 c1, prefix: rc-leader, labels: {redis_setup_type: cluster, role: leader, redis-role: slave}}
+  - {on: b2 a2 a3, prefix: rc-follower, labels: {redis_setup_type: cluster, role: follower, redis-role: master}}
+  survives: {shards: [HOLD, HOLD], leaders: [HOLD, HOLD], masters: [FAIL, HOLD]}
+- preset: redis-cluster # the fourth master is gone, and still counts for the majority
+  pods:
+  - {on: a1 b1 c1 c3, prefix: rc-leader, labels: {redis_setup_type: cluster, role: leader, redis-role: slave}}
+  - {on: b2 c2 a2, prefix: rc-follower, labels: {redis_setup_type: cluster, role: follower, redis-role: master}}
+  survives: {shards: [FAIL, FAIL], leaders: [FAIL, HOLD], masters: [FAIL, FAIL]}
+- preset: redis-cluster # old masters still have their label
+  pods:
+  - {on: a1 b1 c1, prefix: rc-leader, labels: {redis_setup_type: cluster, role: leader, redis-role: master}}
+  - {on: b2 c2 a2, prefix: rc-follower, labels: {redis_setup_type: cluster, role: follower, redis-role: master}}
+  survives: {shards: [HOLD, HOLD], leaders: [HOLD, HOLD], masters: [UNKNOWN, UNKNOWN]}
 - preset: clickhouse
   pods:
   - {on: a1 b1, labels: {clickhouse.altinity.com/chi: ev, clickhouse.altinity.com/cluster: main, clickhouse.altinity.com/shard: "0"}}
