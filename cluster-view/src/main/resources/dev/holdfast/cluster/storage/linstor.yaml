@@ -54,10 +54,11 @@ copies:
     - {path: "@object.layer_object.drbd", is: Absent}
     - {path: state.disk_state, in: [Created]}
   # LINSTOR sets the quorum to the majority (auto-quorum). With two copies it adds a node that breaks the tie.
+  # That node is taken to be alive. Asking for both copies is no cure: a member that runs on one would count as down, and could be evicted.
   usable: Majority
   usableOfTwo: One
-  # With other labels it names the nodes that may reach the copies, as allowRemoteVolumeAccess says.
-  affinity: linbit.com/hostname
+  # Node affinity may name the nodes that had copies once. It tells neither their state nor the quorum.
+  affinity: none
 nodes:
   request: nodes
   node: name

@@ -297,7 +297,7 @@ class ProfilesTest {
         assertThat(listed(zonal) instanceof Copies.FromAffinity).isEqualTo(speaks);
         if (driver.startsWith("linstor")) {
             assertThat(listed(zonal.replace("key: z", "key: linbit.com/hostname")))
-                    .isInstanceOf(Copies.FromAffinity.class);
+                    .isInstanceOf(Copies.Unknown.class);
         }
         assertThat(listed(csi(driver))).isInstanceOf(Copies.Unknown.class);
     }
