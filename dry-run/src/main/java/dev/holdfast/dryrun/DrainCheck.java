@@ -7,7 +7,6 @@ import dev.holdfast.eviction.Eviction.Answer;
 import dev.holdfast.eviction.Eviction.Result;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ReasonCode;
-import dev.holdfast.replica.DataVolume;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
@@ -67,38 +66,17 @@ public record DrainCheck(Subject subject, Answer answer, List<String> notes, Lin
     }
 
     /**
-     * Whether a node may be drained now: all its members of databases at the same time. Pods with
-     * volumes that nobody knows make it unknown.
+     * Whether a node may be drained now: all its members of databases at the same time, and the
+     * copies of volumes there. Pods with volumes that nobody knows make it unknown.
      */
     public static DrainCheck ofNode(Databases databases, String node, Instant now) {
-        DrainCheck found =
-                ofNode(
-                        databases,
-                        node,
-                        drained(databases).getOrDefault(node, List.of()),
-                        now,
-                        Lint.of(databases.view()));
-        Answer storage = ofStorage(databases, node, node, now).answer;
-        if (!found.answer.allowed()
-                || storage.result() != Result.REFUSED
-                || !hasCopies(databases.view(), node)) {
-            return found;
-        }
-        List<String> notes = new ArrayList<>(found.notes);
-        notes.add(
-                "Volumes have copies there that are needed. Some storage systems, for example"
-                        + " Longhorn, stop serving them when the node is drained: "
-                        + storage.reasons().getFirst().message());
-        return new DrainCheck(found.subject, found.answer, notes, found.findings);
-    }
-
-    /** Whether a storage system lists a copy of a member's volume there. */
-    private static boolean hasCopies(ClusterView view, String node) {
-        List<PodState> pods = new ArrayList<>();
-        view.forEachPod(pods::add);
-        return pods.stream()
-                .flatMap(pod -> DataVolume.allOf(view, pod).stream())
-                .anyMatch(data -> data.listedOn(view).anyMatch(id -> id == view.nodeId(node)));
+        return ofNode(
+                databases,
+                node,
+                drained(databases).getOrDefault(node, List.of()),
+                new NeededCopies(databases.view()),
+                now,
+                Lint.of(databases.view()));
     }
 
     /** The same for every node, by its name. */
@@ -106,12 +84,13 @@ public record DrainCheck(Subject subject, Answer answer, List<String> notes, Lin
         ClusterView view = databases.view();
         Lint findings = Lint.of(view);
         Map<String, List<PodState>> drained = drained(databases);
+        NeededCopies copies = new NeededCopies(view);
         Map<String, DrainCheck> all = new TreeMap<>();
         for (int id = 0; id < view.nodeBound(); id++) {
             @Nullable NodeState node = view.node(id);
             if (node != null) {
                 List<PodState> pods = drained.getOrDefault(node.name(), List.of());
-                all.put(node.name(), ofNode(databases, node.name(), pods, now, findings));
+                all.put(node.name(), ofNode(databases, node.name(), pods, copies, now, findings));
             }
         }
         return all;
@@ -134,7 +113,12 @@ public record DrainCheck(Subject subject, Answer answer, List<String> notes, Lin
     }
 
     private static DrainCheck ofNode(
-            Databases databases, String node, List<PodState> pods, Instant now, Lint findings) {
+            Databases databases, String node, List<PodState> pods, NeededCopies copies, Instant now, Lint findings) {
+        Answer answer = Eviction.together(databases.view(), pods, now);
+        if (answer.result() != Result.REFUSED) {
+            Answer storage = copies.without(node, pods, _ -> true, now);
+            answer = storage.allowed() ? answer : storage;
+        }
         List<String> notes = new ArrayList<>();
         notes.add(
                 pods.isEmpty()
@@ -146,7 +130,7 @@ public record DrainCheck(Subject subject, Answer answer, List<String> notes, Lin
         pods.stream().flatMap(pod -> databases.assumed(pod).stream()).forEach(notes::add);
         return new DrainCheck(
                 new Subject(Kind.NODE, node),
-                Eviction.together(databases.view(), pods, now),
+                answer,
                 notes,
                 findings.without(databases.known().keySet()));
     }

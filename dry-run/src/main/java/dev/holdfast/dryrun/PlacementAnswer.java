@@ -16,6 +16,7 @@ import dev.holdfast.policy.document.Problem;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.NodeState;
 import dev.holdfast.view.OwnerState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
@@ -198,6 +199,7 @@ final class PlacementAnswer {
         if (!leaving.isEmpty()) {
             refuse("the drain", Eviction.together(view, leaving, situation.now()));
         }
+        drainCopies(view, scope, policies, leaving);
         ours.sort(IN_TURN);
         ClusterView open = WhatIf.drained(view, scope.drained());
         Placing placing = new Placing(situation, open, scope.drained(), findings);
@@ -218,6 +220,19 @@ final class PlacementAnswer {
         }
         tryAnyNode(databases, placing, scope);
         return placing.view();
+    }
+
+    /** The copies of volumes go with the drained nodes, one node after the other. */
+    private void drainCopies(
+            ClusterView view, Scope scope, Set<String> policies, List<PodState> leaving) {
+        ClusterView left = view;
+        for (NodeState node : scope.drained()) {
+            NeededCopies copies = new NeededCopies(left);
+            refuse(
+                    "the drain",
+                    copies.without(node.name(), leaving, policies::contains, situation.now()));
+            left = copies.after(node.name());
+        }
     }
 
     /** Where policies only warn, a yes must hold on whichever nodes the members run. */

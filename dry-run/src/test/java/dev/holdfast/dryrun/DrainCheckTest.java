@@ -6,6 +6,8 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.dryrun.preset.Databases;
+import dev.holdfast.eviction.Eviction;
+import dev.holdfast.policy.Amount;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.PodState;
 import java.util.Map;
@@ -71,5 +73,32 @@ final class DrainCheckTest {
         assertThat(answer.tree())
                 .containsEntry("allowed", false)
                 .containsEntry("result", "no_policy");
+    }
+
+    private static Eviction.Result drain(SmallCluster cluster, String node) {
+        Databases databases = Databases.without(cluster.view());
+        DrainCheck one = DrainCheck.ofNode(databases, node, NOW);
+        assertThat(DrainCheck.ofNodes(databases, NOW)).containsEntry(node, one);
+        return one.answer().result();
+    }
+
+    @Test
+    void theLastCopyOfAMemberStaysUnlessTheOthersCanDoWithoutIt() {
+        SmallCluster cluster = two().nodes("d1").replicated("db-0", Amount.Word.One, "d1");
+
+        assertThat(drain(cluster, "d1")).isEqualTo(Eviction.Result.REFUSED);
+        assertThat(drain(cluster.db("db-2@c1"), "d1")).isEqualTo(Eviction.Result.ALLOWED);
+        assertThat(drain(cluster.db("db-2@d1"), "d1")).isEqualTo(Eviction.Result.REFUSED);
+    }
+
+    @Test
+    void aSingleMemberWithACopyElsewhereMayMove() {
+        SmallCluster cluster =
+                withRole("replication: {factor: 1}")
+                        .nodes("a1", "b1")
+                        .db("db-0@a1")
+                        .replicated("db-0", Amount.Word.One, "a1", "b1");
+
+        assertThat(drain(cluster, "a1")).isEqualTo(Eviction.Result.ALLOWED);
     }
 }

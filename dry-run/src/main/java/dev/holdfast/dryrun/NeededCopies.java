@@ -1,0 +1,123 @@
+package dev.holdfast.dryrun;
+
+import dev.holdfast.eviction.Eviction;
+import dev.holdfast.eviction.Eviction.Answer;
+import dev.holdfast.eviction.Eviction.Result;
+import dev.holdfast.policy.Role;
+import dev.holdfast.reason.Reason;
+import dev.holdfast.replica.DataVolume;
+import dev.holdfast.view.Change;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.NodeState;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.PolicyMembers;
+import dev.holdfast.view.VolumeState;
+import dev.holdfast.view.VolumeState.Copies.Listed;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The copies of volumes that members cannot do without. A drain may take them away, wherever these
+ * members run.
+ */
+final class NeededCopies {
+    private final ClusterView view;
+
+    /** Who needs a copy on a node, by the node. Empty while all volumes have one to spare. */
+    private final Map<String, List<PodState>> needing = new HashMap<>();
+
+    NeededCopies(ClusterView view) {
+        this.view = view;
+        view.forEachPolicy(policy ->
+                policy.roles().forEach(role -> role.all().forEach((_, pod) -> add(policy, pod))));
+    }
+
+    private void add(PolicyMembers policy, PodState pod) {
+        Role first = policy.roles().get(policy.rolesOf(pod).getFirst()).role();
+        for (DataVolume data : DataVolume.of(view, first, pod)) {
+            @Nullable VolumeState volume = data.volume();
+            if (volume != null
+                    && volume.copies() instanceof Listed listed
+                    && !first.volume().opaque()) {
+                for (VolumeState.Copy copy : listed.copies()) {
+                    if (isNeeded(listed, copy.node(), DataVolume.needed(first.volume(), listed))) {
+                        needing.computeIfAbsent(copy.node(), _ -> new ArrayList<>()).add(pod);
+                    }
+                }
+            }
+        }
+    }
+
+    private boolean isNeeded(Listed listed, String node, int needed) {
+        long others =
+                listed.current().filter(on -> !on.equals(node) && isReady(on)).distinct().count();
+        return others < needed && (listed.hasCurrent(node) || listed.mayHaveCurrent(node));
+    }
+
+    private boolean isReady(String name) {
+        int id = view.nodeId(name);
+        @Nullable NodeState node = id < 0 ? null : view.node(id);
+        return node != null && node.ready();
+    }
+
+    /**
+     * Whether the databases can do without the copies on a node.
+     *
+     * @param evicted the pods that go at the same time
+     * @param asked the policies to ask, by {@code namespace/name}
+     */
+    Answer without(String node, List<PodState> evicted, Predicate<String> asked, Instant now) {
+        List<PodState> hit = needing.getOrDefault(node, List.of());
+        ClusterView drained = view;
+        for (PodState pod : evicted) {
+            if (!hit.isEmpty() && !hit.contains(pod)) {
+                drained = drained.apply(new Change.PodPut(pod.with(down -> down.ready = false)));
+            }
+        }
+        Map<String, PolicyMembers> policies = new TreeMap<>();
+        for (PodState pod : hit) {
+            drained.policiesOf(pod).forEach(policy -> policies.put(policy.policy().key(), policy));
+        }
+        policies.keySet().removeIf(asked.negate());
+        if (policies.isEmpty()) {
+            return new Answer(Result.ALLOWED, List.of(), List.of());
+        }
+        Answer answer = Eviction.ofStorage(drained, policies.values(), node, now);
+        List<Reason> reasons =
+                answer.reasons().stream()
+                        .map(reason ->
+                                Reason.of(
+                                        reason.code(),
+                                        "without the copies of volumes on %s, %s"
+                                                .formatted(node, reason.message()),
+                                        "have the storage system copy them to another node first"))
+                        .toList();
+        return new Answer(answer.result(), reasons, answer.warnings());
+    }
+
+    /** The view after the copies on a node are gone. */
+    ClusterView after(String node) {
+        List<DataVolume> volumes = new ArrayList<>();
+        view.forEachPod(pod -> volumes.addAll(DataVolume.allOf(view, pod)));
+        ClusterView after = view;
+        for (DataVolume data : volumes) {
+            @Nullable VolumeState volume = data.volume();
+            if (volume != null && volume.copies() instanceof Listed listed) {
+                List<VolumeState.Copy> rest = new ArrayList<>(listed.copies());
+                if (rest.removeIf(copy -> copy.node().equals(node))) {
+                    Listed fewer = new Listed(rest, listed.wanted(), listed.usable(), listed.source());
+                    VolumeState left =
+                            new VolumeState(volume.name(), volume.affinity(), fewer, volume.driver());
+                    after = after.apply(new Change.VolumePut(left));
+                }
+            }
+        }
+        return after;
+    }
+}
