@@ -10,6 +10,7 @@ import dev.holdfast.eviction.Eviction;
 import dev.holdfast.policy.Amount;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.PodState;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -100,5 +101,18 @@ final class DrainCheckTest {
                         .replicated("db-0", Amount.Word.One, "a1", "b1");
 
         assertThat(drain(cluster, "a1")).isEqualTo(Eviction.Result.ALLOWED);
+    }
+
+    @Test
+    void aDeploymentWhosePodsShareFilesIsNoDatabase() {
+        SmallCluster cluster = two().nodes("d1");
+        for (String node : List.of("c1", "d1")) {
+            cluster.pod("web-" + node, Optional.of(node), Map.of(), List.of("uploads"))
+                    .change(
+                            "web-" + node,
+                            pod -> pod.owner = Optional.of(new PodState.Owner("ReplicaSet", "web")));
+        }
+
+        assertThat(drain(cluster, "d1")).isEqualTo(Eviction.Result.ALLOWED);
     }
 }

@@ -46,8 +46,16 @@ final class NeedsReader {
 
     private NeedsReader() {}
 
-    static PodNeeds read(Field spec) {
+    /**
+     * @param unclaimed whether the pod is of a StatefulSet and has no claim for its data
+     */
+    static PodNeeds read(Field spec, boolean unclaimed) {
         List<String> notModelled = notModelled(spec);
+        if (unclaimed
+                && spec.at("volumes").items().stream().anyMatch(one -> isHostData(spec, one))) {
+            // By these words dry runs know a pod that may be of a database.
+            notModelled.add("its data in a hostPath");
+        }
         List<PodNeeds.Apart> apart = new ArrayList<>();
         for (Field term : spec.at("affinity").at("podAntiAffinity").at(REQUIRED).items()) {
             Optional<PodNeeds.Apart> read = apart(term);
@@ -119,5 +127,19 @@ final class NeedsReader {
         return containers.items().stream()
                 .flatMap(container -> container.at("ports").items().stream())
                 .anyMatch(port -> port.at("hostPort").number(0) != 0);
+    }
+
+    /** Whether a volume is a place on the node where the pod may write data. */
+    private static boolean isHostData(Field spec, Field volume) {
+        Field path = volume.at("hostPath");
+        if (!path.isPresent() || path.at("type").text().equals("Socket")) {
+            return false;
+        }
+        List<Field> mounts =
+                spec.at("containers").items().stream()
+                        .flatMap(container -> container.at("volumeMounts").items().stream())
+                        .filter(mount -> mount.at("name").text().equals(volume.at("name").text()))
+                        .toList();
+        return mounts.isEmpty() || mounts.stream().anyMatch(mount -> !mount.at("readOnly").flag());
     }
 }

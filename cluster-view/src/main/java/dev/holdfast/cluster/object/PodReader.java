@@ -34,12 +34,15 @@ final class PodReader {
         Field status = pod.at("status");
         Field ready = Metadata.condition(pod, "Ready");
         Optional<String> node = spec.at("nodeName").nonEmptyText();
+        Optional<PodState.Owner> owner = owner(metadata);
+        boolean stateful = owner.filter(set -> set.kind().equals("StatefulSet")).isPresent();
+        List<PodState.Mount> mounts = mounts(spec, name);
         return new PodState(
                 namespace,
                 name,
                 metadata.at("uid").text(),
                 metadata.at("labels").texts(),
-                owner(metadata),
+                owner,
                 node,
                 node.isPresent() ? Optional.empty() : status.at("nominatedNodeName").nonEmptyText(),
                 Metadata.isTrue(ready),
@@ -47,11 +50,11 @@ final class PodReader {
                 Metadata.seconds(metadata.at("creationTimestamp")),
                 metadata.at("deletionTimestamp").isPresent(),
                 FINISHED.contains(status.at("phase").text()),
-                mounts(spec, name),
+                mounts,
                 constraints(spec),
                 isRefused(Metadata.condition(pod, "PodScheduled")),
                 isMarked(spec),
-                NeedsReader.read(spec));
+                NeedsReader.read(spec, stateful && mounts.isEmpty()));
     }
 
     /** Whether kube-scheduler asks Holdfast about the pod. */

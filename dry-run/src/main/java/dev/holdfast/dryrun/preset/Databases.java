@@ -28,8 +28,8 @@ import java.util.stream.Collectors;
  *
  * @param view with a policy for each database that a preset knows
  * @param known the databases that presets know, by the keys of their policies
- * @param unknown StatefulSets, and sets of pods like them, with volumes that neither a policy nor a
- *     preset knows, {@code namespace/name}
+ * @param unknown sets of pods, and single pods, with volumes that neither a policy nor a preset
+ *     knows, {@code namespace/name}
  */
 public record Databases(ClusterView view, Map<String, Known> known, List<String> unknown) {
     public Databases {
@@ -56,7 +56,7 @@ public record Databases(ClusterView view, Map<String, Known> known, List<String>
 
     /** A cluster that is judged by its own policies only. */
     public static Databases without(ClusterView view) {
-        return new Databases(view, Map.of(), unknown(view));
+        return new Databases(view, Map.of(), UnknownData.in(view));
     }
 
     /**
@@ -75,7 +75,7 @@ public record Databases(ClusterView view, Map<String, Known> known, List<String>
                 known.put(policy.key(), database.get());
             }
         }
-        return new Databases(judged, known, unknown(judged));
+        return new Databases(judged, known, UnknownData.in(judged));
     }
 
     /** The kinds of resources that say more about the databases that no policy covers. */
@@ -98,7 +98,7 @@ public record Databases(ClusterView view, Map<String, Known> known, List<String>
     }
 
     /** Whether the pod may be a member, and no policy says of what. */
-    private static boolean isOpen(ClusterView view, PodState pod) {
+    static boolean isOpen(ClusterView view, PodState pod) {
         return PolicyMembers.counts(pod) && view.policiesOf(pod).isEmpty();
     }
 
@@ -196,24 +196,9 @@ public record Databases(ClusterView view, Map<String, Known> known, List<String>
         return sizes.values().stream().mapToInt(Integer::intValue).max().orElse(0);
     }
 
-    private static List<String> unknown(ClusterView view) {
-        TreeSet<String> unknown = new TreeSet<>();
-        view.forEachPod(pod -> {
-            if (isOpen(view, pod) && !pod.claims().isEmpty()) {
-                pod.owner()
-                        .filter(owner -> !owner.kind().equals("ReplicaSet"))
-                        .ifPresent(owner -> unknown.add(pod.namespace() + "/" + owner.name()));
-            }
-        });
-        return List.copyOf(unknown);
-    }
-
     /** Whether the pod is of a set in {@link #unknown}. */
     public boolean mayBeMember(PodState pod) {
-        return isOpen(view, pod)
-                && pod.owner()
-                        .filter(owner -> unknown.contains(pod.namespace() + "/" + owner.name()))
-                        .isPresent();
+        return isOpen(view, pod) && unknown.contains(UnknownData.nameOf(pod));
     }
 
     /** What is said of a pod that a preset judges; empty where a policy covers it, or nothing. */

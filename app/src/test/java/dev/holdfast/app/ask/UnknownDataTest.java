@@ -1,0 +1,57 @@
+package dev.holdfast.app.ask;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.app.Run;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Which pods without a policy make the drain of their node unknown. */
+final class UnknownDataTest {
+    private static final String STATE =
+            """
+            apiVersion: v1
+            kind: List
+            items:
+            - {apiVersion: v1, kind: Node, metadata: {name: a1}}
+            - {apiVersion: v1, kind: Node, metadata: {name: b1}}
+            - apiVersion: v1
+              kind: Pod
+              metadata:
+                name: some-0
+                namespace: kube-system
+                ownerReferences: [{kind: OWNER, name: some}]
+              spec:
+                nodeName: a1
+                containers: [{name: c, volumeMounts: [{name: data}, {name: time, readOnly: true}]}]
+                volumes: [{name: VOLUME}]
+            """;
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    ReplicaSet, controller: true  | data, persistentVolumeClaim: {claimName: c} | 2
+                    Nobody                        | data, persistentVolumeClaim: {claimName: c} | 2
+                    StatefulSet, controller: true | data, hostPath: {path: /data}               | 2
+                    StatefulSet, controller: true | time, hostPath: {path: /etc/localtime}      | 0
+                    ReplicaSet, controller: true  | data, hostPath: {path: /var/log}            | 0
+                    ReplicaSet, controller: true  | data, ephemeral: {volumeClaimTemplate: {}}  | 0
+                    """)
+    void onlyTheNodeOfThePodIsInDoubt(String owner, String volume, int exitCode, @TempDir Path folder)
+            throws IOException {
+        Path file = folder.resolve("state.yaml");
+        Files.writeString(file, STATE.replace("OWNER", owner).replace("VOLUME", volume));
+
+        Run there = Run.of("drain-check", "a1", "--state", file.toString());
+
+        assertThat(there.exitCode()).as(there.out() + there.err()).isEqualTo(exitCode);
+        assertThat(Run.of("drain-check", "b1", "--state", file.toString()).exitCode()).isZero();
+    }
+}
