@@ -9,6 +9,7 @@ import dev.holdfast.dryrun.PlacementReview.Result;
 import dev.holdfast.dryrun.PlacementReview.Spec;
 import dev.holdfast.dryrun.advice.Budget;
 import dev.holdfast.dryrun.preset.Databases;
+import dev.holdfast.dryrun.preset.EmptySets;
 import dev.holdfast.dryrun.whatif.WhatIf;
 import dev.holdfast.eviction.Eviction;
 import dev.holdfast.eviction.ScaleDown;
@@ -144,7 +145,15 @@ final class PlacementAnswer {
         ClusterView view = databases.view();
         Set<String> policies = new TreeSet<>();
         Set<String> open = new TreeSet<>();
-        view.forEachPod(pod -> {
+        List<PodState> pods = new ArrayList<>();
+        view.forEachPod(pods::add);
+        for (OwnerState set : EmptySets.of(view)) {
+            pods.add(set.pod(0));
+            if (!scope.lost().isEmpty()) {
+                doubt(databases, scope, set.pod(0));
+            }
+        }
+        for (PodState pod : pods) {
             if (scope.has(pod)) {
                 // A policy without a role for the pod has no goal for its data.
                 List<PolicyMembers> covering =
@@ -159,7 +168,7 @@ final class PlacementAnswer {
                     open.add(pod.key());
                 }
             }
-        });
+        }
         if (policies.isEmpty() || !open.isEmpty()) {
             findings.add(
                     false,

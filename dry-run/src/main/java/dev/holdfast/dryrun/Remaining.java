@@ -1,5 +1,6 @@
 package dev.holdfast.dryrun;
 
+import dev.holdfast.dryrun.preset.EmptySets;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.policy.Goal;
@@ -20,7 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
@@ -43,7 +44,7 @@ enum Remaining {
     }
 
     /**
-     * What is left of some databases after a loss, as far as their roles have members.
+     * What is left of some databases after a loss, as far as their roles are in use.
      *
      * @param lose the domains that are lost, each with its value behind a {@code =}
      * @param view without them
@@ -60,7 +61,7 @@ enum Remaining {
             if (policies.contains(policy.policy().key())) {
                 left.put(
                         policy.policy().key(),
-                        after.of(asked, policy, role -> !role.all().isEmpty()));
+                        after.of(asked, policy, role -> EmptySets.isInUse(asked, policy, role)));
             }
         }
         return left;
@@ -87,9 +88,9 @@ enum Remaining {
         return of(view, policy, _ -> true);
     }
 
-    private Health of(ClusterView view, PolicyMembers policy, Predicate<RoleMembers> roles) {
+    private Health of(ClusterView view, PolicyMembers policy, IntPredicate roles) {
         return IntStream.range(0, policy.roles().size())
-                .filter(role -> roles.test(policy.roles().get(role)))
+                .filter(roles)
                 .mapToObj(role -> {
                     List<GoalReport> goals = Survival.goals(view, policy, role);
                     return Health.of(goals.get(NOW.goal), goals.get(goal), isPartly(policy, role));

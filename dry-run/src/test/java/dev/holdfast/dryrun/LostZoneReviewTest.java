@@ -69,4 +69,19 @@ final class LostZoneReviewTest extends Planned {
 
         assertThat(status.summary()).startsWith("No: db/db does not work without zone a.");
     }
+
+    @Test
+    void aDatabaseWhosePodsAreAllGoneDoesNotWork() {
+        cluster.put(set(3, ONE_CPU));
+        Spec all =
+                new Spec(
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        List.of(),
+                        List.of("zone=a"));
+
+        assertThat(answer(all).summary()).isEqualTo("No: db/db does not work without zone a.");
+    }
 }

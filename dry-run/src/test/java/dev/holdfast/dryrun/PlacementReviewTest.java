@@ -41,7 +41,7 @@ final class PlacementReviewTest extends Planned {
 
     @Test
     void whatIsNotLookedAtMakesAYesUnknown() {
-        PodNeeds ports = PodNeeds.NONE.butNotModelled(List.of("its host ports"));
+        PodNeeds ports = new PodNeeds(Map.of(), List.of(), List.of("its host ports"), false);
 
         Status status = answer(NOTHING, set(3, ports));
 

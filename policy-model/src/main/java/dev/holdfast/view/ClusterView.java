@@ -148,6 +148,11 @@ public final class ClusterView {
         parts.owners.valuesOf(namespace).forEach(consumer);
     }
 
+    /** Every StatefulSet of every namespace, in no order. */
+    public void forEachOwner(Consumer<OwnerState> consumer) {
+        parts.owners.forEach(consumer);
+    }
+
     /** Every pod of a namespace, in no order. */
     public void forEachPod(String namespace, Consumer<PodState> consumer) {
         parts.pods.valuesOf(namespace).forEach(consumer);

@@ -28,11 +28,6 @@ public record PodNeeds(
         notModelled = List.copyOf(notModelled);
     }
 
-    /** The same with other fields that are not followed. */
-    public PodNeeds butNotModelled(List<String> fields) {
-        return new PodNeeds(requests, apart, fields, mayPreempt);
-    }
-
     /**
      * Pods that must not be in the same domain (core/v1 PodAffinityTerm).
      *

@@ -4,6 +4,7 @@ import dev.holdfast.policy.Role;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.OwnerState;
+import dev.holdfast.view.PodNeeds;
 import dev.holdfast.view.PodState;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -48,7 +49,8 @@ final class OwnerReader {
                 spec.at("ordinals").at("start").number(0),
                 template.with(pod -> {
                     pod.claims = mounts;
-                    pod.needs = template.needs().butNotModelled(notModelled);
+                    PodNeeds needs = template.needs();
+                    pod.needs = new PodNeeds(needs.requests(), needs.apart(), notModelled, needs.mayPreempt());
                 }),
                 claims,
                 parked(set));

@@ -67,8 +67,9 @@ public record Databases(ClusterView view, Map<String, Known> known, List<String>
     public static Databases of(ClusterView view, List<Preset> presets, Resources resources) {
         ClusterView judged = view;
         Map<String, Known> known = new TreeMap<>();
-        for (Candidate candidate : candidates(view, presets).values()) {
-            Optional<Known> database = candidate.size(view, resources);
+        ClusterView filled = EmptySets.filled(view);
+        for (Candidate candidate : candidates(filled, presets).values()) {
+            Optional<Known> database = candidate.size(filled, resources);
             if (database.isPresent()) {
                 DataPlacementPolicy policy = candidate.preset().decoded(database.get().document());
                 judged = judged.apply(new Change.PolicyPut(policy));
@@ -80,7 +81,7 @@ public record Databases(ClusterView view, Map<String, Known> known, List<String>
 
     /** The kinds of resources that say more about the databases that no policy covers. */
     public static Set<Preset.Resource> resources(ClusterView view, List<Preset> presets) {
-        return candidates(view, presets).values().stream()
+        return candidates(EmptySets.filled(view), presets).values().stream()
                 .flatMap(candidate -> candidate.preset().resource().stream())
                 .collect(Collectors.toSet());
     }

@@ -2,6 +2,7 @@ package dev.holdfast.dryrun.preset;
 
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -27,12 +28,15 @@ final class UnknownData {
                 }
             }
         });
+        List<PodState> pods = new ArrayList<>();
+        view.forEachPod(pods::add);
+        EmptySets.of(view).forEach(set -> pods.add(set.pod(0)));
         Set<String> names = new TreeSet<>();
-        view.forEachPod(pod -> {
+        for (PodState pod : pods) {
             if (Databases.isOpen(view, pod) && mayKeepData(pod, usedOn)) {
                 names.add(nameOf(pod));
             }
-        });
+        }
         return List.copyOf(names);
     }
 

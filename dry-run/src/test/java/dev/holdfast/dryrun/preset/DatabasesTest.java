@@ -438,4 +438,13 @@ final class DatabasesTest {
                 .hasMessageContaining("own.yaml")
                 .hasMessageContaining("spec.roles[0].replication.factors");
     }
+
+    @Test
+    void aStatefulSetWithoutPodsIsStillADatabaseUnlessItIsToHaveNone() {
+        ClusterView down = nodes().owner("dc1", 3, CASSANDRA).view();
+        ClusterView off = nodes().owner("dc1", 0, CASSANDRA).view();
+
+        assertThat(Databases.of(down, Presets.builtIn(), Resources.NONE).known()).hasSize(1);
+        assertThat(Databases.of(off, Presets.builtIn(), Resources.NONE).known()).isEmpty();
+    }
 }
