@@ -18,6 +18,7 @@ import java.util.TreeSet;
 final class Findings {
     private final Set<String> against = new LinkedHashSet<>();
     private final Set<String> unknown = new LinkedHashSet<>();
+    private final List<String> outages = new ArrayList<>();
     private final List<String> next = new ArrayList<>();
     private final List<String> nextIfUnknown = new ArrayList<>();
     private final Set<String> notModelled = new TreeSet<>();
@@ -77,12 +78,21 @@ final class Findings {
      *
      * @param policy {@code namespace/name}
      * @param lose the domains that are lost
+     * @param stuck its members that wait for a node already, or would find none
      */
-    void judge(String policy, Health left, List<String> lose) {
+    void judge(String policy, Health left, List<String> lose, Set<String> stuck) {
         if (left.result() == PolicyStatus.Result.UNKNOWN) {
             add(false, policy + " without " + named(lose) + ": " + left.text(), Optional.empty());
         } else if (left.result() == PolicyStatus.Result.FAIL) {
             add(true, policy + " does not work without " + named(lose), Optional.empty());
+        } else if (left.failover() && !stuck.isEmpty()) {
+            add(
+                    false,
+                    "%s without %s: %s, and %s may find no node"
+                            .formatted(policy, named(lose), left.text(), String.join(", ", stuck)),
+                    Optional.empty());
+        } else if (!left.lost().isEmpty()) {
+            outages.add("in " + policy + " " + left.text());
         }
     }
 
@@ -150,8 +160,12 @@ final class Findings {
         return String.join(" and ", lose).replace('=', ' ');
     }
 
-    private static String yes(
+    private String yes(
             String who, List<String> lose, List<Member> members, List<GoalChange> goals) {
+        if (!outages.isEmpty()) {
+            return "%s keeps what its policy asks for without %s, but %s"
+                    .formatted(who, named(lose), String.join("; ", outages));
+        }
         if (!lose.isEmpty()) {
             return who + " works without " + named(lose);
         }

@@ -297,7 +297,7 @@ final class PlacementAnswer {
                         .anyMatch(policy -> policies.contains(policy.policy().key()));
     }
 
-    /** Says where the members of lost nodes could start; the verdict does not depend on that. */
+    /** Says where the members of lost nodes could start. Only a failover depends on that. */
     private void replace(Databases databases, ClusterView view, Scope scope, Set<String> policies) {
         ClusterView open = view;
         List<PodState> ours = new ArrayList<>();
@@ -345,7 +345,7 @@ final class PlacementAnswer {
             }
         } else {
             Remaining.after(spec.lose(), after, policies)
-                    .forEach((policy, health) -> findings.judge(policy, health, spec.lose()));
+                    .forEach((policy, health) -> findings.judge(policy, health, spec.lose(), stuck(after, policy)));
         }
         if (scope.isEverything() && !situation.everyPod()) {
             findings.add(
@@ -367,6 +367,21 @@ final class PlacementAnswer {
                                         + ": "
                                         + known.getValue().basis().sentences())
                         .toList());
+    }
+
+    /** The members of a policy that a failover cannot count on. */
+    private Set<String> stuck(ClusterView view, String policy) {
+        Set<String> stuck = new TreeSet<>();
+        view.forEachPod(
+                policy.substring(0, policy.indexOf('/')),
+                pod -> {
+                    @Nullable Member member = members.get(pod.key());
+                    if ((pod.isPending() || (member != null && member.change() == Move.NONE))
+                            && isMember(view, Set.of(policy), pod)) {
+                        stuck.add(pod.key());
+                    }
+                });
+        return stuck;
     }
 
     /** What would help the first role with a goal that fails. */

@@ -84,4 +84,24 @@ final class LostZoneReviewTest extends Planned {
 
         assertThat(answer(all).summary()).isEqualTo("No: db/db does not work without zone a.");
     }
+
+    @Test
+    void aFailoverIsAnOutageAndNeedsANode() {
+        cluster.put(new Change.PolicyGone("db", "db"))
+                .enforce("replication: {factor: 1}")
+                .db("db-0@a1")
+                .zonal("db-0", "a");
+        Spec lost = spec(Optional.empty(), List.of(), List.of("node=a1"));
+
+        assertThat(answer(lost).summary())
+                .startsWith("Yes: db/db keeps what its policy asks for without node a1, but")
+                .endsWith("until its members have restarted elsewhere.");
+
+        cluster.change("db-0", pod -> pod.needs = requesting(Map.of("cpu", 5000L)));
+        assertThat(answer(lost).summary()).startsWith("Unknown").contains("db-0 may find no node");
+
+        cluster.change("db-0", pod -> pod.needs = ONE_CPU);
+        cluster.change("db-0", pod -> pod.node = Optional.empty());
+        assertThat(answer(lost).summary()).startsWith("Unknown").contains("db-0 may find no node");
+    }
 }
