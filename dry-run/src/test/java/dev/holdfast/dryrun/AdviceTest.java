@@ -12,6 +12,7 @@ import dev.holdfast.dryrun.advice.Removal;
 import dev.holdfast.dryrun.advice.Suggestion;
 import dev.holdfast.dryrun.advice.Suggestion.Kind;
 import dev.holdfast.testkit.SmallCluster;
+import dev.holdfast.view.Change;
 import dev.holdfast.view.PodState;
 import java.time.Duration;
 import java.util.List;
@@ -213,5 +214,18 @@ final class AdviceTest {
 
         assertThat(advice(cluster).redundant()).isEmpty();
         assertThat(advice(cluster).removal()).hasSize(3).noneMatch(Removal::isRedundant);
+    }
+
+    @Test
+    void aMissingMemberStartsWhereItsVolumeIs() {
+        SmallCluster cluster =
+                withRole(THREE)
+                        .nodes("a1", "b1", "c1", "c2")
+                        .db("db-0@a1", "db-1@b1", "db-2@c2")
+                        .local("db-0", "a1")
+                        .local("db-2", "c2")
+                        .put(new Change.PodGone("db", "db-2"));
+
+        assertThat(first(cluster).text()).isEqualTo("start db-2 on c2 (zone c)");
     }
 }

@@ -8,12 +8,14 @@ import dev.holdfast.status.Survival;
 import dev.holdfast.status.Survival.GoalReport;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.OwnerState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.RoleMembers;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A role in a changed cluster, and what its goals come to there.
@@ -85,10 +87,35 @@ record Trial(
         List<PodState> members = role().membersOf(group);
         for (PodState missing : ExpectedMembers.of(view, policy, roleIndex)) {
             if (role().groupOf(missing).filter(group::equals).isPresent()) {
-                members.add(missing);
+                members.add(withClaims(missing));
             }
         }
         members.sort(Comparator.comparing(PodState::name));
         return members;
+    }
+
+    /** A missing member comes back with the volumes that it left, and only where they are. */
+    private PodState withClaims(PodState missing) {
+        @Nullable OwnerState set =
+                view.owner(missing.namespace(), missing.owner().map(PodState.Owner::name).orElse(""));
+        List<PodState.Mount> mounts = new ArrayList<>();
+        if (set != null) {
+            mounts.addAll(set.pod(missing.ordinal().orElse(0) - set.firstOrdinal()).claims());
+            mounts.removeIf(mount -> view.claim(missing.namespace(), mount.claim()) == null);
+        } else {
+            // Its claims are named as those of the others, or it is known by the name of one.
+            role().all().forEach((name, other) -> {
+                for (PodState.Mount mount : other.claims()) {
+                    String claim = mount.claim().replace(name, missing.name());
+                    if (view.claim(missing.namespace(), claim) != null && !claim.equals(mount.claim())) {
+                        mounts.add(new PodState.Mount(mount.volume(), claim));
+                    }
+                }
+            });
+            if (mounts.isEmpty() && view.claim(missing.namespace(), missing.name()) != null) {
+                mounts.add(new PodState.Mount("data", missing.name()));
+            }
+        }
+        return missing.with(pod -> pod.claims = mounts.stream().distinct().toList());
     }
 }
