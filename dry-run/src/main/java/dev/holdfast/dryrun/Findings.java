@@ -17,6 +17,7 @@ import java.util.TreeSet;
 /** Collects what speaks against a yes while a {@link PlacementReview} is answered. */
 final class Findings {
     private final Set<String> against = new LinkedHashSet<>();
+    private final Set<String> already = new LinkedHashSet<>();
     private final Set<String> unknown = new LinkedHashSet<>();
     private final List<String> outages = new ArrayList<>();
     private final List<String> next = new ArrayList<>();
@@ -69,7 +70,13 @@ final class Findings {
                     "`" + goal.goal() + "` of " + goal.policy() + ": " + after.because(),
                     Optional.empty());
         } else if (after.result() == PolicyStatus.Result.FAIL) {
-            add(true, after.because(), Optional.empty());
+            if (goal.before().filter(after::equals).isPresent()) {
+                already.add(
+                        "`%s` of %s fails already: %s"
+                                .formatted(goal.goal(), goal.policy(), after.because()));
+            } else {
+                add(true, after.because(), Optional.empty());
+            }
         }
     }
 
@@ -98,7 +105,7 @@ final class Findings {
 
     /** Whether a goal or a member makes the answer no. */
     boolean isNo() {
-        return !against.isEmpty();
+        return !against.isEmpty() || !already.isEmpty();
     }
 
     /**
@@ -116,6 +123,8 @@ final class Findings {
             List<String> databases) {
         List<String> all = new ArrayList<>(databases);
         all.addAll(assumed);
+        // What the change would break comes first.
+        against.addAll(already);
         if (!notModelled.isEmpty()) {
             unknown.add("not looked at: " + String.join(", ", notModelled));
         }

@@ -24,4 +24,11 @@ final class DrainReviewTest extends Planned {
         assertThat(drain("b1")).startsWith("Yes");
         assertThat(drain("b1", "c1")).startsWith("No").contains("the copies of volumes on c1");
     }
+
+    @Test
+    void aGoalThatFailsAlreadyIsNotBlamedOnTheDrain() {
+        cluster.db("db-0@a1", "db-1@a2", "db-2@b1");
+
+        assertThat(drain("c1")).startsWith("No: `lose 1 zone` of db/db fails already: without zone a");
+    }
 }
