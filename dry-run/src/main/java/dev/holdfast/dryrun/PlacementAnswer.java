@@ -169,7 +169,12 @@ final class PlacementAnswer {
                 }
             }
         }
-        if (policies.isEmpty() || !open.isEmpty()) {
+        if (!scope.sets().isEmpty() && pods.stream().noneMatch(scope::has)) {
+            findings.add(
+                    false,
+                    scope.who() + " has no member to judge with 0 replicas",
+                    Optional.of("ask with 1 replica or more"));
+        } else if (policies.isEmpty() || !open.isEmpty()) {
             findings.add(
                     false,
                     "no policy and no preset says what the data of "

@@ -148,6 +148,12 @@ final class PlacementReviewTest extends Planned {
     }
 
     @Test
+    void noReplicasAreNotTakenForNoPolicy() {
+        assertThat(answer(NOTHING, set(0, ONE_CPU)).summary())
+                .isEqualTo("Unknown: db/db has no member to judge with 0 replicas.");
+    }
+
+    @Test
     void withoutAPolicyNothingIsPromised() {
         cluster.put(new Change.PolicyGone("db", "db"));
 
