@@ -113,7 +113,12 @@ public record DrainCheck(Subject subject, Answer answer, List<String> notes, Lin
     }
 
     private static DrainCheck ofNode(
-            Databases databases, String node, List<PodState> pods, NeededCopies copies, Instant now, Lint findings) {
+            Databases databases,
+            String node,
+            List<PodState> pods,
+            NeededCopies copies,
+            Instant now,
+            Lint findings) {
         Answer answer = Eviction.together(databases.view(), pods, now);
         if (answer.result() != Result.REFUSED) {
             Answer storage = copies.without(node, pods, _ -> true, now);

@@ -78,7 +78,8 @@ final class Goals {
         for (PolicyMembers policy : found) {
             for (int role = 0; role < policy.roles().size(); role++) {
                 RoleMembers members = policy.roles().get(role);
-                if (policies.contains(policy.policy().key()) && EmptySets.isInUse(view, policy, role)) {
+                if (policies.contains(policy.policy().key())
+                        && EmptySets.isInUse(view, policy, role)) {
                     for (GoalReport goal : Survival.goals(view, policy, role)) {
                         outcomes.put(
                                 new Key(

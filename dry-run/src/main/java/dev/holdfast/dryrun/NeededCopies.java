@@ -111,9 +111,11 @@ final class NeededCopies {
             if (volume != null && volume.copies() instanceof Listed listed) {
                 List<VolumeState.Copy> rest = new ArrayList<>(listed.copies());
                 if (rest.removeIf(copy -> copy.node().equals(node))) {
-                    Listed fewer = new Listed(rest, listed.wanted(), listed.usable(), listed.source());
+                    Listed fewer =
+                            new Listed(rest, listed.wanted(), listed.usable(), listed.source());
                     VolumeState left =
-                            new VolumeState(volume.name(), volume.affinity(), fewer, volume.driver());
+                            new VolumeState(
+                                    volume.name(), volume.affinity(), fewer, volume.driver());
                     after = after.apply(new Change.VolumePut(left));
                 }
             }

@@ -350,7 +350,8 @@ final class PlacementAnswer {
             }
         } else {
             Remaining.after(spec.lose(), after, policies)
-                    .forEach((policy, health) -> findings.judge(policy, health, spec.lose(), stuck(after, policy)));
+                    .forEach((policy, health) ->
+                            findings.judge(policy, health, spec.lose(), stuck(after, policy)));
         }
         if (scope.isEverything() && !situation.everyPod()) {
             findings.add(

@@ -110,7 +110,9 @@ final class DrainCheckTest {
             cluster.pod("web-" + node, Optional.of(node), Map.of(), List.of("uploads"))
                     .change(
                             "web-" + node,
-                            pod -> pod.owner = Optional.of(new PodState.Owner("ReplicaSet", "web")));
+                            pod ->
+                                    pod.owner =
+                                            Optional.of(new PodState.Owner("ReplicaSet", "web")));
         }
 
         assertThat(drain(cluster, "d1")).isEqualTo(Eviction.Result.ALLOWED);

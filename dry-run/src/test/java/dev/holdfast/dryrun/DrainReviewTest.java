@@ -29,6 +29,7 @@ final class DrainReviewTest extends Planned {
     void aGoalThatFailsAlreadyIsNotBlamedOnTheDrain() {
         cluster.db("db-0@a1", "db-1@a2", "db-2@b1");
 
-        assertThat(drain("c1")).startsWith("No: `lose 1 zone` of db/db fails already: without zone a");
+        assertThat(drain("c1"))
+                .startsWith("No: `lose 1 zone` of db/db fails already: without zone a");
     }
 }

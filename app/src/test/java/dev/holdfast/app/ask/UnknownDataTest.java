@@ -6,7 +6,6 @@ import dev.holdfast.app.Run;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -44,8 +43,8 @@ final class UnknownDataTest {
                     ReplicaSet, controller: true  | data, hostPath: {path: /var/log}            | 0
                     ReplicaSet, controller: true  | data, ephemeral: {volumeClaimTemplate: {}}  | 0
                     """)
-    void onlyTheNodeOfThePodIsInDoubt(String owner, String volume, int exitCode, @TempDir Path folder)
-            throws IOException {
+    void onlyTheNodeOfThePodIsInDoubt(
+            String owner, String volume, int exitCode, @TempDir Path folder) throws IOException {
         Path file = folder.resolve("state.yaml");
         Files.writeString(file, STATE.replace("OWNER", owner).replace("VOLUME", volume));
 

@@ -50,7 +50,12 @@ final class OwnerReader {
                 template.with(pod -> {
                     pod.claims = mounts;
                     PodNeeds needs = template.needs();
-                    pod.needs = new PodNeeds(needs.requests(), needs.apart(), notModelled, needs.mayPreempt());
+                    pod.needs =
+                            new PodNeeds(
+                                    needs.requests(),
+                                    needs.apart(),
+                                    notModelled,
+                                    needs.mayPreempt());
                 }),
                 claims,
                 parked(set));

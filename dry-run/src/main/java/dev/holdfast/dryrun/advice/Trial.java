@@ -97,21 +97,24 @@ record Trial(
     /** A missing member comes back with the volumes that it left, and only where they are. */
     private PodState withClaims(PodState missing) {
         @Nullable OwnerState set =
-                view.owner(missing.namespace(), missing.owner().map(PodState.Owner::name).orElse(""));
+                view.owner(
+                        missing.namespace(), missing.owner().map(PodState.Owner::name).orElse(""));
         List<PodState.Mount> mounts = new ArrayList<>();
         if (set != null) {
             mounts.addAll(set.pod(missing.ordinal().orElse(0) - set.firstOrdinal()).claims());
             mounts.removeIf(mount -> view.claim(missing.namespace(), mount.claim()) == null);
         } else {
             // Its claims are named as those of the others, or it is known by the name of one.
-            role().all().forEach((name, other) -> {
-                for (PodState.Mount mount : other.claims()) {
-                    String claim = mount.claim().replace(name, missing.name());
-                    if (view.claim(missing.namespace(), claim) != null && !claim.equals(mount.claim())) {
-                        mounts.add(new PodState.Mount(mount.volume(), claim));
-                    }
-                }
-            });
+            role().all()
+                    .forEach((name, other) -> {
+                        for (PodState.Mount mount : other.claims()) {
+                            String claim = mount.claim().replace(name, missing.name());
+                            if (view.claim(missing.namespace(), claim) != null
+                                    && !claim.equals(mount.claim())) {
+                                mounts.add(new PodState.Mount(mount.volume(), claim));
+                            }
+                        }
+                    });
             if (mounts.isEmpty() && view.claim(missing.namespace(), missing.name()) != null) {
                 mounts.add(new PodState.Mount("data", missing.name()));
             }

@@ -26,7 +26,9 @@ public final class EmptySets {
         });
         view.forEachPod(pod -> {
             int dash = pod.name().lastIndexOf('-');
-            if (!pod.finished() && dash > 0 && (pod.owner().isEmpty() || pod.ordinal().isPresent())) {
+            if (!pod.finished()
+                    && dash > 0
+                    && (pod.owner().isEmpty() || pod.ordinal().isPresent())) {
                 sets.remove(pod.namespace() + "/" + pod.name().substring(0, dash));
             }
         });

@@ -23,7 +23,8 @@ final class UnknownData {
         view.forEachPod(pod -> {
             if (pod.ready() && !pod.terminating()) {
                 for (PodState.Mount mount : pod.claims()) {
-                    Set<String> nodes = usedOn.computeIfAbsent(key(pod, mount), _ -> new HashSet<>());
+                    Set<String> nodes =
+                            usedOn.computeIfAbsent(key(pod, mount), _ -> new HashSet<>());
                     pod.node().ifPresent(nodes::add);
                 }
             }
