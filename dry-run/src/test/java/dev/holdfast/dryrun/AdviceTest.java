@@ -228,4 +228,17 @@ final class AdviceTest {
 
         assertThat(first(cluster).text()).isEqualTo("start db-2 on c2 (zone c)");
     }
+
+    @Test
+    void membersThatHelpOnlyTogetherStartTogether() {
+        SmallCluster cluster =
+                withRole("replication: {factor: 5}, " + LOSE_ZONE)
+                        .nodes("a1", "b1", "b2", "c1", "c2")
+                        .db("db-0@a1", "db-1@b1", "db-2@c1", "db-3", "db-4")
+                        .local("db-3", "b2")
+                        .local("db-4", "c2");
+
+        assertThat(first(cluster).text())
+                .isEqualTo("start db-3 on b2 (zone b), start db-4 on c2 (zone c)");
+    }
 }

@@ -37,11 +37,33 @@ final class MemberChanges {
     Stream<Option> of(Trial trial, int goal) {
         List<PodState> members = trial.failing(goal);
         return Stream.concat(
-                members.stream().flatMap(pod -> start(trial, pod).stream()).limit(MOST),
+                Stream.concat(
+                        members.stream().flatMap(pod -> start(trial, pod).stream()).limit(MOST),
+                        Stream.of(members).flatMap(all -> startTogether(trial, all).stream())),
                 members.stream()
                         .filter(pod -> pod.ready() && WhatIf.moves(pod) && isHit(trial, pod, goal))
                         .limit(MOST)
                         .flatMap(pod -> move(trial, pod).stream()));
+    }
+
+    /** Members without a node may help only together, where their volumes tie them to zones. */
+    private Optional<Option> startTogether(Trial trial, List<PodState> members) {
+        List<PodState> waiting = members.stream().filter(PodState::isPending).limit(MOST).toList();
+        if (waiting.size() < 2) {
+            return Optional.empty();
+        }
+        List<Step> steps = new ArrayList<>();
+        List<Change> changes = new ArrayList<>();
+        Trial started = trial;
+        for (PodState pod : waiting) {
+            Optional<Option> one = start(started, pod);
+            if (one.isPresent()) {
+                steps.addAll(one.get().steps());
+                changes.addAll(one.get().changes());
+                started = started.with(one.get());
+            }
+        }
+        return steps.size() < 2 ? Optional.empty() : Optional.of(new Option(steps, changes));
     }
 
     private Optional<Option> start(Trial trial, PodState pod) {
