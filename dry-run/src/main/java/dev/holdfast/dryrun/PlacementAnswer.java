@@ -9,6 +9,7 @@ import dev.holdfast.dryrun.PlacementReview.Result;
 import dev.holdfast.dryrun.PlacementReview.Spec;
 import dev.holdfast.dryrun.advice.Budget;
 import dev.holdfast.dryrun.preset.Databases;
+import dev.holdfast.dryrun.preset.EmptySets;
 import dev.holdfast.dryrun.whatif.WhatIf;
 import dev.holdfast.eviction.Eviction;
 import dev.holdfast.eviction.ScaleDown;
@@ -16,6 +17,7 @@ import dev.holdfast.policy.document.Problem;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.NodeState;
 import dev.holdfast.view.OwnerState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
@@ -143,7 +145,15 @@ final class PlacementAnswer {
         ClusterView view = databases.view();
         Set<String> policies = new TreeSet<>();
         Set<String> open = new TreeSet<>();
-        view.forEachPod(pod -> {
+        List<PodState> pods = new ArrayList<>();
+        view.forEachPod(pods::add);
+        for (OwnerState set : EmptySets.of(view)) {
+            pods.add(set.pod(0));
+            if (!scope.lost().isEmpty()) {
+                doubt(databases, scope, set.pod(0));
+            }
+        }
+        for (PodState pod : pods) {
             if (scope.has(pod)) {
                 // A policy without a role for the pod has no goal for its data.
                 List<PolicyMembers> covering =
@@ -158,8 +168,13 @@ final class PlacementAnswer {
                     open.add(pod.key());
                 }
             }
-        });
-        if (policies.isEmpty() || !open.isEmpty()) {
+        }
+        if (!scope.sets().isEmpty() && pods.stream().noneMatch(scope::has)) {
+            findings.add(
+                    false,
+                    scope.who() + " has no member to judge with 0 replicas",
+                    Optional.of("ask with 1 replica or more"));
+        } else if (policies.isEmpty() || !open.isEmpty()) {
             findings.add(
                     false,
                     "no policy and no preset says what the data of "
@@ -198,6 +213,7 @@ final class PlacementAnswer {
         if (!leaving.isEmpty()) {
             refuse("the drain", Eviction.together(view, leaving, situation.now()));
         }
+        drainCopies(view, scope, policies, leaving);
         ours.sort(IN_TURN);
         ClusterView open = WhatIf.drained(view, scope.drained());
         Placing placing = new Placing(situation, open, scope.drained(), findings);
@@ -218,6 +234,19 @@ final class PlacementAnswer {
         }
         tryAnyNode(databases, placing, scope);
         return placing.view();
+    }
+
+    /** The copies of volumes go with the drained nodes, one node after the other. */
+    private void drainCopies(
+            ClusterView view, Scope scope, Set<String> policies, List<PodState> leaving) {
+        ClusterView left = view;
+        for (NodeState node : scope.drained()) {
+            NeededCopies copies = new NeededCopies(left);
+            refuse(
+                    "the drain",
+                    copies.without(node.name(), leaving, policies::contains, situation.now()));
+            left = copies.after(node.name());
+        }
     }
 
     /** Where policies only warn, a yes must hold on whichever nodes the members run. */
@@ -273,7 +302,7 @@ final class PlacementAnswer {
                         .anyMatch(policy -> policies.contains(policy.policy().key()));
     }
 
-    /** Says where the members of lost nodes could start; the verdict does not depend on that. */
+    /** Says where the members of lost nodes could start. Only a failover depends on that. */
     private void replace(Databases databases, ClusterView view, Scope scope, Set<String> policies) {
         ClusterView open = view;
         List<PodState> ours = new ArrayList<>();
@@ -321,7 +350,8 @@ final class PlacementAnswer {
             }
         } else {
             Remaining.after(spec.lose(), after, policies)
-                    .forEach((policy, health) -> findings.judge(policy, health, spec.lose()));
+                    .forEach((policy, health) ->
+                            findings.judge(policy, health, spec.lose(), stuck(after, policy)));
         }
         if (scope.isEverything() && !situation.everyPod()) {
             findings.add(
@@ -343,6 +373,21 @@ final class PlacementAnswer {
                                         + ": "
                                         + known.getValue().basis().sentences())
                         .toList());
+    }
+
+    /** The members of a policy that a failover cannot count on. */
+    private Set<String> stuck(ClusterView view, String policy) {
+        Set<String> stuck = new TreeSet<>();
+        view.forEachPod(
+                policy.substring(0, policy.indexOf('/')),
+                pod -> {
+                    @Nullable Member member = members.get(pod.key());
+                    if ((pod.isPending() || (member != null && member.change() == Move.NONE))
+                            && isMember(view, Set.of(policy), pod)) {
+                        stuck.add(pod.key());
+                    }
+                });
+        return stuck;
     }
 
     /** What would help the first role with a goal that fails. */

@@ -6,8 +6,11 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.dryrun.preset.Databases;
+import dev.holdfast.eviction.Eviction;
+import dev.holdfast.policy.Amount;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.PodState;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -71,5 +74,47 @@ final class DrainCheckTest {
         assertThat(answer.tree())
                 .containsEntry("allowed", false)
                 .containsEntry("result", "no_policy");
+    }
+
+    private static Eviction.Result drain(SmallCluster cluster, String node) {
+        Databases databases = Databases.without(cluster.view());
+        DrainCheck one = DrainCheck.ofNode(databases, node, NOW);
+        assertThat(DrainCheck.ofNodes(databases, NOW)).containsEntry(node, one);
+        return one.answer().result();
+    }
+
+    @Test
+    void theLastCopyOfAMemberStaysUnlessTheOthersCanDoWithoutIt() {
+        SmallCluster cluster = two().nodes("d1").replicated("db-0", Amount.Word.One, "d1");
+
+        assertThat(drain(cluster, "d1")).isEqualTo(Eviction.Result.REFUSED);
+        assertThat(drain(cluster.db("db-2@c1"), "d1")).isEqualTo(Eviction.Result.ALLOWED);
+        assertThat(drain(cluster.db("db-2@d1"), "d1")).isEqualTo(Eviction.Result.REFUSED);
+    }
+
+    @Test
+    void aSingleMemberWithACopyElsewhereMayMove() {
+        SmallCluster cluster =
+                withRole("replication: {factor: 1}")
+                        .nodes("a1", "b1")
+                        .db("db-0@a1")
+                        .replicated("db-0", Amount.Word.One, "a1", "b1");
+
+        assertThat(drain(cluster, "a1")).isEqualTo(Eviction.Result.ALLOWED);
+    }
+
+    @Test
+    void aDeploymentWhosePodsShareFilesIsNoDatabase() {
+        SmallCluster cluster = two().nodes("d1");
+        for (String node : List.of("c1", "d1")) {
+            cluster.pod("web-" + node, Optional.of(node), Map.of(), List.of("uploads"))
+                    .change(
+                            "web-" + node,
+                            pod ->
+                                    pod.owner =
+                                            Optional.of(new PodState.Owner("ReplicaSet", "web")));
+        }
+
+        assertThat(drain(cluster, "d1")).isEqualTo(Eviction.Result.ALLOWED);
     }
 }

@@ -69,4 +69,39 @@ final class LostZoneReviewTest extends Planned {
 
         assertThat(status.summary()).startsWith("No: db/db does not work without zone a.");
     }
+
+    @Test
+    void aDatabaseWhosePodsAreAllGoneDoesNotWork() {
+        cluster.put(set(3, ONE_CPU));
+        Spec all =
+                new Spec(
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        List.of(),
+                        List.of("zone=a"));
+
+        assertThat(answer(all).summary()).isEqualTo("No: db/db does not work without zone a.");
+    }
+
+    @Test
+    void aFailoverIsAnOutageAndNeedsANode() {
+        cluster.put(new Change.PolicyGone("db", "db"))
+                .enforce("replication: {factor: 1}")
+                .db("db-0@a1")
+                .zonal("db-0", "a");
+        Spec lost = spec(Optional.empty(), List.of(), List.of("node=a1"));
+
+        assertThat(answer(lost).summary())
+                .startsWith("Yes: db/db keeps what its policy asks for without node a1, but")
+                .endsWith("until its members have restarted elsewhere.");
+
+        cluster.change("db-0", pod -> pod.needs = requesting(Map.of("cpu", 5000L)));
+        assertThat(answer(lost).summary()).startsWith("Unknown").contains("db-0 may find no node");
+
+        cluster.change("db-0", pod -> pod.needs = ONE_CPU);
+        cluster.change("db-0", pod -> pod.node = Optional.empty());
+        assertThat(answer(lost).summary()).startsWith("Unknown").contains("db-0 may find no node");
+    }
 }

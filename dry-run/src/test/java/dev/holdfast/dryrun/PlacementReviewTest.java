@@ -41,7 +41,7 @@ final class PlacementReviewTest extends Planned {
 
     @Test
     void whatIsNotLookedAtMakesAYesUnknown() {
-        PodNeeds ports = PodNeeds.NONE.butNotModelled(List.of("its host ports"));
+        PodNeeds ports = new PodNeeds(Map.of(), List.of(), List.of("its host ports"), false);
 
         Status status = answer(NOTHING, set(3, ports));
 
@@ -145,6 +145,12 @@ final class PlacementReviewTest extends Planned {
 
         assertThat(answer(NOTHING, set(3, ONE_CPU)).summary())
                 .startsWith("Unknown: the policy allows no node that db/db-2 can use.");
+    }
+
+    @Test
+    void noReplicasAreNotTakenForNoPolicy() {
+        assertThat(answer(NOTHING, set(0, ONE_CPU)).summary())
+                .isEqualTo("Unknown: db/db has no member to judge with 0 replicas.");
     }
 
     @Test

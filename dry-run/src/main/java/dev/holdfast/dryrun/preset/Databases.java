@@ -28,8 +28,8 @@ import java.util.stream.Collectors;
  *
  * @param view with a policy for each database that a preset knows
  * @param known the databases that presets know, by the keys of their policies
- * @param unknown StatefulSets, and sets of pods like them, with volumes that neither a policy nor a
- *     preset knows, {@code namespace/name}
+ * @param unknown sets of pods, and single pods, with volumes that neither a policy nor a preset
+ *     knows, {@code namespace/name}
  */
 public record Databases(ClusterView view, Map<String, Known> known, List<String> unknown) {
     public Databases {
@@ -56,7 +56,7 @@ public record Databases(ClusterView view, Map<String, Known> known, List<String>
 
     /** A cluster that is judged by its own policies only. */
     public static Databases without(ClusterView view) {
-        return new Databases(view, Map.of(), unknown(view));
+        return new Databases(view, Map.of(), UnknownData.in(view));
     }
 
     /**
@@ -67,20 +67,21 @@ public record Databases(ClusterView view, Map<String, Known> known, List<String>
     public static Databases of(ClusterView view, List<Preset> presets, Resources resources) {
         ClusterView judged = view;
         Map<String, Known> known = new TreeMap<>();
-        for (Candidate candidate : candidates(view, presets).values()) {
-            Optional<Known> database = candidate.size(view, resources);
+        ClusterView filled = EmptySets.filled(view);
+        for (Candidate candidate : candidates(filled, presets).values()) {
+            Optional<Known> database = candidate.size(filled, resources);
             if (database.isPresent()) {
                 DataPlacementPolicy policy = candidate.preset().decoded(database.get().document());
                 judged = judged.apply(new Change.PolicyPut(policy));
                 known.put(policy.key(), database.get());
             }
         }
-        return new Databases(judged, known, unknown(judged));
+        return new Databases(judged, known, UnknownData.in(judged));
     }
 
     /** The kinds of resources that say more about the databases that no policy covers. */
     public static Set<Preset.Resource> resources(ClusterView view, List<Preset> presets) {
-        return candidates(view, presets).values().stream()
+        return candidates(EmptySets.filled(view), presets).values().stream()
                 .flatMap(candidate -> candidate.preset().resource().stream())
                 .collect(Collectors.toSet());
     }
@@ -98,7 +99,7 @@ public record Databases(ClusterView view, Map<String, Known> known, List<String>
     }
 
     /** Whether the pod may be a member, and no policy says of what. */
-    private static boolean isOpen(ClusterView view, PodState pod) {
+    static boolean isOpen(ClusterView view, PodState pod) {
         return PolicyMembers.counts(pod) && view.policiesOf(pod).isEmpty();
     }
 
@@ -216,24 +217,9 @@ public record Databases(ClusterView view, Map<String, Known> known, List<String>
         return sizes.values().stream().mapToInt(Integer::intValue).max().orElse(0);
     }
 
-    private static List<String> unknown(ClusterView view) {
-        TreeSet<String> unknown = new TreeSet<>();
-        view.forEachPod(pod -> {
-            if (isOpen(view, pod) && !pod.claims().isEmpty()) {
-                pod.owner()
-                        .filter(owner -> !owner.kind().equals("ReplicaSet"))
-                        .ifPresent(owner -> unknown.add(pod.namespace() + "/" + owner.name()));
-            }
-        });
-        return List.copyOf(unknown);
-    }
-
     /** Whether the pod is of a set in {@link #unknown}. */
     public boolean mayBeMember(PodState pod) {
-        return isOpen(view, pod)
-                && pod.owner()
-                        .filter(owner -> unknown.contains(pod.namespace() + "/" + owner.name()))
-                        .isPresent();
+        return isOpen(view, pod) && unknown.contains(UnknownData.nameOf(pod));
     }
 
     /** What is said of a pod that a preset judges; empty where a policy covers it, or nothing. */
