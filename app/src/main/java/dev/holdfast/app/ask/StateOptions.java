@@ -120,8 +120,8 @@ final class StateOptions {
         if (wantCluster() && (place.isEmpty() || kubeconfig.isPresent() || context.isPresent())) {
             throw new CommandFailed(
                     ExitCode.USAGE,
-                    "--kubeconfig, --context, -n and -A are for a running cluster; leave them out, or"
-                            + " leave out "
+                    (place.isEmpty() ? "--kubeconfig, --context, -n and -A" : "--kubeconfig and --context")
+                            + " are for a running cluster; leave them out, or leave out "
                             + files.getFirst());
         }
         Dump.Result read = read(files, OperatorResources.types(presets), err);

@@ -87,10 +87,10 @@ public final class SurviveCommand implements Callable<Integer> {
             details.forEach(detail -> query.put(detail.name().toLowerCase(Locale.ROOT), "true"));
             return server.ask(question, files, "/survive", query, output, out);
         }
-        return output.print(
-                out,
-                err,
-                answer(question.judged(files, Optional.empty(), ExitCode.DATA, err), "", details));
+        // A dump is read whole, and -n chooses from the answer.
+        Optional<String> place = question.isLive(files) ? Optional.empty() : Optional.of("");
+        Question.Cluster cluster = question.judged(files, place, ExitCode.DATA, err);
+        return output.print(out, err, answer(cluster, question.namespace().orElse(""), details));
     }
 
     /**

@@ -13,6 +13,16 @@ final class SurviveCommandTest {
     private static final String DEMO = "../manifests/examples/demo/cluster";
 
     @Test
+    void aNamespaceIsChosenFromADump() {
+        assertThat(Run.of("survive", DEMO, "-n", "db").out())
+                .startsWith("db/postgres: ")
+                .doesNotContain("cassandra");
+        assertThat(Run.of("survive", DEMO, "-n", "shop").err())
+                .contains("there is no database in namespace shop");
+        assertThat(Run.of("survive", DEMO, "--context", "x").exitCode()).isEqualTo(ExitCode.USAGE);
+    }
+
+    @Test
     void exposureAndAllAdviceAreAskedFor() {
         String plain = Run.of("survive", DEMO).out();
         String exposure = Run.of("survive", DEMO, "--exposure").out();
