@@ -11,10 +11,13 @@ import java.util.List;
  */
 public record GoalAnswer(String failure, Result result, String because) {
     static GoalAnswer of(Survive.OfRole role, GoalReport goal) {
+        boolean nobody = role.report().members() == 0 && role.report().missing().isEmpty();
         return new GoalAnswer(
                 GoalText.failure(goal.goal()).replaceFirst("^lose ", "any "),
                 goal.result(),
-                GoalText.because(role.chosen(), goal));
+                nobody && goal.result() == Result.FAIL
+                        ? "no pod matches; check the selector and the namespace of the policy"
+                        : GoalText.because(role.chosen(), goal));
     }
 
     /** The cells of a table. */

@@ -29,6 +29,13 @@ final class SurviveTest {
     }
 
     @Test
+    void aSelectorThatMatchesNothingIsNoOutage() {
+        assertThat(survive(withRole("replication: {factor: 3}").nodes("a1")).text(Set.of()))
+                .contains("no pod matches")
+                .doesNotContain("cannot be read");
+    }
+
+    @Test
     void theTextSaysWhatFailsWhyAndWhatToDo() {
         assertThat(survive(twoInOneZone()).text(Set.of()))
                 .isEqualTo(
