@@ -121,7 +121,11 @@ public final class Leadership implements AutoCloseable {
         thread.interrupt();
         try {
             if (!thread.join(END)) {
-                LOG.atWarn().log("the election did not end");
+                LOG.atWarn()
+                        .log(
+                                "cannot release the lease {}/{}: the API server does not answer",
+                                terms.namespace(),
+                                terms.name());
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

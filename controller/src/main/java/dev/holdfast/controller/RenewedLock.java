@@ -98,7 +98,7 @@ final class RenewedLock implements Lock {
             problem = now;
             LOG.atWarn()
                     .addKeyValue("lease", terms.namespace() + "/" + terms.name())
-                    .log("no instance can lead through this one: {}", now);
+                    .log("cannot read or write the lease: {}", now);
         }
     }
 

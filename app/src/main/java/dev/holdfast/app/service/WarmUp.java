@@ -64,7 +64,7 @@ final class WarmUp implements AutoCloseable {
     Optional<String> notReady() {
         return done.get()
                 ? Optional.empty()
-                : Optional.of("the first requests, to ourselves, are not through");
+                : Optional.of("warming up");
     }
 
     private void run(Supplier<ViewState> views, Shell shell, List<Rehearsal> rehearsals) {
