@@ -226,7 +226,7 @@ class AssemblyTest {
 
         assembly.remove(replica);
         assertThat(copies())
-                .isEqualTo(new Copies.Unknown("no Replica object of volume vol in the view"));
+                .isEqualTo(new Copies.Unknown("no Replica object was found; a dump must include replicas.longhorn.io"));
     }
 
     @Test

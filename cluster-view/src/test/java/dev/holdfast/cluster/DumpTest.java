@@ -110,7 +110,7 @@ class DumpTest {
                 .extracting(VolumeState::copies)
                 .isEqualTo(
                         new VolumeState.Copies.Unknown(
-                                "no Replica object of volume pv-pay-2 in the view"));
+                                "no Replica object was found; a dump must include replicas.longhorn.io"));
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.holdfast.dryrun;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /** Lines for people, 80 columns wide where the words allow it. */
@@ -59,6 +60,19 @@ final class Lines {
     }
 
     private void row(List<String> cells, int[] widths) {
+        int last = widths.length - 1;
+        int start = 2 + Arrays.stream(widths, 0, last).sum() + 3 * last;
+        if (wrapped(cells.get(last), widths[last]).stream()
+                .anyMatch(part -> part.length() > Math.max(widths[last], WIDTH - start))) {
+            // A long name is never broken, so its cell goes below the row.
+            columns(cells, Arrays.copyOf(widths, last));
+            wrapped(cells.get(last), WIDTH - 4).forEach(part -> lines.add("    " + part));
+        } else {
+            columns(cells, widths);
+        }
+    }
+
+    private void columns(List<String> cells, int[] widths) {
         List<List<String>> wrapped = new ArrayList<>();
         int height = 0;
         for (int i = 0; i < widths.length; i++) {

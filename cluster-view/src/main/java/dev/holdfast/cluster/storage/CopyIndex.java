@@ -169,21 +169,25 @@ public final class CopyIndex {
         List<Copy> listed = new ArrayList<>();
         copies.getOrDefault(key, new TreeMap<>()).values().forEach(listed::addAll);
         if (listed.isEmpty()) {
-            String what = copies.containsKey(key) ? " with a node" : "";
             return unheard(
                     volume,
-                    "no %s object of volume %s%s in the view"
-                            .formatted(rules.resource().kind(), key, what));
+                    copies.containsKey(key)
+                            ? "no " + rules.resource().kind() + " object names a node"
+                            : missing(rules.resource(), "was found"));
         }
         OptionalInt count = wantedOf(key);
         if (count.isEmpty() && profile.volume().isPresent() && dependsOnWanted(rules)) {
             return new Copies.Unknown(
-                    "no %s object of volume %s in the view says how many copies there are to be"
-                            .formatted(profile.volume().get().resource().kind(), key));
+                    missing(profile.volume().get().resource(), "says how many there should be"));
         }
         List<Copy> merged = rules.withData(CopyStates.merged(listed, nodeName));
         return new Copies.Listed(
                 merged, count.orElse(merged.size()), rules.usable(merged.size()), source());
+    }
+
+    private static String missing(StorageProfile.Resource resource, String what) {
+        String help = "; a dump must include " + resource.plural() + "." + resource.group();
+        return "no " + resource.kind() + " object " + what + (resource.isAnswer() ? "" : help);
     }
 
     /** What is left when a storage system says nothing. */

@@ -171,7 +171,7 @@ class SourceTrustKT {
             assertThat(requireNonNull(live.view().volume(name)).copies())
                     .isEqualTo(
                             new Copies.Unknown(
-                                    "no Disk object of volume " + name + " in the view"));
+                                    "no Disk object was found; a dump must include disks.acme.example"));
         }
     }
 
