@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -22,9 +23,9 @@ import picocli.CommandLine.Spec;
 /** {@code holdfast explain}: the pages of docs/codes, which the build puts beside this class. */
 @Command(
         name = "explain",
-        description = "Prints what a code such as HF6004 means and what to do.",
+        description = "Prints what a code or a condition means, and what to do.",
         footerHeading = "%nExamples:%n",
-        footer = {"  holdfast explain HF4001"},
+        footer = {"  holdfast explain HF4001", "  holdfast explain NoMembers"},
         mixinStandardHelpOptions = true)
 public final class ExplainCommand implements Callable<Integer> {
     private static final Pattern CODE = Pattern.compile("HF[0-9]{4}");
@@ -38,7 +39,7 @@ public final class ExplainCommand implements Callable<Integer> {
     public Integer call() throws CommandFailed {
         String wanted = code.toUpperCase(Locale.ROOT);
         Optional<String> page =
-                CODE.matcher(wanted).matches() ? text(wanted + ".md") : Optional.empty();
+                CODE.matcher(wanted).matches() ? text(wanted + ".md") : condition(wanted);
         if (page.isEmpty()) {
             throw new CommandFailed(ExitCode.USAGE, "there is no code " + code + hint(wanted));
         }
@@ -46,6 +47,13 @@ public final class ExplainCommand implements Callable<Integer> {
         page.get().lines().forEach(out::println);
         out.flush();
         return ExitCode.OK;
+    }
+
+    private static Optional<String> condition(String wanted) {
+        return Stream.of(text("conditions.md").orElse("").split("\n## ", -1))
+                .filter(section -> section.toUpperCase(Locale.ROOT).startsWith(wanted + "\n"))
+                .findFirst()
+                .map(section -> "# " + section);
     }
 
     private static String hint(String wanted) {

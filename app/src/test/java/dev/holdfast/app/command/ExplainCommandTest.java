@@ -9,6 +9,7 @@ import dev.holdfast.reason.ReasonCode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class ExplainCommandTest {
     @ParameterizedTest
@@ -18,6 +19,14 @@ final class ExplainCommandTest {
 
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
         assertThat(run.out()).startsWith("# " + reason.code() + ": ").contains("**What to do.**");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Safe", "NoMembers", "VolumeBoundBeforeMember", "NodeUnreachable"})
+    void aConditionIsExplainedAlone(String name) {
+        assertThat(Run.of("explain", name).out())
+                .startsWith("# " + name + "\n")
+                .containsOnlyOnce("**What to do.**");
     }
 
     @Test
