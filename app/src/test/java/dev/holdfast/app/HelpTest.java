@@ -2,13 +2,10 @@ package dev.holdfast.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -17,6 +14,10 @@ final class HelpTest {
     private static final String CLUSTER = "../manifests/examples/demo/cluster";
     private static final String POLICY = CLUSTER + "/postgres.yaml";
 
+    /** These need a running cluster or server, or go on until they are ended. */
+    private static final Pattern ONLY_PARSED =
+            Pattern.compile("^(serve|page|demo|certs|advise -n)|--watch|--server");
+
     static Stream<String> commands() {
         return Main.commandLine().getSubcommands().keySet().stream()
                 .filter(name -> !name.equals("help"));
@@ -24,35 +25,37 @@ final class HelpTest {
 
     @ParameterizedTest
     @MethodSource("commands")
-    void endsWithExamplesThatWork(String command, @TempDir Path folder) throws IOException {
+    void endsWithExamplesThatWork(String command) {
         String help = Run.of(command, "--help").out();
         List<String> examples = help.substring(help.indexOf("Examples:")).lines().skip(1).toList();
 
         assertThat(help).contains("Examples:\n");
         assertThat(examples).isNotEmpty().allMatch(line -> line.length() <= 80);
-        Path policy = folder.resolve("policy.yaml");
-        Files.copy(Path.of(POLICY), policy);
         for (String example : examples) {
             String call =
                     example.replaceFirst("^.*?holdfast ", "").replaceFirst("\\s*([#>|)]|&&).*", "");
-            String[] words =
-                    Stream.of(call.split(" ", -1))
-                            .map(word ->
-                                    Map.of(
-                                                    "cluster.yaml",
-                                                    CLUSTER,
-                                                    "policy.yaml",
-                                                    policy.toString(),
-                                                    "store.yaml",
-                                                    "../manifests/examples/store.yaml")
-                                            .getOrDefault(word, word))
-                            .toArray(String[]::new);
-            if (call.contains("cluster.yaml") && !call.matches("(serve|page) .*")) {
-                assertThat(Run.of(words).exitCode()).as(call).isBetween(0, 1);
+            if (ONLY_PARSED.matcher(call).find()) {
+                assertThat(Main.commandLine().parseArgs(words(call)).errors()).as(call).isEmpty();
             } else {
-                // It needs a running cluster, or goes on until it is ended.
-                assertThat(Main.commandLine().parseArgs(words).errors()).as(call).isEmpty();
+                Run run = Run.of(words(offline(help, call)));
+                assertThat(run.exitCode()).as("%s: %s", call, run).isBetween(0, 1);
+                assertThat(run.out() + run.err()).as(call).isNotBlank();
             }
         }
+    }
+
+    /** Files stand in for the cluster of the kubeconfig and for standard input. */
+    private static String offline(String help, String call) {
+        boolean asksCluster = help.contains("--state");
+        return call.replace("-f -", "-f store.yaml")
+                        .replace("sts/store", "sts/store --state store.yaml")
+                + (asksCluster && !call.contains("cluster.yaml") ? " --state cluster.yaml" : "");
+    }
+
+    private static String[] words(String call) {
+        return call.replace("cluster.yaml", CLUSTER)
+                .replace("policy.yaml", POLICY)
+                .replace("store.yaml", "../manifests/examples/store.yaml")
+                .split(" ", -1);
     }
 }
