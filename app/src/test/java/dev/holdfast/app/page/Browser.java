@@ -225,8 +225,17 @@ final class Browser implements AutoCloseable {
 
     /** Writes a picture of the whole page. */
     void picture(Path file) throws IOException, InterruptedException {
+        capture(file, true);
+    }
+
+    /** Writes a picture of what is seen without scrolling. */
+    void pictureOfWindow(Path file) throws IOException, InterruptedException {
+        capture(file, false);
+    }
+
+    private void capture(Path file, boolean whole) throws IOException, InterruptedException {
         String png =
-                call("Page.captureScreenshot", Map.of("captureBeyondViewport", true))
+                call("Page.captureScreenshot", Map.of("captureBeyondViewport", whole))
                         .path("data")
                         .asString();
         Files.write(file, Base64.getDecoder().decode(png));

@@ -100,6 +100,74 @@ final class PageIT {
         }
     }
 
+    @Test
+    void among200DatabasesOn500NodesTheOneAtRiskIsSeenFirst(@TempDir Path folder)
+            throws IOException,
+                    InterruptedException,
+                    Shell.OpenFailed,
+                    UnreadableDocumentException {
+        Path dump = Files.writeString(folder.resolve("large.yaml"), largeCluster());
+        try (ServedPage large = new ServedPage(new LocalAccess(), dump)) {
+            browser.look(1280, false);
+            browser.complaints.clear();
+            browser.open(large.url("/nodes"));
+            browser.pictureOfWindow(PICTURES.resolve("large-nodes.png"));
+            assertThat(rows()).isEqualTo(500);
+
+            browser.open(large.url("/"));
+            browser.pictureOfWindow(PICTURES.resolve("large-databases.png"));
+            assertThat(rows()).isEqualTo(200);
+            assertThat(text("h1"))
+                    .isEqualTo("1 of 200 databases does not survive the loss of a zone.");
+            assertThat(text(".grid tbody tr")).contains("team-77,");
+
+            browser.eval("document.querySelector('.grid .bad').closest('a').focus()");
+            browser.press("Enter", ENTER);
+            browser.awaitLoad();
+            browser.pictureOfWindow(PICTURES.resolve("large-database.png"));
+            assertThat(text(".compare")).contains("Without zone z1");
+            assertThat(browser.complaints).isEmpty();
+        }
+    }
+
+    private static int rows() throws InterruptedException {
+        return browser.eval("document.querySelectorAll('tbody tr').length").asInt();
+    }
+
+    /** Five zones. Only team 77 has all its members in one. */
+    private static String largeCluster() {
+        StringBuilder text = new StringBuilder();
+        for (int node = 0; node < 500; node++) {
+            text.append(
+                    """
+                    ---
+                    apiVersion: v1
+                    kind: Node
+                    metadata: {name: node-%d, labels: {topology.kubernetes.io/zone: z%d}}
+                    status: {conditions: [{type: Ready, status: "True"}]}
+                    """
+                            .formatted(node, node % 5));
+        }
+        for (int member = 0; member < 600; member++) {
+            int team = member / 3;
+            int node = team == 77 ? 1 + 5 * (member % 3) : member % 500;
+            text.append(
+                    """
+                    ---
+                    apiVersion: v1
+                    kind: Pod
+                    metadata:
+                      name: store-%d
+                      namespace: team-%d
+                      labels: {app.kubernetes.io/name: etcd, app.kubernetes.io/instance: store}
+                    spec: {nodeName: node-%d}
+                    status: {phase: Running, conditions: [{type: Ready, status: "True"}]}
+                    """
+                            .formatted(member % 3, team, node));
+        }
+        return text.toString();
+    }
+
     /** What axe-core finds that is serious or critical. */
     private static String findings() throws IOException, InterruptedException {
         try (InputStream axe = PageIT.class.getResourceAsStream("/axe.min.js")) {
