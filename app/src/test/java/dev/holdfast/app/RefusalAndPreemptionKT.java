@@ -5,16 +5,12 @@ import static dev.holdfast.app.Scene.members;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.app.exit.CommandFailed;
-import dev.holdfast.cluster.Dump;
-import dev.holdfast.dryrun.whatif.NodeRoom;
 import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.ControlPlane;
 import dev.holdfast.harness.NodeSpec;
 import dev.holdfast.harness.Scheduler;
 import dev.holdfast.harness.SchedulerOptions;
 import dev.holdfast.harness.StatefulSetSpec;
-import dev.holdfast.view.ClusterView;
-import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -29,11 +25,14 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** What a refusal costs a real kube-scheduler, and who dies for whom. */
 @ControlPlane(scheduler = Scheduler.MANUAL)
@@ -54,6 +53,9 @@ class RefusalAndPreemptionKT {
             - replication: {factor: 3}
               survive: [{lose: {zone: 1}}]
             """;
+
+    /** So many random clusters share the control plane. */
+    private static final int AT_ONCE = 10;
 
     private final Cluster cluster;
     private final Scene scene;
@@ -136,52 +138,82 @@ class RefusalAndPreemptionKT {
     }
 
     @Test
-    void plansSeeTheNodesThatKubeSchedulerOffers(@TempDir Path folder) throws IOException {
-        String namespace = scene.namespace(NOWHERE);
-        RandomPods random = new RandomPods(cluster, namespace, 42);
-        try {
-            random.addNodes(20);
-            scene.apply(random.running());
-            scene.apply(random.waiting(200));
-            cluster.await(() -> unschedulable(namespace) == 200, "200 pods tried");
-
-            Path dump = Files.writeString(folder.resolve("dump.json"), scene.dump());
-            ClusterView view = Dump.read(dump).view();
-            NodeRoom room = new NodeRoom(view);
-            int offers = 0;
-            for (int i = 0; i < 200; i++) {
-                PodState pod = Objects.requireNonNull(view.pod(namespace, "db-" + i));
-                Set<String> fitting = new TreeSet<>();
-                for (int id = 0; id < view.nodeBound(); id++) {
-                    NodeState node = Objects.requireNonNull(view.node(id));
-                    if (room.fits(pod, node)) {
-                        fitting.add(node.name());
-                    }
+    void planLeavesTheSameNodesAsKubeSchedulerInRandomClusters(@TempDir Path folder)
+            throws IOException {
+        int count = Integer.getInteger("holdfast.clusters", AT_ONCE);
+        int placed = 0;
+        for (int first = 0; first < count; first += AT_ONCE) {
+            List<RandomCluster> some =
+                    IntStream.range(first, Math.min(count, first + AT_ONCE))
+                            .mapToObj(seed -> new RandomCluster(cluster.namespace(), seed))
+                            .toList();
+            try {
+                scene.apply(some.stream().map(one -> one.objects).collect(Collectors.joining()));
+                some.forEach(this::awaitReady);
+                Path before = Files.writeString(folder.resolve("dump.json"), scene.dump());
+                scene.apply(some.stream().map(one -> one.newMember).collect(Collectors.joining()));
+                for (RandomCluster one : some) {
+                    placed += isPlacedAsPlanned(one, before) ? 1 : 0;
                 }
-                Set<String> offered = new TreeSet<>();
-                recorder.of("filter", pod.key()).stream()
-                        .filter(said -> said.pod().equals(pod.key()))
-                        .findFirst()
-                        .ifPresent(said ->
-                                said.asked()
-                                        .path("NodeNames")
-                                        .forEach(name -> offered.add(name.asString())));
-                assertThat(fitting).as(pod.toString()).isEqualTo(offered);
-                offers += offered.size();
+            } finally {
+                some.forEach(this::remove);
             }
-            assertThat(offers).isGreaterThan(200);
-        } finally {
-            cluster.kubectl("delete", "pods", "--all", "--wait=false", "-n", namespace);
-            random.removeNodes();
+        }
+        assertThat(placed).as("clusters with a node for the member").isGreaterThan(count / 2);
+    }
+
+    private void awaitReady(RandomCluster random) {
+        scene.awaitView("policy seen", view -> view.policy(random.namespace, "db") != null);
+        for (String name : random.nodes) {
+            scene.awaitSeen(random.namespace, name, "ready", PodState::ready);
+            scene.awaitView(
+                    name + " ready",
+                    view ->
+                            view.nodeId(name) >= 0
+                                    && Objects.requireNonNull(view.node(view.nodeId(name))).taints().stream()
+                                            .noneMatch(taint -> taint.key().endsWith("/not-ready")));
         }
     }
 
-    private long unschedulable(String namespace) {
-        return cluster.client().pods().inNamespace(namespace).list().getItems().stream()
-                .flatMap(pod -> pod.getStatus().getConditions().stream())
-                .filter(condition -> condition.getType().equals("PodScheduled"))
-                .filter(condition -> condition.getStatus().equals("False"))
-                .count();
+    /** Fails if plan and kube-scheduler differ; false if both have no node. */
+    private boolean isPlacedAsPlanned(RandomCluster random, Path dump) throws IOException {
+        Path file = Files.writeString(dump.resolveSibling("member.yaml"), random.newMember);
+        Run plan = Run.of("plan", "-f", file.toString(), "--state", dump.toString(), "-o", "json");
+        JsonNode member = new JsonMapper().readTree(plan.out()).at("/status/members/0");
+        String key = random.namespace + "/db-0";
+        assertThat(member.path("name").asString("")).as("%s", plan).isEqualTo(key);
+        Set<String> planned = new TreeSet<>(random.nodes);
+        member.path("refused").forEach(refusal -> planned.removeAll(names(refusal.path("nodes"))));
+
+        var pod = cluster.client().pods().inNamespace(random.namespace).withName("db-0");
+        cluster.await(
+                () -> pod.get() != null && !pod.get().getStatus().getConditions().isEmpty(),
+                key + " tried");
+        // Holdfast is not asked when the filters of kube-scheduler leave no node.
+        Set<String> left =
+                recorder.of("filter", key).stream()
+                        .findFirst()
+                        .map(call -> names(call.said().path("NodeNames")))
+                        .orElse(Set.of());
+        String all = member + "\n" + random.objects + random.newMember;
+        assertThat(planned).as("%s", all).isEqualTo(left);
+        boolean placed = pod.get().getSpec().getNodeName() != null;
+        assertThat(member.has("node")).as("%s", all).isEqualTo(placed);
+        if (placed) {
+            assertThat(left).contains(member.path("node").asString());
+        }
+        return placed;
+    }
+
+    private static Set<String> names(JsonNode list) {
+        return list.valueStream().map(JsonNode::asString).collect(Collectors.toSet());
+    }
+
+    private void remove(RandomCluster random) {
+        var client = cluster.client();
+        var _ = client.apps().statefulSets().inNamespace(random.namespace).delete();
+        var _ = client.pods().inNamespace(random.namespace).withGracePeriod(0).delete();
+        var _ = client.nodes().withLabel(RandomCluster.POOL, random.namespace).delete();
     }
 
     private long refusedForRack(StatefulSet set) {
