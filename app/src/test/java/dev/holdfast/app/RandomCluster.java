@@ -29,7 +29,9 @@ final class RandomCluster {
         this.namespace = namespace;
         this.random = new SplittableRandom(seed);
         this.nodes =
-                IntStream.range(0, random.nextInt(3, 8)).mapToObj(i -> namespace + "-n" + i).toList();
+                IntStream.range(0, random.nextInt(3, 8))
+                        .mapToObj(i -> namespace + "-n" + i)
+                        .toList();
         StringBuilder text = new StringBuilder(policy());
         int members = random.nextInt(3);
         for (int i = 0; i < nodes.size(); i++) {
@@ -97,7 +99,8 @@ final class RandomCluster {
           template:
         %s\
         """
-                .formatted(namespace, pod("db", "db", "schedulerName: " + Scene.SCHEDULER).indent(4));
+                .formatted(
+                        namespace, pod("db", "db", "schedulerName: " + Scene.SCHEDULER).indent(4));
     }
 
     private String pod(String name, String app, String place) {

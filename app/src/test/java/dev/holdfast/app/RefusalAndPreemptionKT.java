@@ -170,8 +170,11 @@ class RefusalAndPreemptionKT {
                     name + " ready",
                     view ->
                             view.nodeId(name) >= 0
-                                    && Objects.requireNonNull(view.node(view.nodeId(name))).taints().stream()
-                                            .noneMatch(taint -> taint.key().endsWith("/not-ready")));
+                                    && Objects.requireNonNull(view.node(view.nodeId(name)))
+                                            .taints()
+                                            .stream()
+                                            .noneMatch(
+                                                    taint -> taint.key().endsWith("/not-ready")));
         }
     }
 

@@ -226,7 +226,9 @@ class AssemblyTest {
 
         assembly.remove(replica);
         assertThat(copies())
-                .isEqualTo(new Copies.Unknown("no Replica object was found; a dump must include replicas.longhorn.io"));
+                .isEqualTo(
+                        new Copies.Unknown(
+                                "no Replica object was found; a dump must include replicas.longhorn.io"));
     }
 
     @Test

@@ -120,7 +120,9 @@ final class StateOptions {
         if (wantCluster() && (place.isEmpty() || kubeconfig.isPresent() || context.isPresent())) {
             throw new CommandFailed(
                     ExitCode.USAGE,
-                    (place.isEmpty() ? "--kubeconfig, --context, -n and -A" : "--kubeconfig and --context")
+                    (place.isEmpty()
+                                    ? "--kubeconfig, --context, -n and -A"
+                                    : "--kubeconfig and --context")
                             + " are for a running cluster; leave them out, or leave out "
                             + files.getFirst());
         }

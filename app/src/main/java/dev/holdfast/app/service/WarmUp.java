@@ -62,9 +62,7 @@ final class WarmUp implements AutoCloseable {
 
     /** Why it is not over; empty when it is. */
     Optional<String> notReady() {
-        return done.get()
-                ? Optional.empty()
-                : Optional.of("warming up");
+        return done.get() ? Optional.empty() : Optional.of("warming up");
     }
 
     private void run(Supplier<ViewState> views, Shell shell, List<Rehearsal> rehearsals) {
