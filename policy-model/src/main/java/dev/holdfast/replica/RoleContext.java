@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One role of a policy in a view, and which nodes are taken as alive: all that its replica groups
@@ -65,7 +66,11 @@ public final class RoleContext {
 
     /** A role with the nodes that are Ready now. */
     public static RoleContext now(ClusterView view, PolicyMembers policy, int roleIndex) {
-        IntPredicate ready = node -> view.node(node) instanceof NodeState state && state.ready();
+        IntPredicate ready =
+                node -> {
+                    @Nullable NodeState state = view.node(node);
+                    return state != null && state.ready();
+                };
         return new RoleContext(view, policy, roleIndex, ready, false);
     }
 
