@@ -14,6 +14,7 @@ import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -57,6 +58,10 @@ final class Source implements FirstLists.Resource {
     private volatile boolean stopped;
     private volatile long heard = System.nanoTime();
     private volatile @Nullable String problem;
+
+    /** Since when {@link #ask} can list the resource while there is no watch. */
+    private OptionalLong listable = OptionalLong.empty();
+
     private boolean stands;
     private long standsSince;
 
@@ -232,16 +237,22 @@ final class Source implements FirstLists.Resource {
      * Finds out why the watch does not come back, if it does not; waits for the API server. What
      * was never listed says so itself.
      *
-     * @param lastAttempt after so long a silence, the watch starts over
+     * @param lastAttempt the watch starts over if it is not back so long after the API server is.
+     *     Until then it may resume without a list.
      */
     void ask(KubernetesClient impatient, Duration lastAttempt) {
+        OptionalLong before = listable;
+        listable = OptionalLong.empty();
         if (!listed || isWatching() || !isSilentFor(RENEWAL)) {
             return;
         }
         try {
             scoped(impatient, resource, namespace, selector)
                     .list(new ListOptionsBuilder().withLimit(1L).build());
-            if (isSilentFor(lastAttempt)) {
+            long since = before.orElseGet(System::nanoTime);
+            if (System.nanoTime() - since < lastAttempt.toNanos()) {
+                listable = OptionalLong.of(since);
+            } else {
                 failed("it can be listed, but its watch does not come back");
                 // The client waits for ever if a connection dies before the watch is accepted.
                 startOver();

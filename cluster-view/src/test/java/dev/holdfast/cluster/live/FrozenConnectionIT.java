@@ -54,7 +54,7 @@ final class FrozenConnectionIT {
 
             for (int asked = 0; !attempts.await(200, TimeUnit.MILLISECONDS); asked++) {
                 assertThat(asked).as("looks without a second attempt").isLessThan(600);
-                source.ask(client, Duration.ZERO);
+                source.ask(client, Duration.ofMillis(500));
             }
             source.stop();
         } finally {
