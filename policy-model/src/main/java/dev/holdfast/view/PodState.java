@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /**
  * What rules read of a Pod.
@@ -42,6 +43,8 @@ public record PodState(
         boolean refused,
         boolean marked,
         PodNeeds needs) {
+    private static final Pattern ORDINAL = Pattern.compile("[0-9]{1,9}");
+
     public PodState {
         labels = Map.copyOf(labels);
         claims = List.copyOf(claims);
@@ -79,7 +82,7 @@ public record PodState(
             return Optional.empty();
         }
         String digits = name.substring(name.lastIndexOf('-') + 1);
-        return digits.matches("[0-9]{1,9}")
+        return ORDINAL.matcher(digits).matches()
                 ? Optional.of(Integer.parseInt(digits))
                 : Optional.empty();
     }

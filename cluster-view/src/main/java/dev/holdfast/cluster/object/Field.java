@@ -22,11 +22,13 @@ public record Field(@Nullable Object value, @Nullable Field parent, String name)
 
     /** A field of this object; absent when this is. */
     public Field at(String field) {
-        return switch (value) {
-            case null -> new Field(null, this, field);
-            case Map<?, ?> object -> new Field(object.get(field), this, field);
-            default -> throw wrong("an object");
-        };
+        if (value instanceof Map<?, ?> object) {
+            return new Field(object.get(field), this, field);
+        }
+        if (value != null) {
+            throw wrong("an object");
+        }
+        return new Field(null, this, field);
     }
 
     /** Whether there is a value. */
