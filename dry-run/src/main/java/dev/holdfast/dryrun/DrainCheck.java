@@ -74,7 +74,7 @@ public record DrainCheck(Subject subject, Answer answer, List<String> notes, Lin
                 databases,
                 node,
                 drained(databases).getOrDefault(node, List.of()),
-                new NeededCopies(databases.view()),
+                new NeededCopies(databases.view(), _ -> true),
                 now,
                 Lint.of(databases.view()));
     }
@@ -84,7 +84,7 @@ public record DrainCheck(Subject subject, Answer answer, List<String> notes, Lin
         ClusterView view = databases.view();
         Lint findings = Lint.of(view);
         Map<String, List<PodState>> drained = drained(databases);
-        NeededCopies copies = new NeededCopies(view);
+        NeededCopies copies = new NeededCopies(view, _ -> true);
         Map<String, DrainCheck> all = new TreeMap<>();
         for (int id = 0; id < view.nodeBound(); id++) {
             @Nullable NodeState node = view.node(id);
@@ -121,8 +121,11 @@ public record DrainCheck(Subject subject, Answer answer, List<String> notes, Lin
             Lint findings) {
         Answer answer = Eviction.together(databases.view(), pods, now);
         if (answer.result() != Result.REFUSED) {
-            Answer storage = copies.without(node, pods, _ -> true, now);
-            answer = storage.allowed() ? answer : storage;
+            Answer storage = copies.without(node, pods, now);
+            answer =
+                    storage.result() == Result.REFUSED || (answer.allowed() && !storage.allowed())
+                            ? storage
+                            : answer;
         }
         List<String> notes = new ArrayList<>();
         notes.add(

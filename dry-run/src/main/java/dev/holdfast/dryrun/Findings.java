@@ -92,7 +92,7 @@ final class Findings {
             add(false, policy + " without " + named(lose) + ": " + left.text(), Optional.empty());
         } else if (left.result() == PolicyStatus.Result.FAIL) {
             add(true, policy + " does not work without " + named(lose), Optional.empty());
-        } else if (left.failover() && !stuck.isEmpty()) {
+        } else if (!left.lost().isEmpty() && !stuck.isEmpty()) {
             add(
                     false,
                     "%s without %s: %s, and %s may find no node"

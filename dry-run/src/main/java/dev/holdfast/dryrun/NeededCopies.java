@@ -3,9 +3,12 @@ package dev.holdfast.dryrun;
 import dev.holdfast.eviction.Eviction;
 import dev.holdfast.eviction.Eviction.Answer;
 import dev.holdfast.eviction.Eviction.Result;
+import dev.holdfast.policy.PolicyStatus;
 import dev.holdfast.policy.Role;
 import dev.holdfast.reason.Reason;
+import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.replica.DataVolume;
+import dev.holdfast.status.Survival;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
@@ -18,7 +21,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -32,19 +37,34 @@ final class NeededCopies {
     /** Who needs a copy on a node, by the node. Empty while all volumes have one to spare. */
     private final Map<String, List<PodState>> needing = new HashMap<>();
 
-    NeededCopies(ClusterView view) {
+    private final Predicate<String> asked;
+    private final List<VolumeState> volumes = new ArrayList<>();
+
+    /** Why the copies of some volumes may be on any node. */
+    private final SortedSet<String> unread = new TreeSet<>();
+
+    /** Of the members of some policies, which are told by {@code namespace/name}. */
+    NeededCopies(ClusterView view, Predicate<String> asked) {
         this.view = view;
-        view.forEachPolicy(policy ->
-                policy.roles().forEach(role -> role.all().forEach((_, pod) -> add(policy, pod))));
+        this.asked = asked;
+        view.forEachPolicy(policy -> {
+            if (asked.test(policy.policy().key())) {
+                policy.roles().forEach(role -> role.all().forEach((_, pod) -> add(policy, pod)));
+            }
+        });
     }
 
     private void add(PolicyMembers policy, PodState pod) {
         Role first = policy.roles().get(policy.rolesOf(pod).getFirst()).role();
         for (DataVolume data : DataVolume.of(view, first, pod)) {
             @Nullable VolumeState volume = data.volume();
-            if (volume != null
-                    && volume.copies() instanceof Listed listed
-                    && !first.volume().opaque()) {
+            if (volume == null || first.volume().opaque()) {
+                continue;
+            }
+            if (volume.copies() instanceof VolumeState.Copies.Unknown(String cause)) {
+                unread.add("the copies of " + pod.key() + " are unknown: " + cause);
+            } else if (volume.copies() instanceof Listed listed) {
+                volumes.add(volume);
                 for (VolumeState.Copy copy : listed.copies()) {
                     if (isNeeded(listed, copy.node(), DataVolume.needed(first.volume(), listed))) {
                         needing.computeIfAbsent(copy.node(), _ -> new ArrayList<>()).add(pod);
@@ -70,9 +90,46 @@ final class NeededCopies {
      * Whether the databases can do without the copies on a node.
      *
      * @param evicted the pods that go at the same time
-     * @param asked the policies to ask, by {@code namespace/name}
      */
-    Answer without(String node, List<PodState> evicted, Predicate<String> asked, Instant now) {
+    Answer without(String node, List<PodState> evicted, Instant now) {
+        Answer answer = ofRunning(node, evicted, now);
+        if (!answer.allowed()) {
+            return answer;
+        }
+        for (PodState pod : needing.getOrDefault(node, List.of())) {
+            if (!pod.ready() && !evicted.contains(pod) && !works(pod)) {
+                return unknown(
+                        pod.key()
+                                + " needs its copy on "
+                                + node
+                                + " to start, and its database is down",
+                        "wait until the database is back");
+            }
+        }
+        return unread.isEmpty() ? answer : unknown(unread.first(), "make it known, then ask again");
+    }
+
+    private static Answer unknown(String message, String fix) {
+        return new Answer(
+                Result.UNKNOWN,
+                List.of(Reason.of(ReasonCode.EVICTION_UNKNOWN, message, fix)),
+                List.of());
+    }
+
+    /** Whether the roles of a member can be written now. */
+    private boolean works(PodState pod) {
+        for (PolicyMembers policy : view.policiesOf(pod)) {
+            for (int role : policy.rolesOf(pod)) {
+                if (Survival.role(view, policy, role).exposure().write()
+                        != PolicyStatus.Result.HOLD) {
+                    return false;
+                }
+            }
+        }
+        return true;
+    }
+
+    private Answer ofRunning(String node, List<PodState> evicted, Instant now) {
         List<PodState> hit = needing.getOrDefault(node, List.of());
         ClusterView drained = view;
         for (PodState pod : evicted) {
@@ -103,12 +160,9 @@ final class NeededCopies {
 
     /** The view after the copies on a node are gone. */
     ClusterView after(String node) {
-        List<DataVolume> volumes = new ArrayList<>();
-        view.forEachPod(pod -> volumes.addAll(DataVolume.allOf(view, pod)));
         ClusterView after = view;
-        for (DataVolume data : volumes) {
-            @Nullable VolumeState volume = data.volume();
-            if (volume != null && volume.copies() instanceof Listed listed) {
+        for (VolumeState volume : volumes) {
+            if (volume.copies() instanceof Listed listed) {
                 List<VolumeState.Copy> rest = new ArrayList<>(listed.copies());
                 if (rest.removeIf(copy -> copy.node().equals(node))) {
                     Listed fewer =

@@ -241,10 +241,8 @@ final class PlacementAnswer {
             ClusterView view, Scope scope, Set<String> policies, List<PodState> leaving) {
         ClusterView left = view;
         for (NodeState node : scope.drained()) {
-            NeededCopies copies = new NeededCopies(left);
-            refuse(
-                    "the drain",
-                    copies.without(node.name(), leaving, policies::contains, situation.now()));
+            NeededCopies copies = new NeededCopies(left, policies::contains);
+            refuse("the drain", copies.without(node.name(), leaving, situation.now()));
             left = copies.after(node.name());
         }
     }

@@ -9,7 +9,9 @@ import dev.holdfast.dryrun.preset.Databases;
 import dev.holdfast.eviction.Eviction;
 import dev.holdfast.policy.Amount;
 import dev.holdfast.testkit.SmallCluster;
+import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.PodState;
+import dev.holdfast.view.VolumeState;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -90,6 +92,29 @@ final class DrainCheckTest {
         assertThat(drain(cluster, "d1")).isEqualTo(Eviction.Result.REFUSED);
         assertThat(drain(cluster.db("db-2@c1"), "d1")).isEqualTo(Eviction.Result.ALLOWED);
         assertThat(drain(cluster.db("db-2@d1"), "d1")).isEqualTo(Eviction.Result.REFUSED);
+    }
+
+    @Test
+    void copiesThatCannotBeReadMayBeOnAnyNode() {
+        SmallCluster cluster =
+                two().nodes("d1")
+                        .volume(
+                                "db-0",
+                                NodeAffinity.ANYWHERE,
+                                new VolumeState.Copies.Unknown("no answer"));
+
+        assertThat(drain(cluster, "d1")).isEqualTo(Eviction.Result.UNKNOWN);
+    }
+
+    @Test
+    void theLastCopyOfAMemberThatRestartsStaysWhileItsDatabaseIsDown() {
+        SmallCluster cluster =
+                two().nodes("d1")
+                        .replicated("db-0", Amount.Word.One, "d1")
+                        .change("db-0", pod -> pod.ready = false);
+
+        assertThat(drain(cluster, "d1")).isEqualTo(Eviction.Result.UNKNOWN);
+        assertThat(drain(cluster.db("db-2@c1"), "d1")).isEqualTo(Eviction.Result.ALLOWED);
     }
 
     @Test

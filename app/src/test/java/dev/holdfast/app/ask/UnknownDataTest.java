@@ -6,6 +6,7 @@ import dev.holdfast.app.Run;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,6 +31,24 @@ final class UnknownDataTest {
                 containers: [{name: c, volumeMounts: [{name: data}, {name: time, readOnly: true}]}]
                 volumes: [{name: VOLUME}]
             """;
+
+    @Test
+    void aStatefulSetOnAHostPathIsNamedWhenItsPodsAreGone(@TempDir Path folder) throws IOException {
+        Path file = folder.resolve("state.yaml");
+        Files.writeString(
+                file,
+                """
+                kind: List
+                items:
+                - {apiVersion: v1, kind: Node, metadata: {name: a1}}
+                - apiVersion: apps/v1
+                  kind: StatefulSet
+                  metadata: {name: some, namespace: db}
+                  spec: {template: {spec: {volumes: [{name: data, hostPath: {path: /data}}]}}}
+                """);
+
+        assertThat(Run.of("survive", file.toString()).err()).contains("may be databases: db/some");
+    }
 
     @ParameterizedTest
     @CsvSource(

@@ -20,17 +20,20 @@ final class OwnerReader {
         Field spec = set.at("spec");
         String namespace = Metadata.namespace(set);
         List<ClaimState> claims = new ArrayList<>();
-        PodState template = PodReader.read(spec.at("template"), namespace, OwnerState.POD);
+        List<Field> claimTemplates = spec.at("volumeClaimTemplates").items();
+        PodState template =
+                PodReader.read(
+                        spec.at("template"), namespace, OwnerState.POD, claimTemplates.isEmpty());
         List<PodState.Mount> mounts = new ArrayList<>(template.claims());
         List<String> notModelled = new ArrayList<>(template.needs().notModelled());
-        for (Field claim : spec.at("volumeClaimTemplates").items()) {
+        for (Field claim : claimTemplates) {
             String volume = claim.at("metadata").at("name").requiredText();
             Map<String, String> labels = new HashMap<>(claim.at("metadata").at("labels").texts());
             labels.putAll(spec.at("selector").at("matchLabels").texts());
             // A template takes the place of a volume of its name.
             mounts.removeIf(mount -> mount.volume().equals(volume));
             mounts.add(new PodState.Mount(volume, volume + "-" + OwnerState.POD));
-            claims.add(claim(namespace, volume + "-" + OwnerState.POD, labels, claim));
+            claims.add(claim(namespace, volume + "-" + OwnerState.POD, labels, claim, false));
             bindsToExistingOnly(claim.at("spec"), volume, notModelled);
         }
         for (Field volume : spec.at("template").at("spec").at("volumes").items()) {
@@ -38,7 +41,7 @@ final class OwnerReader {
             if (claim.isPresent()) {
                 String name = volume.at("name").text();
                 Map<String, String> labels = claim.at("metadata").at("labels").texts();
-                claims.add(claim(namespace, OwnerState.POD + "-" + name, labels, claim));
+                claims.add(claim(namespace, OwnerState.POD + "-" + name, labels, claim, true));
                 bindsToExistingOnly(claim.at("spec"), name, notModelled);
             }
         }
@@ -62,14 +65,18 @@ final class OwnerReader {
     }
 
     private static ClaimState claim(
-            String namespace, String name, Map<String, String> labels, Field claim) {
+            String namespace,
+            String name,
+            Map<String, String> labels,
+            Field claim,
+            boolean ephemeral) {
         return new ClaimState(
                 namespace,
                 name,
                 labels,
                 Optional.empty(),
                 claim.at("spec").at("storageClassName").nonEmptyText(),
-                false);
+                ephemeral);
     }
 
     /** Such a claim gets one of the volumes that are there, and nobody can tell which. */

@@ -20,29 +20,32 @@ final class PodReader {
     private PodReader() {}
 
     static PodState read(Field pod) {
-        return read(pod, Metadata.namespace(pod), Metadata.name(pod));
+        boolean stateful =
+                owner(pod.at("metadata"))
+                        .filter(set -> set.kind().equals("StatefulSet"))
+                        .isPresent();
+        return read(pod, Metadata.namespace(pod), Metadata.name(pod), stateful);
     }
 
     /**
      * The same of a pod or of a template of pods.
      *
      * @param name stands for the pod's name in those of its claims
+     * @param stateful whether it is of a StatefulSet, and names all its claims itself
      */
-    static PodState read(Field pod, String namespace, String name) {
+    static PodState read(Field pod, String namespace, String name, boolean stateful) {
         Field metadata = pod.at("metadata");
         Field spec = pod.at("spec");
         Field status = pod.at("status");
         Field ready = Metadata.condition(pod, "Ready");
         Optional<String> node = spec.at("nodeName").nonEmptyText();
-        Optional<PodState.Owner> owner = owner(metadata);
-        boolean stateful = owner.filter(set -> set.kind().equals("StatefulSet")).isPresent();
         List<PodState.Mount> mounts = mounts(spec, name);
         return new PodState(
                 namespace,
                 name,
                 metadata.at("uid").text(),
                 metadata.at("labels").texts(),
-                owner,
+                owner(metadata),
                 node,
                 node.isPresent() ? Optional.empty() : status.at("nominatedNodeName").nonEmptyText(),
                 Metadata.isTrue(ready),

@@ -11,8 +11,10 @@ import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.RoleMembers;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +35,7 @@ import java.util.stream.Collectors;
  */
 public record Databases(ClusterView view, Map<String, Known> known, List<String> unknown) {
     public Databases {
-        unknown = List.copyOf(unknown);
+        unknown = unknown.stream().sorted().toList();
     }
 
     /**
@@ -89,13 +91,22 @@ public record Databases(ClusterView view, Map<String, Known> known, List<String>
     private static Map<String, Candidate> candidates(ClusterView view, List<Preset> presets) {
         Map<String, Candidate> candidates = new TreeMap<>();
         Map<List<Object>, DataPlacementPolicy> probes = new HashMap<>();
-        view.forEachPod(pod -> {
-            if (isOpen(view, pod)) {
-                candidate(view, pod, presets, probes)
-                        .ifPresent(found -> candidates.put(found.probe().key(), found));
-            }
-        });
+        for (PodState pod : open(view)) {
+            candidate(view, pod, presets, probes)
+                    .ifPresent(found -> candidates.put(found.probe().key(), found));
+        }
         return candidates;
+    }
+
+    /** The pods that are {@link #isOpen open}. No selector is tried on those that have a role. */
+    static List<PodState> open(ClusterView view) {
+        Set<PodState> members = Collections.newSetFromMap(new IdentityHashMap<>());
+        view.forEachPolicy(
+                policy -> policy.roles().forEach(role -> members.addAll(role.all().values())));
+        List<PodState> open = new ArrayList<>();
+        view.forEachPod(open::add);
+        open.removeIf(pod -> members.contains(pod) || !isOpen(view, pod));
+        return open;
     }
 
     /** Whether the pod may be a member, and no policy says of what. */
@@ -219,7 +230,7 @@ public record Databases(ClusterView view, Map<String, Known> known, List<String>
 
     /** Whether the pod is of a set in {@link #unknown}. */
     public boolean mayBeMember(PodState pod) {
-        return isOpen(view, pod) && unknown.contains(UnknownData.nameOf(pod));
+        return isOpen(view, pod) && Collections.binarySearch(unknown, UnknownData.nameOf(pod)) >= 0;
     }
 
     /** What is said of a pod that a preset judges; empty where a policy covers it, or nothing. */

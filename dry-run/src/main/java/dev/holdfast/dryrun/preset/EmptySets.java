@@ -11,7 +11,9 @@ import java.util.TreeMap;
 
 /** StatefulSets that are to have pods and have none. Their databases are down, not gone. */
 public final class EmptySets {
-    /** No more pods of one are made up: the API server takes two billion replicas. */
+    /**
+     * Beyond so many pods, each StatefulSet gets one: the API server takes two billion replicas.
+     */
     private static final int MOST_PODS = 1000;
 
     private EmptySets() {}
@@ -50,8 +52,11 @@ public final class EmptySets {
     /** The view with their pods, which wait for a node: presets know a database by its pods. */
     static ClusterView filled(ClusterView view) {
         ClusterView filled = view;
+        int left = MOST_PODS;
         for (OwnerState set : of(view)) {
-            for (int i = 0; i < Math.min(set.replicas(), MOST_PODS); i++) {
+            int pods = Math.max(1, Math.min(set.replicas(), left));
+            left -= pods;
+            for (int i = 0; i < pods; i++) {
                 filled = filled.apply(new Change.PodPut(set.pod(i)));
             }
         }

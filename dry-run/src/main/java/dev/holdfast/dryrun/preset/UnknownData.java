@@ -2,7 +2,6 @@ package dev.holdfast.dryrun.preset;
 
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -29,8 +28,7 @@ final class UnknownData {
                 }
             }
         });
-        List<PodState> pods = new ArrayList<>();
-        view.forEachPod(pods::add);
+        List<PodState> pods = Databases.open(view);
         EmptySets.of(view).forEach(set -> pods.add(set.pod(0)));
         Set<String> names = new TreeSet<>();
         for (PodState pod : pods) {
