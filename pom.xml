@@ -376,6 +376,8 @@
           <argLine>${test.jvm.arguments} ${test.jvm.compilers}</argLine>
           <!-- Each class has a control plane, ports and directories of its own, and mostly waits. -->
           <forkCount>3</forkCount>
+          <!-- The same on every machine, and the longest classes do not come last. -->
+          <runOrder>alphabetical</runOrder>
           <trimStackTrace>false</trimStackTrace>
           <includes>
             <include>**/*IT.java</include>

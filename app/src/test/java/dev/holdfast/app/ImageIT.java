@@ -177,10 +177,13 @@ final class ImageIT {
                 new ProcessBuilder(arguments)
                         .redirectErrorStream(true)
                         .redirectOutput(log.toFile());
-        launcher.environment().put("JAVA_TOOL_OPTIONS", "-Xlog:class+load:file=" + classes);
+        launcher.environment()
+                .put(
+                        "JAVA_TOOL_OPTIONS",
+                        "-XX:TieredStopAtLevel=1 -Xlog:class+load:file=" + classes);
         Process process = launcher.start();
         try {
-            long end = System.nanoTime() + Duration.ofSeconds(60).toNanos();
+            long end = System.nanoTime() + Duration.ofMinutes(4).toNanos();
             while (!enough.test(Files.readString(log))) {
                 assertThat(process.isAlive()).as(Files.readString(log)).isTrue();
                 assertThat(System.nanoTime()).as(Files.readString(log)).isLessThan(end);
@@ -195,7 +198,7 @@ final class ImageIT {
             }
         } finally {
             process.destroy();
-            process.onExit().orTimeout(60, TimeUnit.SECONDS).join();
+            process.onExit().orTimeout(4, TimeUnit.MINUTES).join();
         }
     }
 

@@ -2,6 +2,8 @@ package dev.holdfast.admission.guard;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +64,20 @@ final class Interleavings {
      * @return how many orders there are
      */
     static long explore(int switches, Function<Interleavings, Story> stories) {
+        // Turns between virtual threads need no call of the operating system.
+        try {
+            return CompletableFuture.supplyAsync(
+                            () -> all(switches, stories), Thread::startVirtualThread)
+                    .join();
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof AssertionError found) {
+                throw found;
+            }
+            throw e;
+        }
+    }
+
+    private static long all(int switches, Function<Interleavings, Story> stories) {
         Interleavings run = new Interleavings(switches);
         long runs = 0;
         do {

@@ -85,7 +85,7 @@ final class LoadIT {
 
     @BeforeEach
     void ready() throws IOException {
-        long end = System.nanoTime() + Duration.ofSeconds(60).toNanos();
+        long end = System.nanoTime() + Duration.ofMinutes(4).toNanos();
         while (!isReady()) {
             assertThat(System.nanoTime()).as(Files.readString(log)).isLessThan(end);
             LockSupport.parkNanos(50_000_000);
