@@ -362,7 +362,6 @@
         <version>3.6.1</version>
         <configuration>
           <argLine>${test.jvm.arguments} ${test.jvm.compilers}</argLine>
-          <forkCount>2</forkCount>
           <trimStackTrace>false</trimStackTrace>
           <includes>
             <include>**/*Test.java</include>

@@ -44,6 +44,8 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
+          <!-- The model of the guard runs long enough for the second compiler. -->
+          <argLine>${test.jvm.arguments}</argLine>
           <systemPropertyVariables>
             <!-- The actors of Interleavings take turns; a second carrier thread would only be woken. -->
             <jdk.virtualThreadScheduler.parallelism>1</jdk.virtualThreadScheduler.parallelism>
