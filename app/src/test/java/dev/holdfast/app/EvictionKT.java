@@ -108,7 +108,7 @@ class EvictionKT {
     /** Members stay on their nodes, and the next test drains those: nobody may guard them then. */
     @AfterEach
     void leaveNothingToTheNext() {
-        cluster.kubectl("delete", "dpp", "--all", "-A").orThrow();
+        cluster.kubectl("delete", "dpp,pdb", "--all", "-A").orThrow();
         cluster.kubectl("uncordon", "-l", "topology.kubernetes.io/zone").orThrow();
         cluster.kubectl("delete", "pods", "--all", "-n", "longhorn-system", "--now").orThrow();
     }
