@@ -137,7 +137,7 @@ final class MistakesTest {
                     DataPlacementPol | DataPlacementPl  | holdfast: wrong.yaml:1: DataPlacementPlicy.holdfast.dev cassandra/p: kind: unknown; did you mean DataPlacementPolicy?
                     holdfast.dev/    | holdfast.io/     | holdfast: wrong.yaml:1: DataPlacementPolicy.holdfast.io cassandra/p: apiVersion: unknown group; did you mean holdfast.dev/v1alpha1?
                     {matchLabels: {app: db}} | {}       | warning: cassandra/p HF7013 spec.selector: is empty, so every pod of
-                    app: db          | app: cassandra   | warning: cassandra/p HF7011 spec.selector: matches no pod in namespace
+                    app: db          | app: cassandra   | error: cassandra/p HF7011 spec.selector: matches no pod in namespace
                     """)
     void ofAPolicyIsNamedByLint(String right, String wrong, String answer) throws IOException {
         assertThat(POLICY).contains(right);
@@ -146,6 +146,19 @@ final class MistakesTest {
         Run run = run("lint --policy ./wrong.yaml --state ./nodes.yaml --state ./pods.yaml");
 
         assertThat(first(run)).startsWith(answer);
+    }
+
+    @Test
+    void aSelectorWithoutPodsIsNoErrorBesideItsStatefulSet() {
+        Run run =
+                Run.of(
+                        "lint",
+                        "--policy",
+                        "../manifests/examples/store.yaml",
+                        "../manifests/examples/demo/cluster");
+
+        assertThat(run.out()).contains("warning: db/store HF7011");
+        assertThat(run.exitCode()).isZero();
     }
 
     @Test

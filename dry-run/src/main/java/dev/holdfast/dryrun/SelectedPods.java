@@ -1,9 +1,11 @@
 package dev.holdfast.dryrun;
 
+import dev.holdfast.dryrun.preset.EmptySets;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.policy.check.Finding;
 import dev.holdfast.reason.PolicyCode;
+import dev.holdfast.reason.Severity;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PolicyMembers;
 import java.util.ArrayList;
@@ -12,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /** Whether a policy selects anybody where there are pods. */
 final class SelectedPods {
@@ -23,7 +26,8 @@ final class SelectedPods {
     private SelectedPods() {}
 
     /**
-     * What is wrong when a policy selects no pod; empty when it does, or when there are no pods.
+     * What is wrong when a policy selects no pod; empty when it does, or when there are no pods. It
+     * is an error unless a StatefulSet is to make the pods.
      */
     static Optional<Finding> none(ClusterView view, PolicyMembers members) {
         // Most policies have members; the pods of all namespaces are looked at for the others only.
@@ -52,6 +56,9 @@ final class SelectedPods {
         if (!selected.isEmpty() || (labels.isEmpty() && elsewhere.isEmpty())) {
             return Optional.empty();
         }
+        boolean awaited =
+                IntStream.range(0, members.roles().size())
+                        .anyMatch(role -> EmptySets.isInUse(view, members, role));
         String hint =
                 elsewhere.isEmpty()
                         ? "pods there have " + String.join(", ", mostLikely(labels))
@@ -61,7 +68,7 @@ final class SelectedPods {
         return Optional.of(
                 new Finding(
                         PolicyCode.NO_PODS.id(),
-                        PolicyCode.NO_PODS.severity(),
+                        awaited ? Severity.Warned : Severity.Refused,
                         "spec.selector",
                         "matches no pod in namespace " + policy.namespace() + "; " + hint));
     }

@@ -27,8 +27,8 @@ final class LintTest {
         assertThat(lint.text())
                 .isEqualTo(
                         """
-                        warning: db/db HF7011 spec.selector: matches no pod in namespace db; pods
-                          there have app=pg
+                        error: db/db HF7011 spec.selector: matches no pod in namespace db; pods there
+                          have app=pg
                         """);
     }
 

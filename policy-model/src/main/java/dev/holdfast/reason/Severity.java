@@ -2,7 +2,7 @@ package dev.holdfast.reason;
 
 /** What a finding does to a policy. */
 public enum Severity {
-    /** The policy is not accepted. */
+    /** An error. Admission does not accept a policy in which it finds one. */
     Refused,
     /** The policy is accepted, and the person is told. */
     Warned

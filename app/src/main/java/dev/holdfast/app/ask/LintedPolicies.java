@@ -8,6 +8,7 @@ import dev.holdfast.dryrun.Lint;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.OwnerState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import java.io.PrintWriter;
@@ -56,6 +57,11 @@ record LintedPolicies(
         }
         if (!files.isEmpty()) {
             Dump.Result read = checked(options.read(files, Set.of(), err));
+            List<OwnerState> sets = new ArrayList<>();
+            read.view().forEachOwner(sets::add);
+            for (OwnerState set : sets) {
+                view = view.apply(new Change.OwnerPut(set));
+            }
             policies.addAll(read.policies());
             unreadable.addAll(unreadable(read));
         }
