@@ -1,13 +1,9 @@
 package dev.holdfast.dryrun;
 
-import static dev.holdfast.policy.PolicyStatus.Result.FAIL;
-
-import dev.holdfast.dryrun.PlacementReview.GoalChange;
 import dev.holdfast.dryrun.PlacementReview.Member;
 import dev.holdfast.dryrun.PlacementReview.Move;
 import dev.holdfast.dryrun.PlacementReview.Result;
 import dev.holdfast.dryrun.PlacementReview.Spec;
-import dev.holdfast.dryrun.advice.Budget;
 import dev.holdfast.dryrun.preset.Databases;
 import dev.holdfast.dryrun.preset.EmptySets;
 import dev.holdfast.dryrun.whatif.WhatIf;
@@ -21,7 +17,6 @@ import dev.holdfast.view.NodeState;
 import dev.holdfast.view.OwnerState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -31,7 +26,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,9 +38,6 @@ final class PlacementAnswer {
                     .thenComparing(pod -> pod.owner().map(PodState.Owner::name).orElse(""))
                     .thenComparing(pod -> pod.ordinal().orElse(0))
                     .thenComparing(PodState::name);
-
-    /** So many changes are tried for advice; each costs a millisecond or more. */
-    private static final int MOST_TRIALS = 100;
 
     private final Situation situation;
     private final List<Change> applied;
@@ -78,10 +69,9 @@ final class PlacementAnswer {
         ClusterView placed = place(databases, scope, policies);
         ClusterView after = WhatIf.lost(placed, scope.lost());
         replace(databases, after, scope, policies);
-        return new Result.Answered(answer(databases, after, scope, policies));
+        PlacementStatus status = new PlacementStatus(situation, spec, before, findings, members);
+        return new Result.Answered(status.of(databases, after, scope, policies));
     }
-
-    // --- what changes
 
     /** With the pods that the StatefulSets are to have. */
     private ClusterView scaled(ClusterView view, Scope scope) {
@@ -294,7 +284,7 @@ final class PlacementAnswer {
         return now != null && now.isPending();
     }
 
-    private static boolean isMember(ClusterView view, Set<String> policies, PodState pod) {
+    static boolean isMember(ClusterView view, Set<String> policies, PodState pod) {
         return !pod.finished()
                 && view.policiesOf(pod).stream()
                         .anyMatch(policy -> policies.contains(policy.policy().key()));
@@ -323,93 +313,5 @@ final class PlacementAnswer {
         for (PodState pod : ours) {
             members.put(pod.key(), placing.member(pod.namespace(), pod.name()));
         }
-    }
-
-    // --- what comes of it
-
-    private PlacementReview.Status answer(
-            Databases databases, ClusterView after, Scope scope, Set<String> policies) {
-        Set<String> all = new TreeSet<>(policies);
-        before.view()
-                .forEachPod(pod -> {
-                    if (scope.has(pod)) {
-                        before.view()
-                                .policiesOf(pod)
-                                .forEach(policy -> all.add(policy.policy().key()));
-                    }
-                });
-        List<GoalChange> goals = Goals.compare(before.view(), after, all);
-        if (spec.lose().isEmpty()) {
-            for (GoalChange goal : goals) {
-                goal.after().ifPresent(outcome -> findings.judge(goal, outcome));
-            }
-            if (findings.isNo()) {
-                advise(after, goals);
-            }
-        } else {
-            Remaining.after(spec.lose(), after, policies)
-                    .forEach((policy, health) ->
-                            findings.judge(policy, health, spec.lose(), stuck(after, policy)));
-        }
-        if (scope.isEverything() && !situation.everyPod()) {
-            findings.add(
-                    false,
-                    "not all namespaces were read, and the others may have databases",
-                    Optional.of("ask about one StatefulSet, or give the pods of all namespaces"));
-        }
-        situation.unread().forEach(cause -> findings.add(false, cause, Optional.empty()));
-        return findings.status(
-                scope.who(),
-                spec.lose(),
-                List.copyOf(members.values()),
-                goals,
-                databases.known().entrySet().stream()
-                        .filter(known -> policies.contains(known.getKey()))
-                        .map(known ->
-                                "No policy covers this "
-                                        + known.getValue().preset().database()
-                                        + ": "
-                                        + known.getValue().basis().sentences())
-                        .toList());
-    }
-
-    /** The members of a policy that a failover cannot count on. */
-    private Set<String> stuck(ClusterView view, String policy) {
-        Set<String> stuck = new TreeSet<>();
-        view.forEachPod(
-                policy.substring(0, policy.indexOf('/')),
-                pod -> {
-                    @Nullable Member member = members.get(pod.key());
-                    if ((pod.isPending() || (member != null && member.change() == Move.NONE))
-                            && isMember(view, Set.of(policy), pod)) {
-                        stuck.add(pod.key());
-                    }
-                });
-        return stuck;
-    }
-
-    /** What would help the first role with a goal that fails. */
-    private void advise(ClusterView after, List<GoalChange> goals) {
-        AtomicLong trials = new AtomicLong();
-        // Counts trials instead of time, so that equal questions get equal answers.
-        Budget budget = Budget.of(Duration.ofNanos(MOST_TRIALS), trials::getAndIncrement);
-        for (PolicyMembers policy : Advice.policies(after)) {
-            for (int role = 0; role < policy.roles().size(); role++) {
-                String key = policy.policy().key();
-                String name = policy.roles().get(role).role().name();
-                if (goals.stream().anyMatch(goal -> fails(goal, key, name))) {
-                    Advice.of(after, policy, role, situation.now(), budget)
-                            .best()
-                            .ifPresent(best -> findings.help(best.text()));
-                    return;
-                }
-            }
-        }
-    }
-
-    private static boolean fails(GoalChange goal, String policy, String role) {
-        return goal.policy().equals(policy)
-                && goal.role().equals(role)
-                && goal.after().filter(outcome -> outcome.result() == FAIL).isPresent();
     }
 }
