@@ -19,6 +19,9 @@ public record PodNeeds(
         List<Apart> apart,
         List<String> notModelled,
         boolean mayPreempt) {
+    /** Among {@link #notModelled} where a StatefulSet without claims writes to its node. */
+    public static final String HOST_DATA = "its data in a hostPath";
+
     /** A pod that asks for nothing. */
     public static final PodNeeds NONE = new PodNeeds(Map.of(), List.of(), List.of(), false);
 

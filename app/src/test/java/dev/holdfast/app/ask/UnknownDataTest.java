@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -46,6 +47,25 @@ final class UnknownDataTest {
                   metadata: {name: some, namespace: db}
                   spec: {template: {spec: {volumes: [{name: data, hostPath: {path: /data}}]}}}
                 """);
+
+        assertThat(Run.of("survive", file.toString()).err()).contains("may be databases: db/some");
+    }
+
+    @Test
+    @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void aStatefulSetOfTwoBillionMissingPodsIsAnswered(@TempDir Path folder) throws IOException {
+        Path file =
+                Files.writeString(
+                        folder.resolve("state.yaml"),
+"""
+kind: List
+items:
+- {apiVersion: v1, kind: Node, metadata: {name: a1}}
+- apiVersion: apps/v1
+  kind: StatefulSet
+  metadata: {name: some, namespace: db}
+  spec: {replicas: 2000000000, volumeClaimTemplates: [{metadata: {name: data}}]}
+""");
 
         assertThat(Run.of("survive", file.toString()).err()).contains("may be databases: db/some");
     }

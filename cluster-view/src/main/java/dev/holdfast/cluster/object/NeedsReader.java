@@ -53,8 +53,7 @@ final class NeedsReader {
         List<String> notModelled = notModelled(spec);
         if (unclaimed
                 && spec.at("volumes").items().stream().anyMatch(one -> isHostData(spec, one))) {
-            // By these words dry runs know a pod that may be of a database.
-            notModelled.add("its data in a hostPath");
+            notModelled.add(PodNeeds.HOST_DATA);
         }
         List<PodNeeds.Apart> apart = new ArrayList<>();
         for (Field term : spec.at("affinity").at("podAntiAffinity").at(REQUIRED).items()) {

@@ -1,6 +1,7 @@
 package dev.holdfast.dryrun.preset;
 
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PodNeeds;
 import dev.holdfast.view.PodState;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -11,8 +12,6 @@ import java.util.TreeSet;
 
 /** Pods that may keep data, and that no policy covers. */
 final class UnknownData {
-    /** What the reader of pods names where a StatefulSet writes to the disk of its node. */
-    private static final String HOST_PATH = "its data in a hostPath";
 
     private UnknownData() {}
 
@@ -41,7 +40,8 @@ final class UnknownData {
 
     private static boolean mayKeepData(PodState pod, Map<String, Set<String>> usedOn) {
         if (pod.owner().filter(owner -> owner.kind().equals("ReplicaSet")).isEmpty()) {
-            return !pod.claims().isEmpty() || pod.needs().notModelled().contains(HOST_PATH);
+            return !pod.claims().isEmpty()
+                    || pod.needs().notModelled().contains(PodNeeds.HOST_DATA);
         }
         // Neither an ephemeral volume nor files that several nodes share make a database.
         return pod.claims().stream()
