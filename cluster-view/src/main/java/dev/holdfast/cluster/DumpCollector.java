@@ -1,6 +1,7 @@
 package dev.holdfast.cluster;
 
 import dev.holdfast.cluster.document.ObjectSink;
+import dev.holdfast.cluster.document.Unread;
 import dev.holdfast.cluster.object.Fact;
 import dev.holdfast.cluster.object.MalformedObjectException;
 import dev.holdfast.cluster.object.ObjectId;
@@ -80,6 +81,13 @@ final class DumpCollector implements ObjectSink {
                         new Finding(file, line, id.toString(), problem.path(), problem.message()));
             }
         }
+    }
+
+    @Override
+    public Unread unread() {
+        // A preset may read any field of the kind that it names.
+        boolean coreKind = others.stream().anyMatch(type -> !type.contains("."));
+        return coreKind ? Unread.NOTHING : ObjectReader.UNREAD;
     }
 
     @Override

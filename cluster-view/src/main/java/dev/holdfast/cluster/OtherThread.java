@@ -1,6 +1,9 @@
 package dev.holdfast.cluster;
 
 import dev.holdfast.cluster.document.ObjectSink;
+import dev.holdfast.cluster.document.Unread;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -13,12 +16,16 @@ import java.util.concurrent.Semaphore;
  * the sink works.
  */
 final class OtherThread implements ObjectSink, AutoCloseable {
-    /** Objects that may wait, so that they do not fill the memory where the sink is slower. */
-    private static final int WAITING = 256;
+    /** Objects that are handed over at once: to wake a thread costs as much as to read one. */
+    private static final int BATCH = 64;
+
+    /** Batches that may wait, so that they do not fill the memory where the sink is slower. */
+    private static final int WAITING = 8;
 
     private final ObjectSink sink;
     private final ExecutorService thread = Executors.newSingleThreadExecutor();
     private final Semaphore room = new Semaphore(WAITING);
+    private final List<Runnable> batch = new ArrayList<>();
     private CompletableFuture<Void> last = CompletableFuture.completedFuture(null);
 
     OtherThread(ObjectSink sink) {
@@ -35,9 +42,25 @@ final class OtherThread implements ObjectSink, AutoCloseable {
         hand(() -> sink.skipped(file));
     }
 
+    @Override
+    public Unread unread() {
+        return sink.unread();
+    }
+
     private void hand(Runnable work) {
+        batch.add(work);
+        if (batch.size() == BATCH) {
+            flush();
+        }
+    }
+
+    private void flush() {
+        List<Runnable> work = List.copyOf(batch);
+        batch.clear();
         room.acquireUninterruptibly();
-        last = last.thenRunAsync(work, thread).whenComplete((_, _) -> room.release());
+        last =
+                last.thenRunAsync(() -> work.forEach(Runnable::run), thread)
+                        .whenComplete((_, _) -> room.release());
     }
 
     /**
@@ -48,6 +71,7 @@ final class OtherThread implements ObjectSink, AutoCloseable {
     @Override
     public void close() {
         try (thread) {
+            flush();
             last.join();
         } catch (CompletionException e) {
             // Whoever runs out of memory is told so.

@@ -4,7 +4,10 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdfast.cluster.document.Documents;
+import dev.holdfast.cluster.document.Unread;
 import dev.holdfast.cluster.document.UnreadableDocumentException;
+import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.VolumeState;
 import dev.holdfast.view.VolumeState.Copy;
@@ -16,13 +19,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,6 +64,54 @@ class DumpTest {
                 .allSatisfy(name -> assertThat(view.claim(space(objects, name), name)).isNotNull());
         assertThat(names(objects, "PersistentVolume", "v1"))
                 .allSatisfy(name -> assertThat(view.volume(name)).isNotNull());
+    }
+
+    @Test
+    void noReaderAsksForAFieldThatIsSkipped() throws IOException {
+        List<Map<String, Object>> objects = new ArrayList<>();
+        for (Path golden : Cases.all()) {
+            objects.addAll(Cases.objects(golden));
+        }
+        Documents.read(
+                Path.of("../app/src/test/resources/clusters/portworx-in-tree/csi.json"),
+                Long.MAX_VALUE,
+                (object, _, _) -> objects.add(object));
+        Set<Object> asked = new HashSet<>();
+        DumpCollector collector = new DumpCollector(List.of(), Set.of());
+
+        for (Map<String, Object> object : objects) {
+            collector.accept(
+                    watched(object, collector.unread().at(ObjectId.of(object).type()), asked),
+                    "",
+                    1);
+        }
+
+        assertThat(collector.unread().at("Node").at("status").at("images").isAll()).isTrue();
+        assertThat(asked).isEmpty();
+    }
+
+    /** A copy that notes which unread fields are asked for, whether it has them or not. */
+    private static Map<String, Object> watched(Map<?, ?> object, Unread unread, Set<Object> asked) {
+        Map<String, Object> copy =
+                new HashMap<>() {
+                    @Override
+                    public @Nullable Object get(Object name) {
+                        if (unread.at(name.toString()).isAll()) {
+                            asked.add(name);
+                        }
+                        return super.get(name);
+                    }
+                };
+        object.forEach((name, value) ->
+                copy.put(name.toString(), watchedValue(value, unread.at(name.toString()), asked)));
+        return copy;
+    }
+
+    private static Object watchedValue(Object value, Unread unread, Set<Object> asked) {
+        if (value instanceof List<?> items) {
+            return items.stream().map(item -> watchedValue(item, unread, asked)).toList();
+        }
+        return value instanceof Map<?, ?> object ? watched(object, unread, asked) : value;
     }
 
     @ParameterizedTest(name = "seed {0}")

@@ -101,7 +101,9 @@ public final class Documents {
         try {
             InputStream plain = new LimitedStream(unpacked(buffered(in)), maxBytes);
             ListParts.read(
-                    buffered(plain), (text, before, to) -> parse(text, name, before, to), sink);
+                    buffered(plain),
+                    (text, before, to) -> parse(text, name, before, sink.unread(), to),
+                    sink);
         } catch (UnreadableDocumentException e) {
             throw e;
         } catch (IOException e) {
@@ -109,10 +111,11 @@ public final class Documents {
         }
     }
 
-    private static void parse(InputStream text, String name, int linesBefore, ObjectSink sink)
+    private static void parse(
+            InputStream text, String name, int linesBefore, Unread unread, ObjectSink sink)
             throws IOException {
         try (JsonParser parser = parser(text.markSupported() ? text : buffered(text))) {
-            new Lists(new Trees(parser, name, linesBefore), name, sink).readAll();
+            new Lists(new Trees(parser, name, linesBefore), name, unread, sink).readAll();
         } catch (JacksonException | YamlEngineException e) {
             throw broken(name, linesBefore, e);
         }

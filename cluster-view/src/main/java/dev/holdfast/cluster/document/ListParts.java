@@ -54,10 +54,16 @@ final class ListParts {
         try (ExecutorService threads = Executors.newFixedThreadPool(THREADS)) {
             Deque<CompletableFuture<List<Step>>> parts = new ArrayDeque<>();
             for (Part next = next(text); next.lines > 0; next = next(text)) {
-                InputStream list = bytes(HEAD + next.items + TAIL);
+                String items = next.items;
                 int before = lines;
                 parts.add(
-                        CompletableFuture.supplyAsync(() -> steps(list, before, parser), threads));
+                        CompletableFuture.supplyAsync(
+                                () ->
+                                        steps(
+                                                UnreadLines.emptied(items, sink.unread()),
+                                                before,
+                                                parser),
+                                threads));
                 lines += next.lines;
                 if (parts.size() > THREADS) {
                     handOut(parts.remove(), sink);
@@ -97,11 +103,11 @@ final class ListParts {
         void tell(ObjectSink sink) throws IOException;
     }
 
-    private static List<Step> steps(InputStream list, int linesBefore, Parser parser) {
+    private static List<Step> steps(String items, int linesBefore, Parser parser) {
         List<Step> steps = new ArrayList<>();
         try {
             parser.parse(
-                    list,
+                    bytes(HEAD + items + TAIL),
                     linesBefore,
                     (object, file, line) -> steps.add(sink -> sink.accept(object, file, line)));
         } catch (IOException e) {

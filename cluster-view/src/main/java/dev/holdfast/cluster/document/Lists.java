@@ -15,8 +15,10 @@ final class Lists {
     private final Trees trees;
     private final String file;
     private final ObjectSink sink;
+    private final Unread unread;
 
-    Lists(Trees trees, String file, ObjectSink sink) {
+    Lists(Trees trees, String file, Unread unread, ObjectSink sink) {
+        this.unread = unread;
         this.trees = trees;
         this.file = file;
         this.sink = sink;
@@ -80,7 +82,7 @@ final class Lists {
             if (token != JsonToken.START_OBJECT) {
                 throw trees.refused("an item of a list must be an object");
             }
-            Map<String, Object> item = trees.object();
+            Map<String, Object> item = trees.item(unread);
             if (item.containsKey("kind")) {
                 emit(item, line);
             } else if (list.containsKey("kind")) {

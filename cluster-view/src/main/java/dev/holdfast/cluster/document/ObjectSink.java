@@ -15,4 +15,9 @@ public interface ObjectSink {
 
     /** A file of a directory that was left out, since it has no Kubernetes objects. */
     default void skipped(String file) {}
+
+    /** The fields that may be left out of the trees. Any thread may ask. */
+    default Unread unread() {
+        return Unread.NOTHING;
+    }
 }

@@ -64,14 +64,37 @@ final class Trees {
         return name;
     }
 
-    /** The object that the parser stands at the beginning of. */
-    Map<String, Object> object() throws IOException {
+    /** The Kubernetes object that the parser stands at the beginning of. */
+    Map<String, Object> item(Unread kinds) throws IOException {
         Map<String, Object> object = new LinkedHashMap<>();
         while (next() == JsonToken.PROPERTY_NAME) {
-            String name = name();
-            put(object, name, value(next()));
+            field(
+                    object,
+                    "v1".equals(object.get("apiVersion"))
+                                    && object.get("kind") instanceof String kind
+                            ? kinds.at(kind)
+                            : Unread.NOTHING);
         }
         return object;
+    }
+
+    private Map<String, Object> object(Unread unread) throws IOException {
+        Map<String, Object> object = new LinkedHashMap<>();
+        while (next() == JsonToken.PROPERTY_NAME) {
+            field(object, unread);
+        }
+        return object;
+    }
+
+    private void field(Map<String, Object> object, Unread unread) throws IOException {
+        String name = name();
+        Unread inner = unread.at(name);
+        @Nullable JsonToken token = next();
+        if (inner.isAll()) {
+            parser.skipChildren();
+        } else {
+            put(object, name, value(token, inner));
+        }
     }
 
     /**
@@ -91,25 +114,29 @@ final class Trees {
         }
     }
 
-    private List<@Nullable Object> list() throws IOException {
+    private List<@Nullable Object> list(Unread unread) throws IOException {
         List<@Nullable Object> list = new ArrayList<>();
         while (true) {
             @Nullable JsonToken token = next();
             if (token == JsonToken.END_ARRAY) {
                 return list;
             }
-            list.add(value(token));
+            list.add(value(token, unread));
         }
     }
 
     /** The value that begins with this token, which the parser stands at. */
     @Nullable Object value(@Nullable JsonToken token) throws IOException {
+        return value(token, Unread.NOTHING);
+    }
+
+    private @Nullable Object value(@Nullable JsonToken token, Unread unread) throws IOException {
         if (token == null) {
             throw refused("ends in the middle of an object");
         }
         return switch (token) {
-            case START_OBJECT -> object();
-            case START_ARRAY -> list();
+            case START_OBJECT -> object(unread);
+            case START_ARRAY -> list(unread);
             case VALUE_STRING -> parser.getString();
             case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> parser.getNumberValue();
             case VALUE_TRUE -> true;

@@ -38,11 +38,13 @@ public record Field(@Nullable Object value, @Nullable Field parent, String name)
 
     /** The text, empty when absent; one instance where several objects say the same. */
     public String text() {
-        return switch (value) {
-            case null -> "";
-            case String text -> Shared.of(text);
-            default -> throw wrong("a string");
-        };
+        if (value instanceof String text) {
+            return Shared.of(text);
+        }
+        if (value != null) {
+            throw wrong("a string");
+        }
+        return "";
     }
 
     /** The text, unless it is absent or empty. */

@@ -1,6 +1,5 @@
 package dev.holdfast.cluster.object;
 
-import java.util.Comparator;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -10,11 +9,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record ObjectId(String group, String kind, String namespace, String name)
         implements Comparable<ObjectId> {
-    private static final Comparator<ObjectId> ORDER =
-            Comparator.comparing((ObjectId id) -> id.group())
-                    .thenComparing(ObjectId::kind)
-                    .thenComparing(ObjectId::namespace)
-                    .thenComparing(ObjectId::name);
 
     /**
      * The identity that an object states, without a look at anything else; what is missing or of a
@@ -52,7 +46,10 @@ public record ObjectId(String group, String kind, String namespace, String name)
 
     @Override
     public int compareTo(ObjectId other) {
-        return ORDER.compare(this, other);
+        int order = group.compareTo(other.group);
+        order = order == 0 ? kind.compareTo(other.kind) : order;
+        order = order == 0 ? namespace.compareTo(other.namespace) : order;
+        return order == 0 ? name.compareTo(other.name) : order;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.holdfast.cluster.object;
 
+import dev.holdfast.cluster.document.Unread;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.document.Decoded;
 import dev.holdfast.policy.document.Nearest;
@@ -15,6 +16,32 @@ import org.slf4j.LoggerFactory;
 public final class ObjectReader {
     /** {@link ObjectId#type()} of a policy. */
     public static final String POLICY = DataPlacementPolicy.KIND + "." + DataPlacementPolicy.GROUP;
+
+    /** Fields that no reader looks at. They are more than half of a dump, and are skipped there. */
+    public static final Unread UNREAD =
+            Unread.of(
+"""
+Node.metadata annotations managedFields
+Node.spec podCIDR podCIDRs providerID
+Node.status addresses capacity daemonEndpoints features images nodeInfo
+Node.status runtimeHandlers volumesAttached volumesInUse
+Node.status.conditions message reason
+PersistentVolume.metadata annotations finalizers managedFields
+PersistentVolume.spec accessModes capacity
+PersistentVolumeClaim.status accessModes capacity
+PersistentVolumeClaim.metadata annotations finalizers managedFields
+PersistentVolumeClaim.spec accessModes resources
+Pod.metadata annotations managedFields
+Pod.spec dnsPolicy enableServiceLinks securityContext serviceAccount
+Pod.spec serviceAccountName terminationGracePeriodSeconds
+Pod.spec.containers args command env envFrom image imagePullPolicy lifecycle
+Pod.spec.containers livenessProbe readinessProbe securityContext startupProbe
+Pod.spec.containers terminationMessagePath terminationMessagePolicy
+Pod.spec.containers.ports name protocol
+Pod.spec.initContainers args command env envFrom securityContext volumeMounts
+Pod.spec.volumes.projected sources
+Pod.status containerStatuses hostIPs initContainerStatuses podIPs
+""");
 
     private static final Logger LOG = LoggerFactory.getLogger(ObjectReader.class);
     private static final Set<String> NAMESPACED =

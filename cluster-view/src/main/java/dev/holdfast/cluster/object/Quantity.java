@@ -30,6 +30,11 @@ final class Quantity {
                     Map.entry("Pi", BigDecimal.valueOf(1L << 50)),
                     Map.entry("Ei", BigDecimal.valueOf(1L << 60)));
 
+    /** A cluster has few different quantities. Threads may overwrite each other's entries. */
+    private static final @Nullable Parsed[] RECENT = new @Nullable Parsed[256];
+
+    private record Parsed(String text, long thousandths) {}
+
     private Quantity() {}
 
     /**
@@ -39,6 +44,16 @@ final class Quantity {
      * @throws NumberFormatException when it is none
      */
     static long thousandths(String text) {
+        int slot = text.hashCode() & (RECENT.length - 1);
+        @Nullable Parsed parsed = RECENT[slot];
+        if (parsed == null || !parsed.text.equals(text)) {
+            parsed = new Parsed(text, parse(text));
+            RECENT[slot] = parsed;
+        }
+        return parsed.thousandths;
+    }
+
+    private static long parse(String text) {
         int unit = text.length();
         while (unit > 0 && Character.isLetter(text.charAt(unit - 1))) {
             unit--;
