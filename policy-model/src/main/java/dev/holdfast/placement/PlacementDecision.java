@@ -27,11 +27,7 @@ public interface PlacementDecision {
      * @param into {@link #ALLOWED} or the {@link ReasonCode#number} of the first reason against
      *     each
      */
-    default void verdicts(int[] nodes, byte[] into) {
-        for (int i = 0; i < into.length; i++) {
-            into[i] = (byte) refusal(nodes[i]).map(ReasonCode::number).orElse(ALLOWED).intValue();
-        }
-    }
+    void verdicts(int[] nodes, byte[] into);
 
     /**
      * The first reason against a node, if kube-scheduler offered every node that it can use; empty
@@ -51,11 +47,7 @@ public interface PlacementDecision {
      * @param nodes ids, of which the first {@code into.length} are asked about
      * @param into their scores, in the same order
      */
-    default void scores(int[] nodes, byte[] into) {
-        for (int i = 0; i < into.length; i++) {
-            into[i] = (byte) score(nodes[i]);
-        }
-    }
+    void scores(int[] nodes, byte[] into);
 
     /** Why a node is refused, for people; empty when it is allowed. */
     List<Reason> reasons(int node);
@@ -70,7 +62,5 @@ public interface PlacementDecision {
      * lists copies, where the policy wants the pod near them; empty when there is no such volume,
      * or when it is unknown.
      */
-    default int[] dataNodes() {
-        return new int[0];
-    }
+    int[] dataNodes();
 }

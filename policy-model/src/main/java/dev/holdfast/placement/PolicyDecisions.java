@@ -68,11 +68,13 @@ final class PolicyDecisions implements PlacementDecision {
 
     @Override
     public int score(int node) {
-        int least = policies.isEmpty() ? 0 : Integer.MAX_VALUE;
-        for (PolicyPlacement policy : policies) {
-            least = Math.min(least, policy.score(node));
-        }
-        return least;
+        return policies.stream().mapToInt(policy -> policy.score(node)).min().orElse(0);
+    }
+
+    @Override
+    public void scores(int[] nodes, byte[] into) {
+        Arrays.fill(into, policies.isEmpty() ? 0 : Byte.MAX_VALUE);
+        policies.forEach(policy -> policy.lowerScores(nodes, into));
     }
 
     @Override

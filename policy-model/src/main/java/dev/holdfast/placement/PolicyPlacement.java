@@ -11,6 +11,7 @@ import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.Topology;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
@@ -44,7 +45,7 @@ final class PolicyPlacement {
 
     private final AlikeNodes alike;
 
-    private final List<Kind> kinds = new ArrayList<>();
+    private final Kind[] kinds;
 
     private boolean tooMuchWork;
 
@@ -92,9 +93,8 @@ final class PolicyPlacement {
         this.volumes = new VolumeRules(first, pod, lost);
         this.exclusions = new Exclusions(view, roles, nodes, lost, volumes, pod);
         this.alike = new AlikeNodes(classes, roles, pod);
-        for (int i = 0; i < alike.count(); i++) {
-            kinds.add(new Kind());
-        }
+        this.kinds = new Kind[alike.count()];
+        Arrays.setAll(kinds, _ -> new Kind());
         findExamples();
         for (Kind kind : kinds) {
             if (kind.example >= 0 && !tooMuchWork) {
@@ -117,7 +117,7 @@ final class PolicyPlacement {
         alike.occupied().forEach(this::example);
         for (int some = 0; some < classes.count(); some++) {
             int[] nodes = exclusions.ofClass(some) == PLACE ? classes.nodes(some) : NONE;
-            for (int i = 0; i < nodes.length && kinds.get(some).excluded == NOT_JUDGED; i++) {
+            for (int i = 0; i < nodes.length && kinds[some].excluded == NOT_JUDGED; i++) {
                 example(nodes[i]);
             }
         }
@@ -137,7 +137,7 @@ final class PolicyPlacement {
 
     private Kind kind(int node) {
         int some = classes.of(node);
-        return exclusions.of(node, some) == PLACE ? kinds.get(alike.of(node, some)) : EXCLUDED;
+        return exclusions.of(node, some) == PLACE ? kinds[alike.of(node, some)] : EXCLUDED;
     }
 
     // --- the value of places
@@ -250,7 +250,7 @@ final class PolicyPlacement {
     }
 
     private boolean keepsAllGoals(int rank) {
-        return kinds.stream()
+        return Arrays.stream(kinds)
                 .filter(kind -> kind.rank == rank && kind.value != null)
                 .anyMatch(kind -> Objects.requireNonNull(kind.value).keepsAll());
     }
@@ -277,9 +277,9 @@ final class PolicyPlacement {
      * @param into gets them where it is 0
      */
     void verdicts(int[] nodes, int least, byte[] into) {
-        byte[] ofKind = new byte[kinds.size()];
+        byte[] ofKind = new byte[kinds.length];
         for (int kind = 0; kind < ofKind.length; kind++) {
-            ofKind[kind] = verdict(kinds.get(kind), least);
+            ofKind[kind] = verdict(kinds[kind], least);
         }
         for (int i = 0; i < into.length; i++) {
             if (into[i] == PLACE) {
@@ -312,6 +312,13 @@ final class PolicyPlacement {
         return kind(node).score;
     }
 
+    /** Lowers the scores of many nodes to those of this policy. */
+    void lowerScores(int[] nodes, byte[] into) {
+        for (int i = 0; i < into.length; i++) {
+            into[i] = (byte) Math.min(into[i], score(nodes[i]));
+        }
+    }
+
     /** What a place is worth; null for a node that is none. */
     @Nullable PlaceValue valueOf(int node) {
         return kind(node).value;
@@ -319,7 +326,7 @@ final class PolicyPlacement {
 
     /** A node of the best value. */
     int bestNode() {
-        return kinds.stream()
+        return Arrays.stream(kinds)
                 .filter(kind -> kind.rank == best())
                 .mapToInt(kind -> kind.example)
                 .findFirst()

@@ -139,8 +139,7 @@ final class RoleValue {
 
     private void fill(GroupBuilder builder, int node) {
         Crowd crowd = new Crowd();
-        int site = builder.sites().of(node);
-        builder.add(pod, site, true);
+        builder.add(pod, builder.sites().of(node), true);
         crowd.add(role.topology().cell(node), pod);
         PrimitiveIterator.OfInt free = freeNodes(node);
         for (Placed other : others.placed()) {

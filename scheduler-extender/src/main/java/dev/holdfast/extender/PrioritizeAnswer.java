@@ -40,16 +40,15 @@ final class PrioritizeAnswer {
         }
         Offered nodes = args.nodes();
         byte[] scores = new byte[nodes.knownCount()];
-        int[] nodesByScore = new int[MAX_SCORE + 1];
         decision.scores(nodes.known(), scores);
+        int least = nodes.unknownCount() > 0 ? 0 : MAX_SCORE;
         for (int i = 0; i < scores.length; i++) {
             scores[i] = (byte) Math.clamp(scores[i], 0, MAX_SCORE);
-            nodesByScore[scores[i]]++;
+            least = Math.min(least, scores[i]);
         }
-        nodesByScore[0] += nodes.unknownCount();
         byte[] answer =
                 nodes.count() > Answer.READABLE
-                        ? better(table, nodes, scores, nodesByScore)
+                        ? better(table, nodes, scores, least)
                         : all(table, nodes, scores);
         return Answer.json(Outcome.OK, answer, args.pod().key(), nodes.count());
     }
@@ -66,12 +65,7 @@ final class PrioritizeAnswer {
         return out.close(']').toArray();
     }
 
-    private static byte[] better(
-            NodeTable table, Offered nodes, byte[] scores, int[] nodesByScore) {
-        int least = 0;
-        while (nodesByScore[least] == 0) {
-            least++;
-        }
+    private static byte[] better(NodeTable table, Offered nodes, byte[] scores, int least) {
         int length = 0;
         for (int i = 0; i < scores.length; i++) {
             if (scores[i] > least) {

@@ -81,7 +81,7 @@ final class Fixture {
     }
 
     /** A decision made up for a test. */
-    static final class Decision implements PlacementDecision {
+    static final class Decision implements NodeByNode {
         private final Map<Integer, ReasonCode> refusals = new HashMap<>();
         private final Map<Integer, Integer> scores = new HashMap<>();
         private boolean involved = true;

@@ -2,7 +2,6 @@ package dev.holdfast.extender;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.placement.PlacementDecision;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.view.ClusterView;
@@ -20,7 +19,7 @@ final class SamplingTest {
     }
 
     /** Everything is allowed; these are the nodes with the data. */
-    private record Data(int... nodes) implements PlacementDecision {
+    private record Data(int... nodes) implements NodeByNode {
         @Override
         public boolean applies() {
             return true;

@@ -1,0 +1,26 @@
+package dev.holdfast.extender;
+
+import dev.holdfast.placement.PlacementDecision;
+import dev.holdfast.reason.ReasonCode;
+
+/** A decision that a test states for one node at a time. */
+interface NodeByNode extends PlacementDecision {
+    @Override
+    default void verdicts(int[] nodes, byte[] into) {
+        for (int i = 0; i < into.length; i++) {
+            into[i] = refusal(nodes[i]).map(ReasonCode::number).orElse(ALLOWED).byteValue();
+        }
+    }
+
+    @Override
+    default void scores(int[] nodes, byte[] into) {
+        for (int i = 0; i < into.length; i++) {
+            into[i] = (byte) score(nodes[i]);
+        }
+    }
+
+    @Override
+    default int[] dataNodes() {
+        return new int[0];
+    }
+}
