@@ -4,7 +4,7 @@
     <target>System.err</target>
     <encoder class="dev.holdfast.serving.log.FlatJsonEncoder"/>
   </appender>
-  <root level="WARN">
+  <root level="${log.level:-WARN}">
     <appender-ref ref="stderr"/>
   </root>
 </configuration>

@@ -13,8 +13,11 @@ final class HelpTest {
     private static final String CLUSTER = "../manifests/examples/demo/cluster";
     private static final String POLICY = CLUSTER + "/postgres.yaml";
 
-    /** These need a running cluster or server, or go on until they are ended. */
-    private static final Pattern ONLY_PARSED =
+    /**
+     * These need a running cluster or server, or go on until they are ended. See {@link
+     * LiveExamples}.
+     */
+    private static final Pattern LIVE =
             Pattern.compile("^(serve|page|demo|certs|advise -n)|--watch|--server");
 
     static Stream<String> commands() {
@@ -26,21 +29,34 @@ final class HelpTest {
     @MethodSource("commands")
     void endsWithExamplesThatWork(String command) {
         String help = Run.of(command, "--help").out();
-        List<String> examples = help.substring(help.indexOf("Examples:")).lines().skip(1).toList();
+        List<String> examples = examples(help);
 
         assertThat(help).contains("Examples:\n");
         assertThat(examples).isNotEmpty().allMatch(line -> line.length() <= 80);
         for (String example : examples) {
-            String call =
-                    example.replaceFirst("^.*?holdfast ", "").replaceFirst("\\s*([#>|)]|&&).*", "");
-            if (ONLY_PARSED.matcher(call).find()) {
-                assertThat(Main.commandLine().parseArgs(words(call)).errors()).as(call).isEmpty();
-            } else {
+            String call = call(example);
+            if (!LIVE.matcher(call).find()) {
                 Run run = Run.of(words(offline(help, call)));
                 assertThat(run.exitCode()).as("%s: %s", call, run).isBetween(0, 1);
                 assertThat(run.out() + run.err()).as(call).isNotBlank();
             }
         }
+    }
+
+    /** The arguments of the examples that this test does not run. */
+    static Stream<String> live() {
+        return commands()
+                .flatMap(command -> examples(Run.of(command, "--help").out()).stream())
+                .map(HelpTest::call)
+                .filter(LIVE.asPredicate());
+    }
+
+    private static List<String> examples(String help) {
+        return help.substring(help.indexOf("Examples:")).lines().skip(1).toList();
+    }
+
+    private static String call(String example) {
+        return example.replaceFirst("^.*?holdfast ", "").replaceFirst("\\s*([#>|)]|&&).*", "");
     }
 
     /** Files stand in for the cluster of the kubeconfig and for standard input. */
@@ -51,7 +67,7 @@ final class HelpTest {
                 + (asksCluster && !call.contains("cluster.yaml") ? " --state cluster.yaml" : "");
     }
 
-    private static String[] words(String call) {
+    static String[] words(String call) {
         return call.replace("cluster.yaml", CLUSTER)
                 .replace("policy.yaml", POLICY)
                 .replace("store.yaml", "../manifests/examples/store.yaml")

@@ -19,7 +19,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -249,6 +252,38 @@ class InstalledKT {
                         "--token-file",
                         token.toString());
         assertThat(survive.out()).as(survive.err()).startsWith(namespace + "/db: 0 members");
+    }
+
+    @TestFactory
+    Stream<DynamicTest> theExamplesOfTheHelpWork() throws IOException {
+        cluster.kubectl("create", "namespace", "db").orThrow();
+        apply("db", POLICY.formatted("store", "app"));
+        awaitHooks("db");
+        var placed =
+                cluster.awaitPlacement(
+                        cluster.createStatefulSet(StatefulSetSpec.of("db", "store", 3)));
+        cluster.kubectl("create", "serviceaccount", "reader", "-n", "db").orThrow();
+        cluster.kubectl(
+                        "create",
+                        "clusterrolebinding",
+                        "reader",
+                        "--clusterrole=cluster-admin",
+                        "--serviceaccount=db:reader")
+                .orThrow();
+        String kubeconfig =
+                Files.readString(cluster.kubeconfig())
+                        .replace("namespace: default", "namespace: db")
+                        .replaceFirst(
+                                "\\{client-certificate-data.*",
+                                "{token: " + token("db", "reader") + "}");
+        LiveExamples examples =
+                new LiveExamples(
+                        cluster,
+                        Files.writeString(folder.resolve("kubeconfig"), kubeconfig),
+                        page(holdfast.getFirst(), ""),
+                        placed.values().iterator().next());
+
+        return HelpTest.live().map(call -> DynamicTest.dynamicTest(call, () -> examples.run(call)));
     }
 
     private String token(String namespace, String account) {
