@@ -98,7 +98,7 @@ class GuardTest {
             Actor... actors) {
         long orders =
                 Interleavings.explore(
-                        actors.length > 2 ? 2 : 20,
+                        actors.length > 2 ? Integer.getInteger("holdfast.switches", 2) : 20,
                         steps -> new Story(states.apply(steps, old), old, List.of(actors)));
         assertThat(orders).isGreaterThan(100);
     }
