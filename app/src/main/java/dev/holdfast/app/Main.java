@@ -16,12 +16,15 @@ import dev.holdfast.app.command.SchedulerConfigCommand;
 import dev.holdfast.app.command.ServeCommand;
 import dev.holdfast.app.exit.CommandFailed;
 import dev.holdfast.app.exit.ExitCode;
+import dev.holdfast.dryrun.preset.Presets;
 import dev.holdfast.serving.log.LogQueue;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import picocli.AutoComplete;
 import picocli.CommandLine;
@@ -49,6 +52,9 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         versionProvider = Main.Version.class)
 public final class Main implements Callable<Integer> {
+    private static final Set<String> QUESTIONS =
+            Set.of("survive", "init", "advise", "plan", "why", "drain-check");
+
     @Spec private CommandSpec spec;
 
     /** Made by {@link #commandLine}. */
@@ -151,7 +157,15 @@ public final class Main implements Callable<Integer> {
     public static void main(String[] args) {
         int code;
         try {
-            code = commandLine(args).execute(args);
+            // The presets take as long to read as the options, and the other processor is idle.
+            CompletableFuture<?> presets =
+                    args.length > 0 && QUESTIONS.contains(args[0])
+                            ? CompletableFuture.supplyAsync(Presets::builtIn)
+                            : CompletableFuture.completedFuture(null);
+            CommandLine line = commandLine(args);
+            // Two threads that initialise Jackson's classes at once could wait for each other.
+            presets.join();
+            code = line.execute(args);
         } catch (OutOfMemoryError _) {
             System.err.println(
                     "holdfast: there is not enough memory for this; allow more, for example with"

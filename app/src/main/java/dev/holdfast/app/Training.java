@@ -1,6 +1,5 @@
 package dev.holdfast.app;
 
-import dev.holdfast.serving.log.LogQueue;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -24,26 +23,26 @@ final class Training {
             current-context: a
             """;
 
-    /** The example cluster is YAML. */
-    private static final String JSON = "{\"kind\": \"List\", \"items\": []}";
-
     private Training() {}
 
-    /** The example cluster is the only argument. */
+    /**
+     * Asks some questions. Standard input is a larger cluster as JSON.
+     *
+     * @param arguments the folder of the examples, and {@code dump} or {@code cluster}: what later
+     *     questions are about
+     */
     public static void main(String[] arguments) throws IOException {
-        String cluster = arguments[0];
-        Path nobody = Files.createTempFile("holdfast", ".yaml");
-        Files.writeString(nobody, NOBODY);
-        Path json = Files.writeString(Files.createTempFile("holdfast", ".json"), JSON);
-        run("survive", cluster);
+        String cluster = arguments[0] + "/demo/cluster";
+        run("survive", cluster, arguments[0] + "/store.yaml");
         run("survive", cluster, "-o", "json");
         run("drain-check", "a1", "--state", cluster);
         run("lint", cluster);
-        run("survive", cluster, json.toString());
-        run("survive", "--kubeconfig", nobody.toString());
-        Files.delete(nobody);
-        Files.delete(json);
-        LogQueue.end();
+        if (arguments[1].equals("cluster")) {
+            Path nobody = Files.writeString(Files.createTempFile("holdfast", ".yaml"), NOBODY);
+            run("survive", "--kubeconfig", nobody.toString());
+            Files.delete(nobody);
+        }
+        Main.main(new String[] {"survive", "-"});
     }
 
     private static void run(String... arguments) {

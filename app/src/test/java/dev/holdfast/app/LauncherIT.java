@@ -49,7 +49,7 @@ final class LauncherIT {
             Files.createSymbolicLink(
                     target.resolve(built), ROOT.resolve("app/target").resolve(built));
         }
-        Files.createFile(target.resolve("command.aot"));
+        Files.createFile(target.resolve("dump.aot"));
         Path link = folder.resolve("kubectl-holdfast");
         Files.createSymbolicLink(link, clone.resolve("holdfast"));
 

@@ -100,10 +100,19 @@ public record Advice(List<OfRole> roles) {
     }
 
     static OfRole of(ClusterView view, PolicyMembers policy, int role, Instant now, Budget budget) {
+        return of(view, policy, role, GoalAdvice.of(view, policy, role, now, budget), budget);
+    }
+
+    static OfRole of(
+            ClusterView view,
+            PolicyMembers policy,
+            int role,
+            List<GoalAdvice> goals,
+            Budget budget) {
         return new OfRole(
                 policy.policy().key(),
                 policy.roles().get(role).role().name(),
-                GoalAdvice.of(view, policy, role, now, budget),
+                goals,
                 () -> Removal.ranking(view, policy, role, budget));
     }
 

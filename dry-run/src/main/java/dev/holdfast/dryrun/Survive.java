@@ -155,14 +155,18 @@ public record Survive(List<OfRole> roles, HeldMembers held, List<String> unknown
         List<OfRole> roles = new ArrayList<>();
         for (PolicyMembers policy : policies) {
             for (int role = 0; role < policy.roles().size(); role++) {
-                Advice.OfRole advice = Advice.of(view, policy, role, now, budget);
+                RoleReport report = Survival.role(view, policy, role);
+                Advice.OfRole advice =
+                        report.goals().stream().allMatch(goal -> goal.result() == Result.HOLD)
+                                ? Advice.of(view, policy, role, List.of(), budget)
+                                : Advice.of(view, policy, role, now, budget);
                 Optional<Assumed> preset =
                         Optional.ofNullable(databases.known().get(policy.policy().key()))
                                 .map(known ->
                                         new Assumed(
                                                 known.preset().database(),
                                                 known.basis(advice.name())));
-                roles.add(of(view, policy, role, advice, preset));
+                roles.add(of(view, policy, role, report, advice, preset));
             }
         }
         return new Survive(
@@ -191,9 +195,9 @@ public record Survive(List<OfRole> roles, HeldMembers held, List<String> unknown
             ClusterView view,
             PolicyMembers policy,
             int index,
+            RoleReport report,
             Advice.OfRole advice,
             Optional<Assumed> preset) {
-        RoleReport report = Survival.role(view, policy, index);
         Replication replication = policy.roles().get(index).role().replication();
         return new OfRole(
                 advice.policy() + (policy.roles().size() == 1 ? "" : " " + advice.name()),

@@ -59,9 +59,14 @@ public final class Presets {
 
     private Presets() {}
 
+    /** Read once, when they are first needed. */
+    private static final class BuiltIn {
+        static final List<Preset> ALL = BUILT_IN.stream().map(Presets::builtIn).toList();
+    }
+
     /** The presets that come with Holdfast. */
     public static List<Preset> builtIn() {
-        return BUILT_IN.stream().map(Presets::builtIn).toList();
+        return BuiltIn.ALL;
     }
 
     private static Preset builtIn(String name) {
@@ -89,7 +94,7 @@ public final class Presets {
             }
             presets.add(preset);
         }
-        BUILT_IN.stream().filter(names::add).map(Presets::builtIn).forEach(presets::add);
+        builtIn().stream().filter(preset -> names.add(preset.name())).forEach(presets::add);
         return List.copyOf(presets);
     }
 

@@ -1,20 +1,25 @@
 package dev.holdfast.policy.document;
 
-import java.util.regex.Pattern;
+import java.util.function.Supplier;
 
 /** A place in a document, written as people write it: {@code spec.roles[0].lose["a/b"]}. */
-record JsonPath(String text) {
-    static final JsonPath ROOT = new JsonPath("");
-    private static final Pattern PLAIN = Pattern.compile("[A-Za-z_][A-Za-z0-9_-]*");
+record JsonPath(Supplier<String> written) {
+    static final JsonPath ROOT = new JsonPath(() -> "");
+
+    String text() {
+        return written.get();
+    }
 
     JsonPath field(String name) {
-        if (!PLAIN.matcher(name).matches()) {
-            return new JsonPath(text + "[\"" + name + "\"]");
-        }
-        return new JsonPath(text.isEmpty() ? name : text + "." + name);
+        return new JsonPath(() -> joined(text(), name));
+    }
+
+    private static String joined(String before, String name) {
+        String dot = before.isEmpty() ? "" : ".";
+        return before + (name.matches("[A-Za-z_][\\w-]*") ? dot + name : "[\"" + name + "\"]");
     }
 
     JsonPath item(int index) {
-        return new JsonPath(text + "[" + index + "]");
+        return new JsonPath(() -> text() + "[" + index + "]");
     }
 }

@@ -3,6 +3,7 @@ package dev.holdfast.policy.document;
 import dev.holdfast.policy.Amount;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
@@ -51,14 +52,13 @@ final class TreeReader {
         }
         int before = problems.size();
         refuseUnknown(object, shape.fields().stream().map(Shape.Field::name).toList(), path);
-        @Nullable Object[] arguments =
-                shape.fields().stream()
-                        .map(field -> field(field, object.get(field.name()), path))
-                        .toArray();
+        @Nullable Object[] arguments = new Object[shape.fields().size()];
+        Arrays.setAll(arguments, i -> field(shape.fields().get(i), object, path));
         return problems.size() > before ? null : construct(shape, arguments);
     }
 
-    private @Nullable Object field(Shape.Field field, @Nullable Object given, JsonPath parent) {
+    private @Nullable Object field(Shape.Field field, Map<?, ?> object, JsonPath parent) {
+        @Nullable Object given = object.get(field.name());
         JsonPath path = parent.field(field.name());
         @Nullable Object value = given == null ? field.fallback().orElse(null) : given;
         if (value == null && field.required()) {
@@ -285,9 +285,7 @@ final class TreeReader {
     private static @Nullable BigInteger integral(Object given) {
         return switch (given) {
             case BigInteger number -> number;
-            case Integer number -> BigInteger.valueOf(number);
-            case Long number -> BigInteger.valueOf(number);
-            case Short number -> BigInteger.valueOf(number);
+            case Integer _, Long _, Short _ -> BigInteger.valueOf(((Number) given).longValue());
             default -> null;
         };
     }
