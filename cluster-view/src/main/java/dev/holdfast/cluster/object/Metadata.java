@@ -1,11 +1,20 @@
 package dev.holdfast.cluster.object;
 
+import java.time.DateTimeException;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.util.Arrays;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Reads of metadata that several kinds share. */
 final class Metadata {
+    /** A time as the API server writes it. */
+    private static final Pattern USUAL =
+            Pattern.compile("(\\d{4})-(\\d\\d)-(\\d\\d)T([01]\\d|2[0-3]):(\\d\\d):([0-5]\\d)Z");
+
     private Metadata() {}
 
     static String name(Field object) {
@@ -42,11 +51,23 @@ final class Metadata {
             return 0;
         }
         try {
-            return Instant.parse(text.get()).getEpochSecond();
-        } catch (DateTimeParseException _) {
+            return seconds(text.get());
+        } catch (DateTimeException _) {
             throw new MalformedObjectException(
                     time.path(),
                     "must be a time such as 2026-01-31T12:00:00Z, not \"" + text.get() + "\"");
         }
+    }
+
+    /** The general parser takes a fifth of the time for a pod. */
+    private static long seconds(String time) {
+        Matcher usual = USUAL.matcher(time);
+        if (!usual.matches()) {
+            return Instant.parse(time).getEpochSecond();
+        }
+        int[] parts = new int[usual.groupCount()];
+        Arrays.setAll(parts, i -> Integer.parseInt(usual.group(i + 1)));
+        return LocalDateTime.of(parts[0], parts[1], parts[2], parts[3], parts[4], parts[5])
+                .toEpochSecond(ZoneOffset.UTC);
     }
 }
