@@ -61,6 +61,8 @@ class SourceTrustKT {
         cluster.await(
                 () -> cluster.kubectl("get", "replicas.longhorn.io,dpp", "-A").exitCode() == 0,
                 "custom resources in discovery");
+        // The view would watch, and name, the namespaces of earlier tests too.
+        cluster.kubectl("delete", "dpp", "--all", "-A").orThrow();
         URI server = URI.create(cluster.client().getConfiguration().getMasterUrl());
         proxy = new CuttableProxy(new InetSocketAddress(server.getHost(), server.getPort()));
         Path kubeconfig =
