@@ -48,12 +48,12 @@ record LiveExamples(Cluster cluster, Path kubeconfig, URI server, String node) {
         };
     }
 
-    private String answer(String command) {
+    private static String answer(String command) {
         return switch (command) {
             case "serve" -> "listening";
             case "demo", "page" -> "in your browser";
             case "certs" -> " signs since ";
-            case "drain-check" -> node + " may ";
+            case "drain-check" -> "db/store-";
             case "survive" -> "db/store: 3 members";
             case "plan" -> " without zone a";
             case "advise" -> "To remove a member";
