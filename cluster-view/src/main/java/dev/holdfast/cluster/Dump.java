@@ -29,6 +29,9 @@ import java.util.stream.Stream;
  * {@link StorageAnswers} says.
  */
 public final class Dump {
+    /** The most bytes that one file may expand to, unless the caller says otherwise: 4 GiB. */
+    public static final long MAX_BYTES = 4L << 30;
+
     private static final List<String> ENDINGS = List.of(".yaml", ".yml", ".json");
 
     private Dump() {}
@@ -61,9 +64,9 @@ public final class Dump {
      * @param maxBytes the most that one file may expand to
      */
     public record Options(List<StorageProfile> profiles, Set<String> others, long maxBytes) {
-        /** The built-in profiles, no further kinds, and 4 GiB for each file. */
+        /** The built-in profiles, no further kinds, and {@link #MAX_BYTES} for each file. */
         public static Options defaults() {
-            return new Options(Profiles.with(List.of()), Set.of(), 4L << 30);
+            return new Options(Profiles.with(List.of()), Set.of(), MAX_BYTES);
         }
     }
 

@@ -144,8 +144,7 @@ final class StateOptions {
     Dump.Result read(List<Path> files, Set<String> others, PrintWriter err) throws CommandFailed {
         List<Path> readable = readable(files);
         try {
-            Dump.Options options =
-                    new Dump.Options(storage(), others, Dump.Options.defaults().maxBytes());
+            Dump.Options options = new Dump.Options(storage(), others, Dump.MAX_BYTES);
             Dump.Result read = Dump.read(readable, options);
             Finding.lines(read.warnings())
                     .forEach(warning -> err.println("holdfast: warning: " + warning));
@@ -168,7 +167,7 @@ final class StateOptions {
      */
     void feed(List<Path> files, ObjectSink sink) throws CommandFailed {
         try {
-            Dump.feed(readable(files), Dump.Options.defaults().maxBytes(), sink);
+            Dump.feed(readable(files), Dump.MAX_BYTES, sink);
         } catch (UnreadableDocumentException e) {
             throw new CommandFailed(ExitCode.DATA, e.getMessage());
         }

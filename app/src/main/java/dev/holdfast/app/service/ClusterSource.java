@@ -116,10 +116,7 @@ final class ClusterSource implements AutoCloseable {
             throws CommandFailed {
         try {
             Dump.Result read =
-                    Dump.read(
-                            state,
-                            new Dump.Options(
-                                    profiles, Set.of(), Dump.Options.defaults().maxBytes()));
+                    Dump.read(state, new Dump.Options(profiles, Set.of(), Dump.MAX_BYTES));
             Finding.lines(read.warnings()).forEach(warning -> LOG.atWarn().log("{}", warning));
             if (!read.errors().isEmpty()) {
                 throw CommandFailed.unreadable(read.errors());
