@@ -35,25 +35,18 @@ final class UnknownDataTest {
 
     @Test
     void aStatefulSetOnAHostPathIsNamedWhenItsPodsAreGone(@TempDir Path folder) throws IOException {
-        Path file = folder.resolve("state.yaml");
-        Files.writeString(
-                file,
-                """
-                kind: List
-                items:
-                - {apiVersion: v1, kind: Node, metadata: {name: a1}}
-                - apiVersion: apps/v1
-                  kind: StatefulSet
-                  metadata: {name: some, namespace: db}
-                  spec: {template: {spec: {volumes: [{name: data, hostPath: {path: /data}}]}}}
-                """);
-
-        assertThat(Run.of("survive", file.toString()).err()).contains("may be databases: db/some");
+        assertNamed(
+                folder, "{template: {spec: {volumes: [{name: data, hostPath: {path: /data}}]}}}");
     }
 
     @Test
     @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void aStatefulSetOfTwoBillionMissingPodsIsAnswered(@TempDir Path folder) throws IOException {
+        assertNamed(
+                folder, "{replicas: 2000000000, volumeClaimTemplates: [{metadata: {name: data}}]}");
+    }
+
+    private static void assertNamed(Path folder, String statefulSetSpec) throws IOException {
         Path file =
                 Files.writeString(
                         folder.resolve("state.yaml"),
@@ -64,8 +57,9 @@ items:
 - apiVersion: apps/v1
   kind: StatefulSet
   metadata: {name: some, namespace: db}
-  spec: {replicas: 2000000000, volumeClaimTemplates: [{metadata: {name: data}}]}
-""");
+  spec: %s
+"""
+                                .formatted(statefulSetSpec));
 
         assertThat(Run.of("survive", file.toString()).err()).contains("may be databases: db/some");
     }
