@@ -4,8 +4,6 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.cluster.storage.InvalidProfileException;
-import dev.holdfast.cluster.storage.Profiles;
-import dev.holdfast.cluster.storage.StorageProfile;
 import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.ControlPlane;
 import dev.holdfast.harness.CuttableProxy;
@@ -142,13 +140,13 @@ class SourceTrustKT {
             throws IOException, InvalidProfileException {
         grantAllBut("");
         String name = cluster.namespace();
-        apply(serverThatIsAway(), volume(name));
+        apply(AcmeStorage.serverThatIsAway(), AcmeStorage.volume(name));
         await(
                 () -> cluster.kubectl("get", "--raw", "/apis/acme.example/v1").exitCode() != 0,
                 "a group that cannot be discovered");
         LiveOptions options =
                 options(Duration.ofSeconds(30), Duration.ofMinutes(5))
-                        .with(profiles("v1"), List.of());
+                        .with(AcmeStorage.profiles(folder, "v1"), List.of());
         try (LiveView live = LiveView.start(client, options, ViewListener.NONE)) {
             await(() -> live.notReady().isEmpty(), "a complete view");
             await(
@@ -183,19 +181,19 @@ class SourceTrustKT {
         grantAllBut("");
         String name = cluster.namespace();
         String node = cluster.addNodes("c", 1).getFirst();
-        cluster.applyCrd(diskCrd("None"));
+        cluster.applyCrd(AcmeStorage.diskCrd("None"));
         await(
                 () -> cluster.kubectl("get", "disks.v1alpha1.acme.example").exitCode() == 0,
                 "disks in discovery");
-        apply(volume(name), disk(name, node));
+        apply(AcmeStorage.volume(name), AcmeStorage.disk(name, node));
         LiveOptions options =
                 options(Duration.ofSeconds(6), Duration.ofSeconds(20))
-                        .with(profiles("v1alpha1"), List.of());
+                        .with(AcmeStorage.profiles(folder, "v1alpha1"), List.of());
         try (LiveView live = LiveView.start(client, options, ViewListener.NONE)) {
             await(() -> sourceOf(live, name).equals("acme"), "the copy");
 
             apply(
-                    diskCrd(
+                    AcmeStorage.diskCrd(
                             "Webhook, webhook: {conversionReviewVersions: [v1],"
                                     + " clientConfig: {url: 'https://127.0.0.1:1/convert'}}"));
             await(() -> sourceOf(live, name).equals("acme (stale)"), "a stale copy");
@@ -207,7 +205,7 @@ class SourceTrustKT {
                     "an unknown copy with the cause");
             assertThat(live.tooOld()).isEmpty();
 
-            apply(diskCrd("None"));
+            apply(AcmeStorage.diskCrd("None"));
             await(() -> sourceOf(live, name).equals("acme"), "the copy again");
         } finally {
             cluster.kubectl("delete", "crd", "disks.acme.example").orThrow();
@@ -219,55 +217,6 @@ class SourceTrustKT {
         return state != null && state.copies() instanceof Copies.Listed listed
                 ? listed.source()
                 : "";
-    }
-
-    /** The built-in profiles and that of a storage system with disks of this version. */
-    private List<StorageProfile> profiles(String version)
-            throws IOException, InvalidProfileException {
-        Path profile =
-                Files.writeString(
-                        folder.resolve("acme.yaml"),
-                        """
-                        name: acme
-                        drivers: [csi.acme.example]
-                        join: {by: VolumeHandle}
-                        copies:
-                          resource: {group: acme.example, version: %s, plural: disks, kind: Disk, namespaced: false}
-                          key: metadata.name
-                          node: spec.node
-                          states: [{state: Current, when: [{path: spec.state, in: [OK]}]}]
-                          usable: One
-                        """
-                                .formatted(version));
-        return Profiles.with(List.of(profile));
-    }
-
-    /** Disks are stored as v1, so that reading them as v1alpha1 converts them. */
-    private static String diskCrd(String conversion) {
-        return """
-        apiVersion: apiextensions.k8s.io/v1
-        kind: CustomResourceDefinition
-        metadata: {name: disks.acme.example}
-        spec:
-          group: acme.example
-          scope: Cluster
-          names: {plural: disks, singular: disk, kind: Disk, listKind: DiskList}
-          conversion: {strategy: %s}
-          versions:
-          - {name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}
-          - {name: v1alpha1, served: true, storage: false, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}
-        """
-                .formatted(conversion);
-    }
-
-    private static String disk(String name, String node) {
-        return """
-        apiVersion: acme.example/v1
-        kind: Disk
-        metadata: {name: %s}
-        spec: {node: %s, state: OK}
-        """
-                .formatted(name, node);
     }
 
     @Test
@@ -364,34 +313,6 @@ class SourceTrustKT {
     private boolean may(String resource) {
         return cluster.kubectl("auth", "can-i", "watch", resource, "-A", "--as=" + USER).exitCode()
                 == 0;
-    }
-
-    private static String serverThatIsAway() {
-        return """
-        apiVersion: apiregistration.k8s.io/v1
-        kind: APIService
-        metadata: {name: v1.acme.example}
-        spec:
-          group: acme.example
-          version: v1
-          groupPriorityMinimum: 1000
-          versionPriority: 10
-          insecureSkipTLSVerify: true
-          service: {namespace: default, name: away}
-        """;
-    }
-
-    private static String volume(String name) {
-        return """
-        apiVersion: v1
-        kind: PersistentVolume
-        metadata: {name: %1$s}
-        spec:
-          capacity: {storage: 1Gi}
-          accessModes: [ReadWriteOnce]
-          csi: {driver: csi.acme.example, volumeHandle: %1$s}
-        """
-                .formatted(name);
     }
 
     private void await(BooleanSupplier condition, String what) {
