@@ -8,6 +8,7 @@ import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The rules that exclude nodes for one pod, whatever they would be worth. */
@@ -60,6 +61,14 @@ final class Exclusions {
         BitSet both = (BitSet) chosen.clone();
         both.and(attachable);
         return both;
+    }
+
+    /** The nodes that are lost, or that an affinity matches. The set is the caller's own. */
+    BitSet named() {
+        BitSet named = (BitSet) lost.clone();
+        Optional.ofNullable(chosen).ifPresent(named::or);
+        Optional.ofNullable(attachable).ifPresent(named::or);
+        return named;
     }
 
     /** What excludes a whole class of nodes: {@link #PLACE}, or the number of the reason. */

@@ -15,7 +15,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
+import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +48,9 @@ final class PolicyPlacement {
     private final Kind[] kinds;
 
     private boolean tooMuchWork;
+
+    /** The nodes that may get another answer than the rest of their class. */
+    private final BitSet apart;
 
     /** How many different values the places have. */
     private int ranks;
@@ -93,6 +96,8 @@ final class PolicyPlacement {
         this.volumes = new VolumeRules(first, pod, lost);
         this.exclusions = new Exclusions(view, roles, nodes, lost, volumes, pod);
         this.alike = new AlikeNodes(classes, roles, pod);
+        this.apart = exclusions.named();
+        alike.occupied().forEach(apart::set);
         this.kinds = new Kind[alike.count()];
         Arrays.setAll(kinds, _ -> new Kind());
         findExamples();
@@ -251,8 +256,7 @@ final class PolicyPlacement {
 
     private boolean keepsAllGoals(int rank) {
         return Arrays.stream(kinds)
-                .filter(kind -> kind.rank == rank && kind.value != null)
-                .anyMatch(kind -> Objects.requireNonNull(kind.value).keepsAll());
+                .anyMatch(kind -> kind.rank == rank && kind.value != null && kind.value.keepsAll());
     }
 
     /** Whether kube-scheduler may offer a node now, as far as its state says. */
@@ -267,32 +271,9 @@ final class PolicyPlacement {
      * @param least the least rank that is allowed
      */
     byte verdict(int node, int least) {
-        byte excludedBy = exclusions.of(node, classes.of(node));
-        return excludedBy == PLACE ? verdict(kind(node), least) : excludedBy;
-    }
-
-    /**
-     * The verdicts on many nodes.
-     *
-     * @param into gets them where it is 0
-     */
-    void verdicts(int[] nodes, int least, byte[] into) {
-        byte[] ofKind = new byte[kinds.length];
-        for (int kind = 0; kind < ofKind.length; kind++) {
-            ofKind[kind] = verdict(kinds[kind], least);
-        }
-        for (int i = 0; i < into.length; i++) {
-            if (into[i] == PLACE) {
-                int some = classes.of(nodes[i]);
-                byte excludedBy = exclusions.of(nodes[i], some);
-                into[i] = excludedBy == PLACE ? ofKind[alike.of(nodes[i], some)] : excludedBy;
-            }
-        }
-    }
-
-    private byte verdict(Kind kind, int least) {
+        Kind kind = kind(node);
         if (kind.excluded != PLACE) {
-            return kind.excluded;
+            return kind == EXCLUDED ? exclusions.of(node, classes.of(node)) : kind.excluded;
         }
         if (kind.storageDown) {
             return Exclusions.number(ReasonCode.STORAGE_DOWN);
@@ -307,6 +288,31 @@ final class PolicyPlacement {
                 kind.value.split() ? ReasonCode.RACK_ELSEWHERE : ReasonCode.BETTER_ELSEWHERE);
     }
 
+    /**
+     * The verdicts on many nodes.
+     *
+     * @param into gets them where it is 0
+     */
+    void verdicts(int[] nodes, int least, byte[] into) {
+        int[] ofClass = new int[classes.count()];
+        IntUnaryOperator verdict = node -> verdict(node, least);
+        for (int i = 0; i < into.length; i++) {
+            into[i] = into[i] == PLACE ? oncePerClass(verdict, nodes[i], ofClass) : into[i];
+        }
+    }
+
+    /** In {@code ofClass}, each answer is kept plus 1, so that 0 means none yet. */
+    private byte oncePerClass(IntUnaryOperator answer, int node, int[] ofClass) {
+        int some = classes.of(node);
+        if (some < 0 || apart.get(node)) {
+            return (byte) answer.applyAsInt(node);
+        }
+        if (ofClass[some] == 0) {
+            ofClass[some] = answer.applyAsInt(node) + 1;
+        }
+        return (byte) (ofClass[some] - 1);
+    }
+
     /** How good a node is, 0 to 10; 0 for those that are excluded. */
     byte score(int node) {
         return kind(node).score;
@@ -314,8 +320,10 @@ final class PolicyPlacement {
 
     /** Lowers the scores of many nodes to those of this policy. */
     void lowerScores(int[] nodes, byte[] into) {
+        int[] ofClass = new int[classes.count()];
+        IntUnaryOperator score = this::score;
         for (int i = 0; i < into.length; i++) {
-            into[i] = (byte) Math.min(into[i], score(nodes[i]));
+            into[i] = (byte) Math.min(into[i], oncePerClass(score, nodes[i], ofClass));
         }
     }
 
@@ -347,9 +355,8 @@ final class PolicyPlacement {
 
     /** The spread that is full, or the domain whose label is missing, and so on: for people. */
     String field(ReasonCode code) {
-        String role =
-                "spec.roles["
-                        + policy.policy().spec().roles().indexOf(roles.getFirst().role().role());
+        int index = policy.policy().spec().roles().indexOf(roles.getFirst().role().role());
+        String role = "spec.roles[" + index;
         return switch (code) {
             case DOMAIN_LABEL_MISSING -> "spec.domains";
             case SPREAD -> role + "].spread";

@@ -233,13 +233,10 @@ final class RoleValue {
     /** How many votes each domain value has, to find the cell where a group has fewest. */
     private final class Crowd {
         private final Topology topology = role.topology();
-        private final int[][] votes;
+        private final int[][] votes = new int[topology.labelled()][];
 
         Crowd() {
-            this.votes = new int[topology.labelled()][];
-            for (int domain = 0; domain < votes.length; domain++) {
-                votes[domain] = new int[topology.valueBound(domain)];
-            }
+            Arrays.setAll(votes, domain -> new int[topology.valueBound(domain)]);
         }
 
         void add(int cell, PodState member) {

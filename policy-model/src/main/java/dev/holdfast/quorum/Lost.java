@@ -42,7 +42,7 @@ final class Lost {
                 more[site / Long.SIZE] |= 1L << site;
             }
         }
-        List<Loss> longer = new ArrayList<>(losses);
+        List<Loss> longer = value == Sites.ANY ? losses : new ArrayList<>(losses);
         if (value != Sites.ANY) {
             longer.add(new Loss(domain, value));
         }

@@ -54,11 +54,8 @@ public final class GroupSites {
         for (int domain = 0; domain < topology.labelled(); domain++) {
             int value = topology.value(domain, node);
             if (value == Topology.UNKNOWN) {
-                unknown.accept(
-                        "node "
-                                + state.name()
-                                + " has no label "
-                                + topology.domains().get(domain).key());
+                String key = topology.domains().get(domain).key();
+                unknown.accept("node " + state.name() + " has no label " + key);
                 value = assume == Assume.WORST ? Sites.ANY : topology.valueBound(domain) + node;
             }
             values[domain] = value;
@@ -136,9 +133,7 @@ public final class GroupSites {
     public String name(ReplicaGroup.Loss loss) {
         int domain = loss.domain();
         int alone =
-                domain == topology.labelled()
-                        ? loss.value()
-                        : loss.value() - topology.valueBound(domain);
+                loss.value() - (domain == topology.labelled() ? 0 : topology.valueBound(domain));
         @Nullable NodeState node = view.node(alone);
         return topology.domains().get(domain).name()
                 + "/"

@@ -3,6 +3,7 @@ package dev.holdfast.status;
 import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.policy.Role;
 import dev.holdfast.policy.check.ClusterFacts;
+import dev.holdfast.policy.check.ClusterFacts.OtherPolicy;
 import dev.holdfast.policy.check.ClusterFacts.Owner;
 import dev.holdfast.policy.check.ClusterFacts.Shown;
 import dev.holdfast.policy.check.Finding;
@@ -88,17 +89,13 @@ public final class PolicyReview {
         return volumes;
     }
 
-    private List<ClusterFacts.OtherPolicy> others(PolicyMembers policy) {
-        List<ClusterFacts.OtherPolicy> others = new ArrayList<>();
+    private List<OtherPolicy> others(PolicyMembers policy) {
+        List<OtherPolicy> others = new ArrayList<>();
         for (PolicyMembers other : view.policies(policy.policy().namespace())) {
+            LabelSelector its = other.policy().spec().selector();
             if (!other.policy().name().equals(policy.policy().name())
-                    && Overlap.possible(
-                            policy.policy().spec().selector(), other.policy().spec().selector())) {
-                others.add(
-                        new ClusterFacts.OtherPolicy(
-                                other.policy().key(),
-                                other.policy().spec().selector(),
-                                shown(policy, other)));
+                    && Overlap.possible(policy.policy().spec().selector(), its)) {
+                others.add(new OtherPolicy(other.policy().key(), its, shown(policy, other)));
             }
         }
         return others;

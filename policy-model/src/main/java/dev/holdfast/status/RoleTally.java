@@ -75,14 +75,10 @@ final class RoleTally {
     }
 
     private String tooLarge(String name, GroupBounds group) {
-        return "GroupLargerThanFactor: "
-                + (name.isEmpty() ? "there are " : "group " + name + " has ")
-                + group.present()
-                + " members, but factor is "
-                + context.role().replication().factor()
-                + ". If any "
-                + context.role().replication().factor()
-                + " of them may hold a piece of data, set by: Any";
+        String who = name.isEmpty() ? "there are" : "group " + name + " has";
+        int factor = context.role().replication().factor();
+        return "GroupLargerThanFactor: %s %s members, but factor is %s. If any %s of them may hold a piece of data, set by: Any"
+                .formatted(who, group.present(), factor, factor);
     }
 
     private void addNow(GroupBounds group, Operation operation) {

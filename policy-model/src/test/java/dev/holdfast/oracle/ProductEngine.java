@@ -1,12 +1,14 @@
 package dev.holdfast.oracle;
 
 import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.eviction.Eviction;
 import dev.holdfast.placement.Placement;
 import dev.holdfast.placement.PlacementDecision;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.document.Documents;
+import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.status.Survival;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 /** The product's answers. */
 final class ProductEngine implements Engine {
@@ -74,7 +77,26 @@ final class ProductEngine implements Engine {
                 allowed.add(World.name(node));
             }
         }
+        if (!waited) {
+            checkAllAtOnce(view, decision);
+        }
         return allowed;
+    }
+
+    /** The extender asks about all nodes at once, which takes another way through the engine. */
+    private static void checkAllAtOnce(ClusterView view, PlacementDecision decision) {
+        int[] nodes = IntStream.range(0, view.nodeBound()).toArray();
+        byte[] verdicts = new byte[nodes.length];
+        byte[] scores = new byte[nodes.length];
+        decision.verdicts(nodes, verdicts);
+        decision.scores(nodes, scores);
+        for (int node : nodes) {
+            int alone = decision.refusal(node).map(ReasonCode::number).orElse(0);
+            assertThat((int) verdicts[node]).as("verdict on node %d", node).isEqualTo(alone);
+            assertThat((int) scores[node])
+                    .as("score of node %d", node)
+                    .isEqualTo(decision.score(node));
+        }
     }
 
     @Override
