@@ -1,5 +1,9 @@
 package dev.holdfast.dryrun;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toSet;
+
 import dev.holdfast.dryrun.PlacementReview.GoalChange;
 import dev.holdfast.dryrun.PlacementReview.Member;
 import dev.holdfast.dryrun.PlacementReview.Outcome;
@@ -7,7 +11,9 @@ import dev.holdfast.dryrun.PlacementReview.Status;
 import dev.holdfast.policy.PolicyStatus.Result;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** The answer to a {@link PlacementReview} for people. */
 public final class PlacementText {
@@ -57,13 +63,18 @@ public final class PlacementText {
     }
 
     private static List<List<String>> rows(List<GoalChange> goals) {
-        boolean several = goals.stream().map(GoalChange::policy).distinct().count() > 1;
+        Map<String, Set<String>> roles =
+                goals.stream()
+                        .collect(
+                                groupingBy(GoalChange::policy, mapping(GoalChange::role, toSet())));
         List<List<String>> rows = new ArrayList<>();
         for (GoalChange goal : goals) {
+            boolean severalRoles = roles.getOrDefault(goal.policy(), Set.of()).size() > 1;
             rows.add(
                     List.of(
                             goal.goal().replaceFirst("^lose ", "any ")
-                                    + (several ? " of " + goal.policy() : ""),
+                                    + (roles.size() > 1 ? " of " + goal.policy() : "")
+                                    + (severalRoles ? " (" + goal.role() + ")" : ""),
                             word(goal.before()),
                             word(goal.after()),
                             goal.after().or(goal::before).map(Outcome::because).orElse("")));

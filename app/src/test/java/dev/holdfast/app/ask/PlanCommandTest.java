@@ -104,6 +104,24 @@ final class PlanCommandTest {
     }
 
     @Test
+    void oneRoleThatStopsWithoutAZoneMakesTheAnswerNoAndIsNamed() throws IOException {
+        String roles =
+                """
+                roles: [
+                   {name: everybody, replication: {factor: 3}, quorum: {write: All}, survive: [{lose: {zone: 1}}]},
+                   {name: majority,\
+                """;
+
+        Run run = plan("roles: [{", roles, "--lose", "zone=a");
+
+        assertThat(run.exitCode()).as(run.out() + run.err()).isEqualTo(ExitCode.NO);
+        assertThat(run.out())
+                .startsWith("No: db/store does not work without zone a.")
+                .containsPattern("\\(everybody\\) .* the data cannot be written now")
+                .containsPattern("\\(majority\\) .* without zone [bc]");
+    }
+
+    @Test
     void aDatabaseThatIsNotThereIsNamed() {
         Run run = Run.of("plan", "sts/nobody", "-n", "db", "--state", DEMO);
 
