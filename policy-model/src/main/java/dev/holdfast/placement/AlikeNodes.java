@@ -2,13 +2,15 @@ package dev.holdfast.placement;
 
 import dev.holdfast.placement.OtherMembers.Placed;
 import dev.holdfast.placement.OtherMembers.Spot;
+import dev.holdfast.policy.Goal;
 import dev.holdfast.policy.Replication;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.replica.RoleContext;
 import dev.holdfast.view.NodeClasses;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.SchedulingConstraints;
-import dev.holdfast.view.VolumeState;
+import dev.holdfast.view.VolumeState.Copies.Listed;
+import dev.holdfast.view.VolumeState.Copy;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -26,6 +28,9 @@ import java.util.stream.IntStream;
 final class AlikeNodes {
     private final BitSet occupied = new BitSet();
 
+    /** What is on each occupied node. */
+    private final Map<Integer, List<Object>> there = new TreeMap<>();
+
     /** The occupied nodes, ascending, and their kinds. */
     private final int[] nodes;
 
@@ -33,18 +38,18 @@ final class AlikeNodes {
     private final int count;
 
     AlikeNodes(NodeClasses classes, List<RoleValue> roles, PodState pod) {
-        Map<Integer, List<Object>> there = new TreeMap<>();
         for (RoleValue role : roles) {
             boolean each = tellsCopiesApart(role.role());
             for (Placed other : role.others().placed()) {
+                List<DataVolume> data = DataVolume.allOf(role.role().view(), other.pod());
                 if (other.spot() instanceof Spot.OnNode(int node)) {
-                    there.computeIfAbsent(node, _ -> new ArrayList<>())
-                            .add(Occupant.of(role.role(), other.pod()));
+                    add(node, Occupant.of(role.role(), other.pod(), data));
                 }
-                addCopies(role.role(), other.pod(), each, there);
+                addCopies(role.role(), other.pod(), data, each);
             }
         }
-        addCopies(roles.getFirst().role(), pod, true, there);
+        RoleContext first = roles.getFirst().role();
+        addCopies(first, pod, DataVolume.allOf(first.view(), pod), true);
         Map<Object, Integer> alike = new HashMap<>();
         this.nodes = new int[there.size()];
         this.kinds = new int[there.size()];
@@ -79,28 +84,40 @@ final class AlikeNodes {
      * one: where several values are lost at once, or members that restart need free nodes.
      */
     private static boolean tellsCopiesApart(RoleContext role) {
-        return role.role().survive().stream()
-                .anyMatch(goal ->
-                        goal.lose().values().stream().mapToInt(Integer::intValue).sum() > 1
-                                || (goal.afterFailover() && !role.caps().isEmpty()));
+        boolean apart = false;
+        for (Goal goal : role.role().survive()) {
+            apart |=
+                    role.question(goal).size() > 1
+                            || (goal.afterFailover() && !role.caps().isEmpty());
+        }
+        return apart;
     }
 
     /** Nodes with a copy that matters are alike to no other. */
-    private static void addCopies(
-            RoleContext role, PodState of, boolean each, Map<Integer, List<Object>> there) {
-        for (DataVolume data : DataVolume.allOf(role.view(), of)) {
+    private void addCopies(RoleContext role, PodState of, List<DataVolume> volumes, boolean each) {
+        for (DataVolume data : volumes) {
             if (data.volume() != null
-                    && data.volume().copies() instanceof VolumeState.Copies.Listed listed) {
-                int needed = DataVolume.needed(role.firstRole(of).volume(), listed);
-                if (each || data.listedOn(role.view()).filter(role::isAlive).count() <= needed) {
-                    for (VolumeState.Copy copy : listed.copies()) {
-                        int node = role.view().nodeId(copy.node());
-                        if (node >= 0) {
-                            there.computeIfAbsent(node, _ -> new ArrayList<>()).add(copy.node());
-                        }
-                    }
-                }
+                    && data.volume().copies() instanceof Listed listed
+                    && (each || !canSpareOne(role, of, listed))) {
+                listed.copies().forEach(copy -> add(role.view().nodeId(copy.node()), copy.node()));
             }
+        }
+    }
+
+    private static boolean canSpareOne(RoleContext role, PodState of, Listed listed) {
+        int spare = -DataVolume.needed(role.firstRole(of).volume(), listed);
+        for (Copy copy : listed.copies()) {
+            boolean current = copy.state() == Copy.State.Current;
+            if (current && role.isAlive(role.view().nodeId(copy.node())) && ++spare > 0) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void add(int node, Object what) {
+        if (node >= 0) {
+            there.computeIfAbsent(node, _ -> new ArrayList<>()).add(what);
         }
     }
 
@@ -113,22 +130,20 @@ final class AlikeNodes {
             boolean local,
             boolean terminating,
             SchedulingConstraints constraints) {
-        static Occupant of(RoleContext role, PodState member) {
+        static Occupant of(RoleContext role, PodState member, List<DataVolume> volumes) {
+            boolean local = true;
+            for (DataVolume data : volumes) {
+                local &= data.volume() == null || role.view().matching(data.affinity()).length == 1;
+            }
             Replication replication = role.role().replication();
             return new Occupant(
                     role.role().name(),
                     replication.votes(member.labels()),
                     replication.data(member.labels()),
                     replication.rack().flatMap(Replication.Rack::label).map(member.labels()::get),
-                    DataVolume.allOf(role.view(), member).stream()
-                            .allMatch(data -> isLocal(role, data)),
+                    local,
                     member.terminating(),
                     member.constraints());
-        }
-
-        private static boolean isLocal(RoleContext role, DataVolume data) {
-            return data.volume() == null
-                    || role.view().matching(data.volume().affinity()).length == 1;
         }
     }
 }

@@ -6,9 +6,9 @@ import dev.holdfast.replica.Nodes;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The rules that exclude nodes for one pod, whatever they would be worth. */
@@ -63,12 +63,17 @@ final class Exclusions {
         return both;
     }
 
-    /** The nodes that are lost, or that an affinity matches. The set is the caller's own. */
-    BitSet named() {
-        BitSet named = (BitSet) lost.clone();
-        Optional.ofNullable(chosen).ifPresent(named::or);
-        Optional.ofNullable(attachable).ifPresent(named::or);
-        return named;
+    /** Nodes that may differ from their class: lost ones, and the smaller side of each affinity. */
+    BitSet exceptions() {
+        BitSet exceptions = (BitSet) lost.clone();
+        for (@Nullable BitSet matched : Arrays.asList(chosen, attachable)) {
+            BitSet fewer = matched == null ? new BitSet() : (BitSet) matched.clone();
+            if (fewer.cardinality() > view.nodeBound() / 2) {
+                fewer.flip(0, view.nodeBound());
+            }
+            exceptions.or(fewer);
+        }
+        return exceptions;
     }
 
     /** What excludes a whole class of nodes: {@link #PLACE}, or the number of the reason. */

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class PodNodes {
     private final ClusterView view;
     private final NodeClasses classes;
-    private final boolean[] alive;
+
     private final BitSet lost;
     private final Map<Object, int[]> cells = new HashMap<>();
 
@@ -34,10 +34,6 @@ final class PodNodes {
         this.view = view;
         this.classes = view.classes(policy);
         this.lost = lost;
-        this.alive = new boolean[classes.count()];
-        for (int some = 0; some < alive.length; some++) {
-            alive[some] = Arrays.stream(classes.nodes(some)).anyMatch(node -> !lost.get(node));
-        }
     }
 
     NodeClasses classes() {
@@ -107,8 +103,9 @@ final class PodNodes {
 
     /** The cells of classes that pass a test and have a node that is not lost, each once. */
     private int[] cells(IntPredicate test) {
-        return IntStream.range(0, alive.length)
-                .filter(some -> alive[some] && isLabelled(some) && test.test(some))
+        return IntStream.range(0, classes.count())
+                .filter(some -> isLabelled(some) && test.test(some))
+                .filter(some -> !Arrays.stream(classes.nodes(some)).allMatch(lost::get))
                 .map(classes::cell)
                 .sorted()
                 .distinct()

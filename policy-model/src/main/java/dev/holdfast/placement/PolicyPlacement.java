@@ -50,7 +50,7 @@ final class PolicyPlacement {
     private boolean tooMuchWork;
 
     /** The nodes that may get another answer than the rest of their class. */
-    private final BitSet apart;
+    private final BitSet exceptions;
 
     /** How many different values the places have. */
     private int ranks;
@@ -96,8 +96,8 @@ final class PolicyPlacement {
         this.volumes = new VolumeRules(first, pod, lost);
         this.exclusions = new Exclusions(view, roles, nodes, lost, volumes, pod);
         this.alike = new AlikeNodes(classes, roles, pod);
-        this.apart = exclusions.named();
-        alike.occupied().forEach(apart::set);
+        this.exceptions = exclusions.exceptions();
+        alike.occupied().forEach(exceptions::set);
         this.kinds = new Kind[alike.count()];
         Arrays.setAll(kinds, _ -> new Kind());
         findExamples();
@@ -304,7 +304,7 @@ final class PolicyPlacement {
     /** In {@code ofClass}, each answer is kept plus 1, so that 0 means none yet. */
     private byte oncePerClass(IntUnaryOperator answer, int node, int[] ofClass) {
         int some = classes.of(node);
-        if (some < 0 || apart.get(node)) {
+        if (some < 0 || exceptions.get(node)) {
             return (byte) answer.applyAsInt(node);
         }
         if (ofClass[some] == 0) {

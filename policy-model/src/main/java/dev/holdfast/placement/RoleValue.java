@@ -6,7 +6,7 @@ import dev.holdfast.placement.PlaceValue.GoalValue;
 import dev.holdfast.policy.Goal;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.policy.Replication;
-import dev.holdfast.quorum.ReplicaGroup.Question;
+import dev.holdfast.quorum.Assume;
 import dev.holdfast.replica.GroupBounds;
 import dev.holdfast.replica.GroupBuilder;
 import dev.holdfast.replica.RoleContext;
@@ -14,11 +14,12 @@ import dev.holdfast.view.PodState;
 import dev.holdfast.view.Topology;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.OptionalInt;
-import java.util.PrimitiveIterator;
 import java.util.Set;
 import java.util.stream.IntStream;
 
@@ -35,6 +36,7 @@ final class RoleValue {
     private final List<Placed> mates;
     private final List<Rest> rest = new ArrayList<>();
     private final int rackDomain;
+    private final GroupBuilder worst;
     private long work;
 
     /** A member that will run somewhere; a missing one votes and has data. */
@@ -44,6 +46,7 @@ final class RoleValue {
         this.role = role;
         this.nodes = nodes;
         this.pod = pod;
+        this.worst = new GroupBuilder(role, Assume.WORST);
         this.others = OtherMembers.of(role, nodes, pod);
         Replication replication = role.role().replication();
         this.mates = others.rackMates(replication, pod);
@@ -119,14 +122,14 @@ final class RoleValue {
      * @param mostWork when it is done, the goals that are left get no answer
      */
     List<GoalValue> goals(int node, long mostWork) {
-        GroupBounds group = GroupBounds.of(role, builder -> fill(builder, node));
+        worst.clear();
+        GroupBounds group = GroupBounds.of(role, worst, builder -> fill(builder, node));
         List<GoalValue> values = new ArrayList<>();
         for (Goal goal : role.role().survive()) {
             if (group.work() > mostWork) {
                 break;
             }
-            Question question = role.question(goal);
-            OptionalInt margin = group.margin(question);
+            OptionalInt margin = group.margin(role.question(goal));
             Result result =
                     margin.isEmpty()
                             ? Result.UNKNOWN
@@ -141,13 +144,11 @@ final class RoleValue {
         Crowd crowd = new Crowd();
         builder.add(pod, builder.sites().of(node), true);
         crowd.add(role.topology().cell(node), pod);
-        PrimitiveIterator.OfInt free = freeNodes(node);
+        Iterator<Integer> free = freeNodes(node);
         for (Placed other : others.placed()) {
             boolean follows = isAway(other, node) && follows(other, node);
             Spot spot =
-                    follows
-                            ? new Spot.OnNode(free.hasNext() ? free.nextInt() : node)
-                            : other.spot();
+                    follows ? new Spot.OnNode(free.hasNext() ? free.next() : node) : other.spot();
             int there =
                     switch (spot) {
                         case Spot.OnNode(int id) -> builder.sites().of(id);
@@ -202,9 +203,9 @@ final class RoleValue {
     }
 
     /** The nodes of the pod's rack that no member is on, for those who move there. */
-    private PrimitiveIterator.OfInt freeNodes(int own) {
+    private Iterator<Integer> freeNodes(int own) {
         if (mates.isEmpty()) {
-            return IntStream.empty().iterator();
+            return Collections.emptyIterator();
         }
         int rack = rackValue(new Spot.OnNode(own));
         Set<Integer> taken = new HashSet<>(Set.of(own));

@@ -15,14 +15,14 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** What the volumes of a pod say about a node, besides their node affinity. */
 final class VolumeRules {
     private final ClusterView view;
     private final Role role;
-    private final List<VolumeState> volumes;
+    private final List<VolumeState> volumes = new ArrayList<>();
     private final List<DataVolume> data = new ArrayList<>();
     private final Topology topology;
     private final int within;
@@ -38,15 +38,12 @@ final class VolumeRules {
         this.role = first.role();
         this.lost = lost;
         this.topology = first.topology();
-        this.volumes =
-                DataVolume.allOf(view, pod).stream()
-                        .map(DataVolume::volume)
-                        .filter(Objects::nonNull)
-                        .toList();
+        for (DataVolume each : DataVolume.allOf(view, pod)) {
+            Optional.ofNullable(each.volume()).ifPresent(volumes::add);
+        }
         if (!role.volume().opaque()) {
-            DataVolume.of(view, role, pod).stream()
-                    .filter(each -> !each.unbound())
-                    .forEach(data::add);
+            data.addAll(DataVolume.of(view, role, pod));
+            data.removeIf(DataVolume::unbound);
         }
         int domain = role.volume().within().flatMap(first::domain).orElse(-1);
         this.within = domain < topology.labelled() ? domain : -1;
@@ -70,7 +67,7 @@ final class VolumeRules {
 
     /** Whether the storage system of a volume does not serve on the node. */
     boolean lacksStorage(NodeState node) {
-        return volumes.stream().anyMatch(node::lacksStorageOf);
+        return !node.storageDown().isEmpty() && volumes.stream().anyMatch(node::lacksStorageOf);
     }
 
     /** Why the policy refuses the node for good; null when it does not. */

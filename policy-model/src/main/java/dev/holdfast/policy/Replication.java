@@ -81,7 +81,7 @@ public record Replication(
 
     /** Data lives while at least this many units do: erasure.data, else 1. */
     public int dataUnits() {
-        return erasure.map(Erasure::data).orElse(1);
+        return erasure.isEmpty() ? 1 : erasure.get().data();
     }
 
     /** The votes of a member with these labels: one for a witness, else one for each unit. */

@@ -9,6 +9,9 @@ public record Need(int[] sites, int count) {
     /** What can never be met. */
     public static final Need IMPOSSIBLE = new Need(new int[0], 1);
 
+    /** What is always met. */
+    public static final Need NOTHING = new Need(new int[0], 0);
+
     /** One site that must be left. */
     public static Need of(int site) {
         return new Need(new int[] {site}, 1);

@@ -4,7 +4,9 @@ import dev.holdfast.policy.Goal.Operation;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +28,7 @@ public final class ReplicaGroup {
     private final boolean alike;
     private final List<WorstFailure> found = new ArrayList<>();
     private final @Nullable Dependents[] dependents;
+    private final Map<Object, List<Harm>> harms = new HashMap<>();
     private long work;
 
     /**
@@ -78,6 +81,15 @@ public final class ReplicaGroup {
      * @param failover whether members may restart elsewhere before it is judged
      */
     public record Question(int[] lose, List<Operation> keep, boolean failover) {
+        /** How many values fail at once. */
+        public int size() {
+            int size = 0;
+            for (int count : lose) {
+                size += count;
+            }
+            return size;
+        }
+
         /** Whether these operations work with nothing further lost. */
         public static Question now(int domains, Operation... keep) {
             return new Question(new int[domains], List.of(keep), false);
@@ -125,17 +137,15 @@ public final class ReplicaGroup {
      * A smallest failure, at most of the size asked for, that breaks something; if there is one.
      */
     public Optional<Breaking> breaking(Question question) {
-        int total = Arrays.stream(question.lose).sum();
         List<Spare> spares = spares(question.keep);
-        for (int size = 0; size <= total; size++) {
+        for (int size = 0; size <= question.size(); size++) {
             for (int[] lose : sizes(question.lose, 0, size)) {
                 for (Spare spare : spares) {
                     WorstFailure worst = worst(lose, spare.measure, question.failover);
                     if (worst.least() > spare.units) {
+                        Lost lost = worst.lost();
                         return Optional.of(
-                                new Breaking(
-                                        worst.lost().losses(),
-                                        lostOperations(worst.lost(), question)));
+                                new Breaking(lost.losses(), lostOperations(lost, question)));
                     }
                 }
             }
@@ -159,12 +169,16 @@ public final class ReplicaGroup {
     }
 
     private List<Operation> lostOperations(Lost lost, Question question) {
-        return question.keep.stream()
-                .filter(operation ->
-                        spares(List.of(operation)).stream()
-                                .anyMatch(spare ->
-                                        loss(lost, spare.measure, question.failover) > spare.units))
-                .toList();
+        List<Operation> operations = new ArrayList<>();
+        for (Operation operation : question.keep) {
+            for (Spare spare : spares(List.of(operation))) {
+                if (loss(lost, spare.measure, question.failover) > spare.units) {
+                    operations.add(operation);
+                    break;
+                }
+            }
+        }
+        return operations;
     }
 
     /**
@@ -261,14 +275,21 @@ public final class ReplicaGroup {
                 down(lost, measure, failover),
                 (unit, value) -> {
                     work++;
-                    return !isThere(unit, lost.andJust(new Loss(domain, value)), measure, failover)
+                    return !isThere(unit, lost.with(domain, value), measure, failover)
                             && isThere(unit, lost, measure, failover);
                 });
     }
 
-    /** The most that the loss of each value of a domain can add to a loss. */
+    /** The most that the loss of each value of a domain can add to a loss, descending. */
     List<Harm> harms(int domain, Measure measure) {
-        return byValue(domain, measure, new int[choice.racks() + 1], (_, _) -> true);
+        return harms.computeIfAbsent(List.of(domain, measure), _ -> sortedHarms(domain, measure));
+    }
+
+    private List<Harm> sortedHarms(int domain, Measure measure) {
+        List<Harm> all = byValue(domain, measure, new int[choice.racks() + 1], (_, _) -> true);
+        all.removeIf(harm -> harm.units == 0);
+        all.sort((one, other) -> Integer.compare(other.units, one.units));
+        return all;
     }
 
     /** Whether the loss of a value takes a member that has to do with it. */

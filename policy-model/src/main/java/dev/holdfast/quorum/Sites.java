@@ -1,6 +1,6 @@
 package dev.holdfast.quorum;
 
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -15,7 +15,9 @@ public final class Sites {
     public static final int NONE = -2;
 
     private final int domains;
-    private final List<int[]> values = new ArrayList<>();
+    private int[] values = new int[32];
+    private int size;
+    private boolean hasAny;
 
     /** No site yet. */
     public Sites(int domains) {
@@ -27,9 +29,9 @@ public final class Sites {
         return domains;
     }
 
-    /** How many sites there are. */
-    public int size() {
-        return values.size();
+    /** Whether a site has the value {@link #ANY}. */
+    boolean hasAny() {
+        return hasAny;
     }
 
     /**
@@ -39,22 +41,24 @@ public final class Sites {
      *     #NONE}
      */
     public int add(int[] inDomains) {
-        values.add(inDomains);
-        return values.size() - 1;
+        int end = (size + 1) * domains;
+        values = end <= values.length ? values : Arrays.copyOf(values, 2 * end);
+        for (int domain = 0; domain < domains; domain++) {
+            values[size * domains + domain] = inDomains[domain];
+            hasAny |= inDomains[domain] == ANY;
+        }
+        return size++;
     }
 
     /** The value of a site in a domain. */
     public int valueOf(int domain, int site) {
-        return values.get(site)[domain];
+        return values[site * domains + domain];
     }
 
     /** The labelled domains by value, nodes by their number here. */
     void describe(List<Integer> print) {
-        for (int[] site : values) {
-            for (int domain = 0; domain < domains - 1; domain++) {
-                print.add(site[domain]);
-            }
-            print.add(site[domains - 1] < 0 ? site[domains - 1] : 0);
+        for (int i = 0; i < size * domains; i++) {
+            print.add((i + 1) % domains == 0 ? Math.min(0, values[i]) : values[i]);
         }
     }
 }

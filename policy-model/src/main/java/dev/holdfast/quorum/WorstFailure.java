@@ -4,7 +4,6 @@ import dev.holdfast.quorum.ReplicaGroup.Harm;
 import dev.holdfast.quorum.ReplicaGroup.Measure;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -47,7 +46,7 @@ final class WorstFailure {
             return;
         }
         for (int domain = 0; domain < lose.length; domain++) {
-            candidates.add(lose[domain] == 0 ? List.of() : candidates(domain));
+            candidates.add(lose[domain] == 0 ? List.of() : group.harms(domain, measure));
         }
         for (int domain = lose.length - 1; domain >= 0; domain--) {
             harmOfDomainsFrom[domain] =
@@ -72,13 +71,6 @@ final class WorstFailure {
             only = lose[domain] == 1 ? domain : only;
         }
         return only;
-    }
-
-    private List<Harm> candidates(int domain) {
-        List<Harm> found = group.harms(domain, measure);
-        found.removeIf(harm -> harm.units() == 0);
-        found.sort(Comparator.comparingInt(harm -> -harm.units()));
-        return found;
     }
 
     /** The most that {@code count} values of a domain can take, from a position on. */

@@ -29,7 +29,10 @@ public record DataVolume(
 
     /** The data volumes of a pod: of all claims, or of the templates that the role names. */
     public static List<DataVolume> of(ClusterView view, Role role, PodState pod) {
-        List<String> templates = role.volume().claims();
+        return of(view, pod, role.volume().claims());
+    }
+
+    private static List<DataVolume> of(ClusterView view, PodState pod, List<String> templates) {
         List<DataVolume> volumes = new ArrayList<>(pod.claims().size());
         for (PodState.Mount mount : pod.claims()) {
             if (templates.isEmpty() || templates.contains(mount.volume())) {
@@ -41,7 +44,7 @@ public record DataVolume(
 
     /** All volumes of a pod, data or not. */
     public static List<DataVolume> allOf(ClusterView view, PodState pod) {
-        return pod.claims().stream().map(mount -> of(view, pod, mount)).toList();
+        return of(view, pod, List.of());
     }
 
     private static DataVolume of(ClusterView view, PodState pod, PodState.Mount mount) {

@@ -36,7 +36,12 @@ public final class GroupBounds {
      * @param members adds the members; called once, or twice when something is unknown
      */
     public static GroupBounds of(RoleContext role, Consumer<GroupBuilder> members) {
-        GroupBuilder worst = new GroupBuilder(role, Assume.WORST);
+        return of(role, new GroupBuilder(role, Assume.WORST), members);
+    }
+
+    /** The same with an empty builder for the worst, which may be cleared after the last answer. */
+    public static GroupBounds of(
+            RoleContext role, GroupBuilder worst, Consumer<GroupBuilder> members) {
         members.accept(worst);
         if (worst.unknown().isEmpty()) {
             return new GroupBounds(worst, worst);

@@ -40,6 +40,9 @@ public final class GroupBuilder {
     private final Set<String> unknown = new TreeSet<>();
     private final Set<String> storageLost = new HashSet<>();
 
+    /** By member, where they do not depend on its site. Kept only by a builder that is reused. */
+    private @Nullable Map<String, Volumes> stored;
+
     public GroupBuilder(RoleContext context, Assume assume) {
         this.context = context;
         this.replication = context.role().replication();
@@ -52,6 +55,13 @@ public final class GroupBuilder {
     public GroupBuilder withoutStorageOn(String node) {
         storageLost.add(node);
         return this;
+    }
+
+    /** Removes the members, to add them at other sites. What was read of their volumes is kept. */
+    public void clear() {
+        stored = stored == null ? new HashMap<>() : stored;
+        units.clear();
+        racks.clear();
     }
 
     /** Where members are. */
@@ -103,7 +113,8 @@ public final class GroupBuilder {
     }
 
     private void add(PodState pod, int site, boolean up, int[] mayRunAt) {
-        Volumes volumes = volumes(pod, site);
+        @Nullable Volumes known = stored == null ? null : stored.get(pod.name());
+        Volumes volumes = known == null ? volumes(pod, site) : known;
         boolean served = up && !(lostStorage(site) && isOnStorage(pod));
         units.add(
                 new Unit(
@@ -148,52 +159,46 @@ public final class GroupBuilder {
         }
     }
 
-    private static final Volumes ALWAYS = new Volumes(new Need[0], new Need[0]);
-
     private Volumes volumes(PodState pod, int home) {
         Role first = context.firstRole(pod);
         if (first.volume().opaque()) {
-            return ALWAYS;
+            return Volumes.all(Need.NOTHING);
         }
         List<DataVolume> data = DataVolume.of(context.view(), first, pod);
         if (data.isEmpty()) {
             if (!first.volume().claims().isEmpty()) {
-                return unknownPlace(
-                        "volume.claims names no volume of pod "
-                                + pod.name()
-                                + "; its volumes are "
-                                + pod.claims().stream().map(PodState.Mount::volume).toList());
+                List<String> names = pod.claims().stream().map(PodState.Mount::volume).toList();
+                String cause = "volume.claims names no volume of pod %s; its volumes are %s";
+                return Volumes.all(unknownPlace(cause.formatted(pod.name(), names)));
             }
             return Volumes.all(home(home));
         }
-        if (data.size() == 1) {
-            return volume(first.volume(), data.getFirst(), home);
+        Volumes volumes = new Volumes(new Need[data.size()], new Need[data.size()]);
+        boolean bound = true;
+        for (int i = 0; i < data.size(); i++) {
+            Need serving = volume(first.volume(), data.get(i), home);
+            volumes.serving[i] = serving;
+            volumes.living[i] = serving.count() > 1 ? new Need(serving.sites(), 1) : serving;
+            bound &= !data.get(i).unbound();
         }
-        List<Need> serving = new ArrayList<>(data.size());
-        List<Need> living = new ArrayList<>(data.size());
-        for (DataVolume volume : data) {
-            Volumes one = volume(first.volume(), volume, home);
-            serving.addAll(List.of(one.serving));
-            living.addAll(List.of(one.living));
+        if (bound && stored != null) {
+            stored.put(pod.name(), volumes);
         }
-        return new Volumes(serving.toArray(Need[]::new), living.toArray(Need[]::new));
+        return volumes;
     }
 
-    private Volumes volume(Volume promise, DataVolume data, int home) {
+    private Need volume(Volume promise, DataVolume data, int home) {
         @Nullable String cause = data.unknownCause();
         if (cause != null) {
             return unknownPlace(cause);
         }
         @Nullable VolumeState volume = data.volume();
         if (volume == null) {
-            return Volumes.all(home(home));
+            return home(home);
         }
-        if (volume.copies() instanceof VolumeState.Copies.Listed listed) {
-            int[] copies = copies(volume.name(), listed);
-            Need serving = new Need(copies, DataVolume.needed(promise, listed));
-            return new Volumes(new Need[] {serving}, new Need[] {new Need(copies, 1)});
-        }
-        return Volumes.all(new Need(attachable(volume), 1));
+        return volume.copies() instanceof VolumeState.Copies.Listed listed
+                ? new Need(copies(volume.name(), listed), DataVolume.needed(promise, listed))
+                : new Need(attachable(volume), 1);
     }
 
     /** The data is where the member is. */
@@ -204,15 +209,13 @@ public final class GroupBuilder {
     }
 
     /** At worst it is on the node whose loss hurts most, at best it is always there. */
-    private Volumes unknownPlace(String cause) {
+    private Need unknownPlace(String cause) {
         unknown.add(cause);
         if (assume == Assume.BEST) {
-            return ALWAYS;
+            return Need.NOTHING;
         }
-        if (!context.view().allReady() || !storageLost.isEmpty()) {
-            return Volumes.all(Need.IMPOSSIBLE);
-        }
-        return Volumes.all(Need.of(sites.anywhere()));
+        boolean mayBeLost = !context.view().allReady() || !storageLost.isEmpty();
+        return mayBeLost ? Need.IMPOSSIBLE : Need.of(sites.anywhere());
     }
 
     private int[] copies(String volume, VolumeState.Copies.Listed listed) {

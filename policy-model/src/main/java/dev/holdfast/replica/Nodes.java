@@ -41,10 +41,10 @@ public final class Nodes {
 
     /** Where the volumes of a pod, data or not, can be attached or made, as far as that matters. */
     public static List<NodeAffinity> volumeAffinities(ClusterView view, PodState pod) {
-        return DataVolume.allOf(view, pod).stream()
-                .map(DataVolume::affinity)
-                .filter(affinity -> !affinity.isEmpty())
-                .toList();
+        List<NodeAffinity> affinities = new ArrayList<>();
+        DataVolume.allOf(view, pod).forEach(data -> affinities.add(data.affinity()));
+        affinities.removeIf(NodeAffinity::isEmpty);
+        return affinities;
     }
 
     /** The zone without a node at the moment that one of these affinities asks for. */

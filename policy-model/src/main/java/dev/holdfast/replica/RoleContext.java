@@ -12,8 +12,11 @@ import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.RoleMembers;
 import dev.holdfast.view.Topology;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,9 +39,10 @@ public final class RoleContext {
     private final IntPredicate alive;
     private final boolean placing;
     private final int mostNodesLost;
-    private final List<Restarts.Cap> caps;
+    private final List<Restarts.Cap> caps = new ArrayList<>();
     private final boolean failover;
     private final Map<Object, Reach> reached = new HashMap<>();
+    private final IdentityHashMap<Goal, ReplicaGroup.Question> questions = new IdentityHashMap<>(4);
 
     private RoleContext(
             ClusterView view,
@@ -52,16 +56,24 @@ public final class RoleContext {
         this.topology = view.topology(policy.policy());
         this.alive = alive;
         this.placing = placing;
-        this.caps = requiredSpreads();
-        // Restarted members fill nodes where only so many may be on one.
-        boolean fill = caps.stream().anyMatch(cap -> cap.domain() == topology.labelled());
+        boolean fill = false;
+        for (Spread spread : role().spread()) {
+            int domain = domain(spread.domain()).orElse(-1);
+            if (spread.mode() == Spread.Mode.Required && domain >= 0) {
+                caps.add(new Restarts.Cap(domain, spread.max()));
+                // Restarted members fill nodes where only so many may be on one.
+                fill |= domain == topology.labelled();
+            }
+        }
+        boolean restarts = false;
         int most = MOST_NODES;
         for (Goal goal : role().survive()) {
             most = Math.max(most, goal.lose().getOrDefault(Domain.NODE_NAME, 0));
+            restarts |= goal.afterFailover();
         }
         // The node of an evicted member may be lost besides.
         this.mostNodesLost = most + 1 + (fill ? members.all().size() : 0);
-        this.failover = role().survive().stream().anyMatch(Goal::afterFailover);
+        this.failover = restarts;
     }
 
     /** A role with the nodes that are Ready now. */
@@ -83,15 +95,6 @@ public final class RoleContext {
     public static RoleContext placing(
             ClusterView view, PolicyMembers policy, int roleIndex, BitSet lost) {
         return new RoleContext(view, policy, roleIndex, node -> !lost.get(node), true);
-    }
-
-    private List<Restarts.Cap> requiredSpreads() {
-        return role().spread().stream()
-                .filter(spread -> spread.mode() == Spread.Mode.Required)
-                .flatMap(spread ->
-                        domain(spread.domain()).stream()
-                                .map(index -> new Restarts.Cap(index, spread.max())))
-                .toList();
     }
 
     /** The cluster. */
@@ -160,8 +163,12 @@ public final class RoleContext {
 
     /** The question that a goal asks of a group. */
     public ReplicaGroup.Question question(Goal goal) {
+        return questions.computeIfAbsent(goal, this::newQuestion);
+    }
+
+    private ReplicaGroup.Question newQuestion(Goal goal) {
         int[] lose = new int[topology.domains().size()];
-        goal.lose().forEach((name, count) -> domain(name).ifPresent(at -> lose[at] = count));
+        Arrays.setAll(lose, at -> goal.lose().getOrDefault(topology.domains().get(at).name(), 0));
         return new ReplicaGroup.Question(lose, goal.keep(), goal.afterFailover());
     }
 

@@ -5,10 +5,12 @@ import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.VolumeState;
+import dev.holdfast.view.VolumeState.Copy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,13 +32,11 @@ final class LostData {
             return Optional.empty();
         }
         return Optional.of(
-                "all data of pod "
-                        + pod.name()
-                        + " was on "
-                        + String.join(" and ", nodes)
-                        + ", which no longer exists. Delete claim "
-                        + data.mount().claim()
-                        + " and then the pod, so that it starts anew");
+                "all data of pod %s was on %s, which no longer exists. Delete claim %s and then the pod, so that it starts anew"
+                        .formatted(
+                                pod.name(),
+                                String.join(" and ", new TreeSet<>(nodes)),
+                                data.mount().claim()));
     }
 
     /** The nodes that had the copies, as far as each is named. */
@@ -44,11 +44,7 @@ final class LostData {
         return switch (volume.copies()) {
             case VolumeState.Copies.Unknown _ -> List.of();
             case VolumeState.Copies.Listed listed ->
-                    listed.copies().stream()
-                            .map(VolumeState.Copy::node)
-                            .distinct()
-                            .sorted()
-                            .toList();
+                    listed.copies().stream().map(Copy::node).toList();
             case VolumeState.Copies.FromAffinity() -> namedNodes(volume.affinity());
         };
     }
@@ -66,7 +62,7 @@ final class LostData {
             }
             nodes.addAll(named);
         }
-        return nodes.stream().distinct().sorted().toList();
+        return nodes;
     }
 
     private static boolean isOfNodes(String key) {

@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** What the goals and the exposure of a role come to, one replica group after the other. */
@@ -42,9 +41,9 @@ final class RoleTally {
         }
     }
 
-    /** Of groups that are alike only the first is judged. */
+    /** Groups that are alike are judged once. Most roles have one group, which is not compared. */
     void add(String name, GroupBounds group) {
-        @Nullable Object alike = group.fingerprint();
+        @Nullable Object alike = groups == 0 ? null : group.fingerprint();
         double @Nullable [] known = alike == null ? null : judged.get(alike);
         double[] of = known == null ? judge(name, group) : known;
         if (alike != null) {
@@ -114,7 +113,9 @@ final class RoleTally {
     }
 
     List<Survival.GoalReport> goals() {
-        return IntStream.range(0, goals.size()).mapToObj(i -> goals.get(i).report(i)).toList();
+        List<Survival.GoalReport> reports = new ArrayList<>();
+        goals.forEach(goal -> reports.add(goal.report(reports.size())));
+        return reports;
     }
 
     /** The groups that are larger than declared, a condition each. */
