@@ -16,6 +16,7 @@ import dev.holdfast.app.command.SchedulerConfigCommand;
 import dev.holdfast.app.command.ServeCommand;
 import dev.holdfast.app.exit.CommandFailed;
 import dev.holdfast.app.exit.ExitCode;
+import dev.holdfast.cluster.storage.Profiles;
 import dev.holdfast.dryrun.preset.Presets;
 import dev.holdfast.serving.log.LogQueue;
 import java.io.PrintWriter;
@@ -157,14 +158,14 @@ public final class Main implements Callable<Integer> {
     public static void main(String[] args) {
         int code;
         try {
-            // The presets take as long to read as the options, and the other processor is idle.
-            CompletableFuture<?> presets =
+            // The files take as long to read as the options, and the other processor is idle.
+            CompletableFuture<?> files =
                     args.length > 0 && QUESTIONS.contains(args[0])
-                            ? CompletableFuture.supplyAsync(Presets::builtIn)
+                            ? CompletableFuture.runAsync(Main::readBuiltInFiles)
                             : CompletableFuture.completedFuture(null);
             CommandLine line = commandLine(args);
-            // Two threads that initialise Jackson's classes at once could wait for each other.
-            presets.join();
+            // Two threads that initialise the same classes at once could wait for each other.
+            files.join();
             code = line.execute(args);
         } catch (OutOfMemoryError _) {
             System.err.println(
@@ -174,6 +175,11 @@ public final class Main implements Callable<Integer> {
         }
         LogQueue.end();
         System.exit(code);
+    }
+
+    private static void readBuiltInFiles() {
+        Presets.builtIn();
+        Profiles.builtIn();
     }
 
     /** The version in the manifest of the jar. */

@@ -98,8 +98,8 @@ final class MistakesTest {
                     survive ./nope                        | 65 | nope: no such file
                     survive DEMO --profile ./nope         | 65 | nope: no such file
                     survive DEMO --preset ./nope          | 65 | nope: no such file
-                    survive DEMO --profile ./policy.yaml  | 65 | policy.yaml: not a profile of a storage system: name is needed
-                    survive DEMO --preset ./policy.yaml   | 65 | policy.yaml: not a preset: name, database, each and roles are needed
+                    survive DEMO --profile ./policy.yaml  | 65 | policy.yaml: not a profile of a storage system: apiVersion: unknown field
+                    survive DEMO --preset ./policy.yaml   | 65 | policy.yaml: not a preset: apiVersion: unknown field
                     survive --server http://localhost:1 --kubeconfig ./lost-authority | 65 | a certificate cannot be read: /none.crt
                     survive ./none                        | 65 | none: has no .yaml, .yml or .json file
                     survive ./empty.yaml                  | 65 | the state has no nodes, so nothing can be judged; run: kubectl get nodes,pods

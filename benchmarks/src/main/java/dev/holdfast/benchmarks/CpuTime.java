@@ -1,7 +1,15 @@
 package dev.holdfast.benchmarks;
 
+import dev.holdfast.placement.Placement;
+import dev.holdfast.view.Change;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PodState;
 import java.lang.management.ManagementFactory;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
 
@@ -37,6 +45,7 @@ public final class CpuTime {
                 changes(nodes, event);
             }
         }
+        largeErasureCode();
         for (int claims : new int[] {100, 1_000, 10_000}) {
             EvictionBenchmark eviction = new EvictionBenchmark();
             eviction.members = 30;
@@ -65,6 +74,26 @@ public final class CpuTime {
         verbs.prepare();
         measure("filter" + of, WARM_UP, CALLS, () -> {}, verbs::filter);
         measure("prioritize" + of, WARM_UP, CALLS, () -> {}, verbs::prioritize);
+    }
+
+    /** The last of 16 members on 90 nodes. Each call has a new view, so nothing is remembered. */
+    private static void largeErasureCode() {
+        String role =
+                "{replication: {factor: 16, erasure: {data: 11, parity: 5}}, survive: [{lose: {zone: 1, node: 1}}]}";
+        Nodes nodes = new Nodes(90, 3);
+        Members members = new Members(nodes, "db", "store", Storage.LOCAL, 0);
+        List<Change> changes = new ArrayList<>(nodes.changes());
+        changes.add(new Change.PolicyPut(Policies.of("db", "store", role)));
+        changes.addAll(members.changes(15));
+        changes.add(members.unboundClaim(15));
+        ClusterView view = ClusterView.of(changes);
+        PodState pod = members.pending(15, Map.of());
+        measure(
+                "erasure 11 + 5",
+                WARM_UP,
+                CALLS,
+                () -> {},
+                () -> Placement.decide(view.apply(new Change.PodPut(pod)), pod, Instant.EPOCH));
     }
 
     private static void changes(int nodes, ChangeBenchmark.Event event) {

@@ -2,9 +2,9 @@ package dev.holdfast.benchmarks;
 
 import dev.holdfast.extender.Answer;
 import dev.holdfast.extender.Extender;
+import dev.holdfast.extender.FailurePolicy;
 import dev.holdfast.extender.Outcome;
 import dev.holdfast.placement.Placement;
-import dev.holdfast.view.FailurePolicy;
 import dev.holdfast.view.ViewState;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
@@ -19,6 +19,8 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The extender's verbs from the body's bytes to the answer's, without a socket. */
 @State(Scope.Benchmark)
@@ -39,6 +41,7 @@ public class FilterBenchmark {
 
     private Extender extender;
     private byte[] body;
+    private byte[] passed;
 
     @Setup
     public void prepare() {
@@ -55,6 +58,10 @@ public class FilterBenchmark {
         if (answer.outcome() != Outcome.OK || answer.refused().isEmpty()) {
             throw new IllegalStateException("the filter does not tell nodes apart");
         }
+        JsonMapper json = new JsonMapper();
+        ObjectNode request = json.readValue(body, ObjectNode.class);
+        request.set("NodeNames", json.readTree(answer.body()).required("NodeNames"));
+        passed = json.writeValueAsBytes(request);
     }
 
     @Benchmark
@@ -62,6 +69,13 @@ public class FilterBenchmark {
         return extender.filter(body);
     }
 
+    /** The nodes that passed the filter, as kube-scheduler asks where a policy is enforced. */
+    @Benchmark
+    public Answer prioritizePassed() {
+        return extender.prioritize(passed);
+    }
+
+    /** All nodes, as kube-scheduler asks where a policy only warns. */
     @Benchmark
     public Answer prioritize() {
         return extender.prioritize(body);

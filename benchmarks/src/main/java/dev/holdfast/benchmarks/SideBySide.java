@@ -45,6 +45,7 @@ public final class SideBySide {
                         "Decision refusedNodes",
                         "Decision scores",
                         "Filter filter",
+                        "Filter prioritizePassed",
                         "Filter prioritize")) {
             for (Database database : Database.values()) {
                 all.add(call + " nodes=5000 zones=3 database=" + database);

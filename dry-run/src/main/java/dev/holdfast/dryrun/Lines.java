@@ -92,6 +92,9 @@ final class Lines {
 
     /** Breaks at spaces; a word that is longer than a line stays whole. */
     static List<String> wrapped(String text, int width) {
+        if (text.length() <= width) {
+            return List.of(text.stripLeading());
+        }
         List<String> lines = new ArrayList<>();
         StringBuilder line = new StringBuilder();
         for (String word : text.split(" ", -1)) {

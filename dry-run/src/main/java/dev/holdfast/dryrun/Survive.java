@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.concurrent.ForkJoinTask;
 
 /**
  * Which failures the data of every policy survives.
@@ -152,6 +153,8 @@ public record Survive(List<OfRole> roles, HeldMembers held, List<String> unknown
     private static Survive of(
             Databases databases, List<PolicyMembers> policies, Instant now, Budget budget) {
         ClusterView view = databases.view();
+        // It takes as long as all goals do.
+        ForkJoinTask<Lint> lint = ForkJoinTask.adapt(() -> Lint.of(view, policies)).fork();
         List<OfRole> roles = new ArrayList<>();
         for (PolicyMembers policy : policies) {
             for (int role = 0; role < policy.roles().size(); role++) {
@@ -173,7 +176,7 @@ public record Survive(List<OfRole> roles, HeldMembers held, List<String> unknown
                 roles,
                 HeldMembers.of(view, policies),
                 databases.unknown(),
-                Lint.of(view, policies).without(databases.known().keySet()));
+                lint.join().without(databases.known().keySet()));
     }
 
     /**

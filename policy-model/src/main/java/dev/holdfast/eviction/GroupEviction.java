@@ -297,10 +297,7 @@ final class GroupEviction {
     }
 
     private String name() {
-        return context.policy().policy().key()
-                + " ("
-                + context.role().name()
-                + (group.isEmpty() ? "" : ", group " + group)
-                + ")";
+        String role = context.role().name() + (group.isEmpty() ? "" : ", group " + group);
+        return context.policy().policy().key() + " (" + role + ")";
     }
 }

@@ -98,28 +98,17 @@ final class PodNodes {
                 _ ->
                         affinities.stream().allMatch(NodeAffinity::isEmpty)
                                 ? cells(some -> tolerates(pod, some))
-                                : cellsOfNodes(nodesOf(pod)));
+                                : cellsOfClasses(Arrays.stream(nodesOf(pod)).map(classes::of)));
     }
 
     /** The cells of classes that pass a test and have a node that is not lost, each once. */
     private int[] cells(IntPredicate test) {
-        return IntStream.range(0, classes.count())
-                .filter(some -> isLabelled(some) && test.test(some))
-                .filter(some -> !Arrays.stream(classes.nodes(some)).allMatch(lost::get))
-                .map(classes::cell)
-                .sorted()
-                .distinct()
-                .toArray();
+        IntPredicate alive = some -> !Arrays.stream(classes.nodes(some)).allMatch(lost::get);
+        return cellsOfClasses(IntStream.range(0, classes.count()).filter(test.and(alive)));
     }
 
-    private int[] cellsOfNodes(int[] nodes) {
-        return Arrays.stream(nodes)
-                .map(classes::of)
-                .filter(this::isLabelled)
-                .map(classes::cell)
-                .sorted()
-                .distinct()
-                .toArray();
+    private int[] cellsOfClasses(IntStream some) {
+        return some.filter(this::isLabelled).map(classes::cell).sorted().distinct().toArray();
     }
 
     /** The cells with a node that is not lost, each once. */

@@ -90,25 +90,22 @@ final class RoleValue {
 
     /** How many other members of the group are in a node's value of a domain. */
     int inSameValue(int domain, int node) {
-        Topology topology = role.topology();
+        int value = value(domain, new Spot.OnNode(node));
         int count = 0;
         for (Placed other : others.placed()) {
-            boolean same =
-                    switch (other.spot()) {
-                        case Spot.OnNode(int id) ->
-                                domain == topology.labelled()
-                                        ? id == node
-                                        : topology.value(domain, id)
-                                                == topology.value(domain, node);
-                        case Spot.InCell(int cell) ->
-                                domain < topology.labelled()
-                                        && topology.valueOfCell(domain, cell)
-                                                == topology.value(domain, node);
-                        case Spot.InEmptyZone _ -> false;
-                    };
-            count += same ? 1 : 0;
+            count += value(domain, other.spot()) == value ? 1 : 0;
         }
         return count;
+    }
+
+    private int value(int domain, Spot spot) {
+        Topology topology = role.topology();
+        boolean ofNodes = domain == topology.labelled();
+        if (spot instanceof Spot.OnNode(int id)) {
+            return ofNodes ? id : topology.value(domain, id);
+        }
+        int cell = cellOf(spot);
+        return ofNodes || cell < 0 ? Topology.ABSENT : topology.valueOfCell(domain, cell);
     }
 
     /** How many members were looked at for all answers so far. */
@@ -181,15 +178,8 @@ final class RoleValue {
     }
 
     private int rackValue(Spot spot) {
-        Topology topology = role.topology();
-        if (rackDomain < 0) {
-            return Topology.ABSENT;
-        }
-        if (rackDomain == topology.labelled()) {
-            return spot instanceof Spot.OnNode(int id) ? id : Topology.ABSENT;
-        }
-        int cell = cellOf(spot);
-        return cell < 0 ? Topology.ABSENT : topology.valueOfCell(rackDomain, cell);
+        boolean known = cellOf(spot) >= 0 || rackDomain == role.topology().labelled();
+        return rackDomain >= 0 && known ? value(rackDomain, spot) : Topology.ABSENT;
     }
 
     /**

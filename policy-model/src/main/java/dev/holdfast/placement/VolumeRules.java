@@ -59,9 +59,8 @@ final class VolumeRules {
                 .filter(value -> value >= 0)
                 .forEach(value -> copies.merge(value, 1, Integer::sum));
         int most = copies.values().stream().mapToInt(Integer::intValue).max().orElse(0);
-        return copies.entrySet().stream()
-                .filter(entry -> entry.getValue() == most)
-                .map(Map.Entry::getKey)
+        return copies.keySet().stream()
+                .filter(value -> copies.getOrDefault(value, 0) == most)
                 .toList();
     }
 

@@ -301,9 +301,8 @@ public final class GroupBuilder {
     }
 
     private int rackAt(int site) {
-        Optional<Integer> domain =
-                replication.rack().flatMap(rack -> context.domain(rack.domain()));
-        return rackNumber(domain.isEmpty() ? Optional.of("") : sites.valueAt(domain.get(), site));
+        int domain = replication.rack().flatMap(rack -> context.domain(rack.domain())).orElse(-1);
+        return rackNumber(domain < 0 ? Optional.of("") : sites.valueAt(domain, site));
     }
 
     private int rackNumber(Optional<String> name) {

@@ -41,9 +41,8 @@ final class Conditions {
                 && replication.rack().isEmpty()
                 && members.all().size() > replication.factor()) {
             found.add(
-                    "AnyWithoutRack: any "
-                            + replication.factor()
-                            + " members may hold the same data, also of one zone");
+                    "AnyWithoutRack: any %s members may hold the same data, also of one zone"
+                            .formatted(replication.factor()));
         }
         for (PodState pod : members.ungrouped().values()) {
             ofMembers.add("GroupUnknown: the replica group of pod " + pod.name());
@@ -61,9 +60,8 @@ final class Conditions {
         for (DataVolume data : DataVolume.of(context.view(), context.firstRole(pod), pod)) {
             if (data.volume() != null && pod.node().isEmpty()) {
                 ofMembers.add(
-                        "VolumeBoundBeforeMember: pod "
-                                + pod.name()
-                                + " is pending; it can run only where its volume can be attached");
+                        "VolumeBoundBeforeMember: pod %s is pending; it can run only where its volume can be attached"
+                                .formatted(pod.name()));
             }
             LostData.of(context.view(), pod, data)
                     .ifPresent(text -> ofMembers.add("DataLost: " + text));

@@ -1,5 +1,7 @@
 package dev.holdfast.status;
 
+import static java.util.Comparator.comparing;
+
 import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.policy.Role;
 import dev.holdfast.policy.check.ClusterFacts;
@@ -23,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** What is wrong with the policies of a view: the validator with all that the view knows. */
@@ -130,37 +131,32 @@ public final class PolicyReview {
     private Map<String, List<Owner>> owners(PolicyMembers policy) {
         Map<String, List<Owner>> owners = new HashMap<>();
         for (int i = 0; i < policy.roles().size(); i++) {
-            Map<String, Owner> found = new TreeMap<>();
+            Set<Owner> found = new TreeSet<>(comparing(Owner::kind).thenComparing(Owner::name));
             Role role = policy.roles().get(i).role();
             view.forEachOwner(
                     policy.policy().namespace(),
                     owner -> {
                         if (selects(policy, role, owner.templateLabels())) {
-                            found.put(
-                                    "StatefulSet/" + owner.name(),
-                                    new Owner("StatefulSet", owner.name(), owner.replicas()));
+                            found.add(new Owner("StatefulSet", owner.name(), owner.replicas()));
                         }
                     });
             if (role.members().isPresent()) {
                 otherOwners(policy, role, found);
             }
-            owners.put(role.name(), List.copyOf(found.values()));
+            owners.put(role.name(), List.copyOf(found));
         }
         return owners;
     }
 
     /** How many pods other kinds want is not known; only ordinals ask for their kind. */
-    private void otherOwners(PolicyMembers policy, Role role, Map<String, Owner> found) {
+    private void otherOwners(PolicyMembers policy, Role role, Set<Owner> found) {
         view.forEachPod(
                 policy.policy().namespace(),
                 pod -> {
                     if (PolicyMembers.counts(pod) && selects(policy, role, pod.labels())) {
                         pod.owner()
                                 .filter(owner -> !owner.kind().equals("StatefulSet"))
-                                .ifPresent(owner ->
-                                        found.put(
-                                                owner.kind() + "/" + owner.name(),
-                                                new Owner(owner.kind(), owner.name(), 0)));
+                                .ifPresent(it -> found.add(new Owner(it.kind(), it.name(), 0)));
                     }
                 });
     }

@@ -3,7 +3,6 @@ package dev.holdfast.extender;
 import dev.holdfast.placement.PlacementDecision;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.view.ClusterView;
-import dev.holdfast.view.FailurePolicy;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.ViewState;
 import java.nio.charset.StandardCharsets;

@@ -2,7 +2,6 @@ package dev.holdfast.extender;
 
 import dev.holdfast.placement.PlacementDecision;
 import dev.holdfast.reason.ReasonCode;
-import dev.holdfast.view.FailurePolicy;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;

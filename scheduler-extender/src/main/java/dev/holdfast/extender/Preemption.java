@@ -4,7 +4,6 @@ import dev.holdfast.extender.PreemptionArgs.Candidate;
 import dev.holdfast.placement.PlacementDecision;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.view.ClusterView;
-import dev.holdfast.view.FailurePolicy;
 import dev.holdfast.view.PodState;
 import java.time.InstantSource;
 import java.util.ArrayList;

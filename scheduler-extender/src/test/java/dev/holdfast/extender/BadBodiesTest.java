@@ -3,7 +3,6 @@ package dev.holdfast.extender;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.extender.Fixture.Decision;
-import dev.holdfast.view.FailurePolicy;
 import java.util.Arrays;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

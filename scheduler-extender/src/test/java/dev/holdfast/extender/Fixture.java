@@ -5,7 +5,6 @@ import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
-import dev.holdfast.view.FailurePolicy;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.ViewState;
 import java.io.IOException;

@@ -8,7 +8,6 @@ import dev.holdfast.policy.document.Decoded;
 import dev.holdfast.policy.document.PolicyDecoder;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
-import dev.holdfast.view.FailurePolicy;
 import dev.holdfast.view.PendingPolicy;
 import dev.holdfast.view.PodState;
 import java.util.List;

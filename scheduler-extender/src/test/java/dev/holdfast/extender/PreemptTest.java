@@ -6,7 +6,6 @@ import dev.holdfast.extender.Fixture.Decision;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
-import dev.holdfast.view.FailurePolicy;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.ViewState;
 import java.util.Map;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.view.ClusterView;
-import dev.holdfast.view.FailurePolicy;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;

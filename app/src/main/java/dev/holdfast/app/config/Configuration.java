@@ -2,9 +2,9 @@ package dev.holdfast.app.config;
 
 import dev.holdfast.cluster.rest.RestEndpoint.Timing;
 import dev.holdfast.cluster.rest.RestEndpoint.TlsFiles;
+import dev.holdfast.extender.FailurePolicy;
 import dev.holdfast.serving.Limits;
 import dev.holdfast.serving.ListenAt;
-import dev.holdfast.view.FailurePolicy;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;

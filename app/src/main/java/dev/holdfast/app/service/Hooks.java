@@ -7,7 +7,7 @@ import dev.holdfast.controller.LeaderTask;
 import dev.holdfast.controller.webhook.HookAccess;
 import dev.holdfast.controller.webhook.HookSettings;
 import dev.holdfast.controller.webhook.WebhookConfigurations;
-import dev.holdfast.view.FailurePolicy;
+import dev.holdfast.extender.FailurePolicy;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;

@@ -3,8 +3,8 @@ package dev.holdfast.app.fuzz;
 import dev.holdfast.eviction.Eviction;
 import dev.holdfast.extender.Answer;
 import dev.holdfast.extender.Extender;
+import dev.holdfast.extender.FailurePolicy;
 import dev.holdfast.placement.Placement;
-import dev.holdfast.view.FailurePolicy;
 import dev.holdfast.view.ViewState;
 
 /** Bodies of kube-scheduler's calls. */

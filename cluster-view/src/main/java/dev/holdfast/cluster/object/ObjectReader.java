@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Reads an object of any kind that rules know; the same for dumps and watches. */
@@ -48,7 +47,6 @@ Pod.status containerStatuses hostIPs initContainerStatuses podIPs
                     Pod.status.conditions lastProbeTime observedGeneration
 """);
 
-    private static final Logger LOG = LoggerFactory.getLogger(ObjectReader.class);
     private static final Set<String> NAMESPACED =
             Set.of("Pod", "PersistentVolumeClaim", "StatefulSet.apps", POLICY);
 
@@ -81,7 +79,11 @@ Pod.status containerStatuses hostIPs initContainerStatuses podIPs
         } catch (MalformedObjectException e) {
             throw e;
         } catch (RuntimeException e) {
-            LOG.atError().setCause(e).log("an object cannot be read; this is a bug");
+            // Not a constant: a question about a dump then does not start logging.
+            LoggerFactory.getLogger(ObjectReader.class)
+                    .atError()
+                    .setCause(e)
+                    .log("an object cannot be read; this is a bug");
             throw new MalformedObjectException("", "Holdfast cannot read it: " + e);
         }
     }

@@ -3,7 +3,7 @@ package dev.holdfast.cluster.storage;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -18,11 +18,11 @@ import org.jspecify.annotations.Nullable;
  */
 public record Condition(
         ValuePath path,
-        @Nullable Is is,
-        @Nullable List<String> in,
-        @Nullable List<String> notIn,
-        @Nullable List<String> has,
-        @Nullable List<String> hasNone) {
+        Optional<Is> is,
+        Optional<List<String>> in,
+        Optional<List<String>> notIn,
+        Optional<List<String>> has,
+        Optional<List<String>> hasNone) {
     /** Tests without an operand. Empty: absent, null, or without characters, items or fields. */
     public enum Is {
         Absent,
@@ -32,7 +32,7 @@ public record Condition(
     }
 
     public Condition {
-        long given = Stream.of(is, in, notIn, has, hasNone).filter(Objects::nonNull).count();
+        long given = Stream.of(is, in, notIn, has, hasNone).filter(Optional::isPresent).count();
         if (given != 1) {
             throw new IllegalArgumentException(
                     "a condition needs exactly one of is, in, notIn, has and hasNone, not "
@@ -52,29 +52,25 @@ public record Condition(
 
     /** Whether it holds for an object. */
     public boolean holds(Object tree) {
-        if (is != null) {
-            @Nullable Object value = path.read(tree);
-            return switch (is) {
+        @Nullable Object value = path.read(tree);
+        if (is.isPresent()) {
+            return switch (is.get()) {
                 case Absent -> value == null;
                 case Present -> value != null;
                 case Empty -> empty(value);
                 case NotEmpty -> !empty(value);
             };
         }
-        @Nullable Object value = path.read(tree);
-        if (hasNone != null && value == null) {
-            return true;
+        if (value == null) {
+            return hasNone.isPresent();
         }
-        if (has != null || hasNone != null) {
-            List<String> words = has != null ? has : Objects.requireNonNull(hasNone);
+        if (has.isPresent() || hasNone.isPresent()) {
+            List<String> words = has.orElseGet(hasNone::orElseThrow);
             return value instanceof List<?> list
                     && list.stream().map(String::valueOf).anyMatch(words::contains)
-                            == (has != null);
+                            == has.isPresent();
         }
-        return value != null
-                && (in != null
-                        ? in.contains(path.text(tree))
-                        : notIn != null && !notIn.contains(path.text(tree)));
+        return in.orElseGet(notIn::orElseThrow).contains(path.text(tree)) == in.isPresent();
     }
 
     private static boolean empty(@Nullable Object value) {

@@ -1,10 +1,8 @@
 package dev.holdfast.cluster.storage;
 
-import static dev.holdfast.cluster.storage.StorageProfile.given;
-
-import com.fasterxml.jackson.annotation.JsonAlias;
 import dev.holdfast.cluster.storage.StorageProfile.Resource;
 import dev.holdfast.policy.Amount;
+import dev.holdfast.policy.Schema;
 import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.VolumeState.Copy;
 import java.util.List;
@@ -31,7 +29,7 @@ import java.util.function.UnaryOperator;
  *     it names those that reach them over the network. Any label when absent
  */
 public record CopyRules(
-        @JsonAlias("request") Resource resource,
+        @Schema.Required Resource resource,
         Template key,
         Optional<ValuePath> items,
         Optional<CopySets> sets,
@@ -39,22 +37,18 @@ public record CopyRules(
         Template node,
         Optional<String> nodeLabel,
         List<Condition> only,
-        List<StateRule> states,
+        @Schema.Required List<StateRule> states,
         Usable usable,
         Optional<Usable> usableOfTwo,
         Optional<Copy.State> unused,
         Optional<String> affinity) {
     public CopyRules {
-        given(resource, "copies.resource or copies.request");
-        given(key, "copies.key");
-        links = links == null ? List.of() : List.copyOf(links);
+        links = List.copyOf(links);
         if (items.isPresent() && sets.isPresent()) {
             throw new IllegalArgumentException("copies has items or sets, not both");
         }
-        given(node, "copies.node");
-        only = only == null ? List.of() : List.copyOf(only);
-        states = List.copyOf(given(states, "copies.states"));
-        given(usable, "copies.usable");
+        only = List.copyOf(only);
+        states = List.copyOf(states);
     }
 
     CopyRules from(UnaryOperator<Resource> own) {
@@ -106,10 +100,9 @@ public record CopyRules(
     }
 
     /** The state of a copy for which all conditions hold. */
-    public record StateRule(Copy.State state, List<Condition> when) {
+    public record StateRule(Copy.State state, @Schema.Required List<Condition> when) {
         public StateRule {
-            given(state, "state");
-            when = List.copyOf(given(when, "when"));
+            when = List.copyOf(when);
         }
     }
 }

@@ -1,7 +1,5 @@
 package dev.holdfast.cluster.storage;
 
-import static dev.holdfast.cluster.storage.StorageProfile.given;
-
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -24,12 +22,6 @@ import org.jspecify.annotations.Nullable;
  * @param current the current nodes of one part: a list, or a text with commas
  */
 public record CopySets(ValuePath sets, ValuePath members, ValuePath parts, ValuePath current) {
-    public CopySets {
-        given(sets, "sets.sets");
-        given(members, "sets.members");
-        given(parts, "sets.parts");
-        given(current, "sets.current");
-    }
 
     /** One item for each node of an object's sets. */
     List<Map<Object, Object>> items(Object object) {

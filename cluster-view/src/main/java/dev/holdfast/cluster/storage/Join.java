@@ -1,7 +1,5 @@
 package dev.holdfast.cluster.storage;
 
-import static dev.holdfast.cluster.storage.StorageProfile.given;
-
 import dev.holdfast.cluster.object.PersistentVolume;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +24,6 @@ public record Join(By by, Optional<String> pattern, Optional<Template> key) {
     }
 
     public Join {
-        given(by, "by");
         int groups = pattern.map(p -> Pattern.compile(p).matcher("").groupCount()).orElse(0);
         for (ValuePath path : key.map(Template::paths).orElse(List.of())) {
             if (!path.text().matches("[0-9]{1,2}") || Integer.parseInt(path.text()) > groups) {

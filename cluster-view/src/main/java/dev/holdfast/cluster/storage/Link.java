@@ -1,7 +1,5 @@
 package dev.holdfast.cluster.storage;
 
-import static dev.holdfast.cluster.storage.StorageProfile.given;
-
 /**
  * Joins a copy with an item of another REST answer.
  *
@@ -9,10 +7,4 @@ import static dev.holdfast.cluster.storage.StorageProfile.given;
  * @param request whose answer has it
  * @param by the item's id, as the copy names it
  */
-public record Link(String as, String request, Template by) {
-    public Link {
-        given(as, "links.as");
-        given(request, "links.request");
-        given(by, "links.by");
-    }
-}
+public record Link(String as, String request, Template by) {}

@@ -1,9 +1,7 @@
 package dev.holdfast.cluster.storage;
 
-import static dev.holdfast.cluster.storage.StorageProfile.given;
-
-import com.fasterxml.jackson.annotation.JsonAlias;
 import dev.holdfast.cluster.storage.StorageProfile.Resource;
+import dev.holdfast.policy.Schema;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -17,14 +15,12 @@ import java.util.function.UnaryOperator;
  * @param heartbeat a value that changes while the storage serves there
  */
 public record NodeRules(
-        @JsonAlias("request") Resource resource,
+        @Schema.Required Resource resource,
         ValuePath node,
         List<Condition> down,
         Optional<Heartbeat> heartbeat) {
     public NodeRules {
-        given(resource, "nodes.resource or nodes.request");
-        given(node, "nodes.node");
-        down = down == null ? List.of() : List.copyOf(down);
+        down = List.copyOf(down);
         if (down.isEmpty() && heartbeat.isEmpty()) {
             throw new IllegalArgumentException("nodes needs down or heartbeat");
         }
@@ -40,10 +36,5 @@ public record NodeRules(
      * @param within how long it may stay the same; measured here, since the clocks of two machines
      *     are not compared, and so of no effect in a dump
      */
-    public record Heartbeat(ValuePath path, Duration within) {
-        public Heartbeat {
-            given(path, "nodes.heartbeat.path");
-            given(within, "nodes.heartbeat.within");
-        }
-    }
+    public record Heartbeat(ValuePath path, Duration within) {}
 }

@@ -1,22 +1,26 @@
 package dev.holdfast.cluster.storage;
 
 import dev.holdfast.cluster.document.UnreadableDocumentException;
+import dev.holdfast.policy.document.RecordDocument;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
-import tools.jackson.core.JacksonException;
-import tools.jackson.core.StreamReadFeature;
-import tools.jackson.databind.DeserializationFeature;
-import tools.jackson.dataformat.yaml.YAMLFactory;
-import tools.jackson.dataformat.yaml.YAMLMapper;
+import org.jspecify.annotations.Nullable;
+import org.snakeyaml.engine.v2.api.Load;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /**
  * The profiles of storage systems: those that are built in, and those of an administrator's files.
@@ -38,34 +42,43 @@ public final class Profiles {
     /** Those that need to be told where their REST server is. */
     private static final List<String> BUILT_IN_REST = List.of("linstor", "mayastor", "portworx");
 
-    private static final YAMLMapper YAML =
-            YAMLMapper.builder(
-                            YAMLFactory.builder()
-                                    .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-                                    .build())
-                    .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-                    .build();
+    private static final RecordDocument<StorageProfile> DOCUMENT =
+            new RecordDocument<>(
+                    StorageProfile.class,
+                    Map.of(
+                            String.class,
+                            text -> text,
+                            Template.class,
+                            Template::of,
+                            ValuePath.class,
+                            ValuePath::of,
+                            Usable.class,
+                            Usable::of,
+                            Duration.class,
+                            Profiles::duration));
+
+    private static final List<StorageProfile> OF_RESOURCES = builtIn(BUILT_IN);
+    private static final List<StorageProfile> OF_SERVERS = builtIn(BUILT_IN_REST);
 
     private Profiles() {}
 
     /** The profiles of custom resources that come with Holdfast. */
     public static List<StorageProfile> builtIn() {
-        return builtIn(BUILT_IN);
+        return OF_RESOURCES;
     }
 
     /**
      * The profiles of REST servers that come with Holdfast; each is of use with an address only.
      */
     public static List<StorageProfile> builtInRest() {
-        return builtIn(BUILT_IN_REST);
+        return OF_SERVERS;
     }
 
     private static List<StorageProfile> builtIn(List<String> names) {
         List<StorageProfile> profiles = new ArrayList<>();
         for (String name : names) {
             try (InputStream in = Profiles.class.getResourceAsStream(name + ".yaml")) {
-                profiles.add(
-                        YAML.readValue(Objects.requireNonNull(in, name), StorageProfile.class));
+                profiles.add(read(Objects.requireNonNull(in, name)));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
@@ -97,16 +110,45 @@ public final class Profiles {
         return List.copyOf(profiles);
     }
 
+    private static StorageProfile read(InputStream yaml) {
+        @Nullable Object tree = new Load(LoadSettings.builder().build()).loadFromInputStream(yaml);
+        if (!(tree instanceof Map<?, ?> given)) {
+            return DOCUMENT.read(tree);
+        }
+        Map<Object, Object> profile = new LinkedHashMap<>(given);
+        for (String section : List.of("copies", "volume", "nodes")) {
+            profile.computeIfPresent(section, (_, rules) -> withResource(rules));
+        }
+        return DOCUMENT.read(profile);
+    }
+
+    /** A section may name a request in place of its resource. */
+    private static Object withResource(Object section) {
+        if (section instanceof Map<?, ?> given
+                && given.get("request") instanceof String request
+                && !given.containsKey("resource")) {
+            Map<Object, Object> rules = new LinkedHashMap<>(given);
+            rules.remove("request");
+            rules.put("resource", StorageProfile.Resource.fieldsOf(request));
+            return rules;
+        }
+        return section;
+    }
+
+    private static Duration duration(String text) {
+        try {
+            return Duration.parse(text);
+        } catch (DateTimeParseException e) {
+            throw new IllegalArgumentException("\"" + text + "\" is no duration such as PT2M", e);
+        }
+    }
+
     private static StorageProfile read(Path file) {
         try (InputStream in = Files.newInputStream(file)) {
-            return YAML.readValue(in, StorageProfile.class);
-        } catch (JacksonException e) {
+            return read(in);
+        } catch (IllegalArgumentException | YamlEngineException e) {
             throw new InvalidProfileException(
-                    file
-                            + ": not a profile of a storage system: "
-                            + e.getOriginalMessage()
-                                    .replaceFirst("^Cannot construct.*problem: ", ""),
-                    e);
+                    file + ": not a profile of a storage system: " + e.getMessage(), e);
         } catch (IOException e) {
             throw new InvalidProfileException(
                     String.valueOf(

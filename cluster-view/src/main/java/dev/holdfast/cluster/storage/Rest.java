@@ -1,7 +1,6 @@
 package dev.holdfast.cluster.storage;
 
-import static dev.holdfast.cluster.storage.StorageProfile.given;
-
+import dev.holdfast.policy.Schema;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,10 +16,10 @@ import org.jspecify.annotations.Nullable;
  * @param events paths of server-sent event streams, on whose events everything is asked anew; what
  *     the events say is not read
  */
-public record Rest(List<Request> requests, List<String> events) {
+public record Rest(@Schema.Required List<Request> requests, List<String> events) {
     public Rest {
-        requests = List.copyOf(given(requests, "rest.requests"));
-        events = events == null ? List.of() : List.copyOf(events);
+        requests = List.copyOf(requests);
+        events = List.copyOf(events);
         events.forEach(Rest::checkPath);
         if (requests.stream().map(Request::name).distinct().count() < requests.size()) {
             throw new IllegalArgumentException("rest.requests: each needs a name of its own");
@@ -49,9 +48,7 @@ public record Rest(List<Request> requests, List<String> events) {
             Template id,
             Optional<Paging> paging) {
         public Request {
-            given(name, "rest.requests.name");
-            checkPath(given(path, "rest.requests.path"));
-            given(id, "rest.requests.id");
+            checkPath(path);
         }
 
         /**
@@ -91,8 +88,6 @@ public record Rest(List<Request> requests, List<String> events) {
      */
     public record Paging(int size, String limit, String start, Optional<ValuePath> next) {
         public Paging {
-            given(limit, "paging.limit");
-            given(start, "paging.start");
             if (size < 2) {
                 throw new IllegalArgumentException("paging.size must be at least 2");
             }

@@ -1,15 +1,14 @@
 package dev.holdfast.cluster.storage;
 
-import com.fasterxml.jackson.annotation.JsonAlias;
-import com.fasterxml.jackson.annotation.JsonCreator;
 import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.cluster.object.PersistentVolume;
+import dev.holdfast.policy.Schema;
 import dev.holdfast.view.PodState;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * How a storage system tells where the copies of a volume lie: in custom resources, or over REST.
@@ -26,17 +25,15 @@ import org.jspecify.annotations.Nullable;
  */
 public record StorageProfile(
         String name,
-        List<String> drivers,
-        Join join,
+        @Schema.Required List<String> drivers,
+        @Schema.Required Join join,
         Optional<Rest> rest,
         Optional<CopyRules> copies,
         Optional<Volume> volume,
         Optional<NodeRules> nodes,
         Optional<Pods> pods) {
     public StorageProfile {
-        given(name, "name");
-        drivers = List.copyOf(given(drivers, "drivers"));
-        given(join, "join");
+        drivers = List.copyOf(drivers);
         if (copies.isEmpty() && nodes.isEmpty()) {
             throw new IllegalArgumentException("a profile needs copies or nodes");
         }
@@ -108,19 +105,10 @@ public record StorageProfile(
      */
     public record Pods(String namespace, String prefix) {
         public Pods {
-            given(namespace, "pods.namespace");
-            given(prefix, "pods.prefix");
             if (!(namespace + prefix).matches("[-a-z0-9.]+")) {
                 throw new IllegalArgumentException("pods has characters that no name has");
             }
         }
-    }
-
-    static <T> T given(@Nullable T value, String field) {
-        if (value == null) {
-            throw new IllegalArgumentException(field + " is needed");
-        }
-        return value;
     }
 
     /**
@@ -131,23 +119,24 @@ public record StorageProfile(
             String group, String version, String plural, String kind, boolean namespaced) {
         private static final String ANSWERS = "rest:";
 
-        @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
-        public Resource {
-            given(group, "group");
-            given(version, "version");
-            given(plural, "plural");
-            given(kind, "kind");
-        }
-
         /** The answers to a profile's REST request. */
         public static Resource answer(String profile, String request) {
             return new Resource(ANSWERS + profile, "v0", request, request, false);
         }
 
-        /** The answers to a REST request of the profile that this stands in. */
-        @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
-        static Resource answer(String request) {
-            return answer("", request);
+        /** The fields that {@code request: NAME} in a profile stands for. */
+        static Map<String, Object> fieldsOf(String request) {
+            return Map.of(
+                    "namespaced",
+                    false,
+                    "group",
+                    ANSWERS,
+                    "version",
+                    "v0",
+                    "plural",
+                    request,
+                    "kind",
+                    request);
         }
 
         boolean isAnswer() {
@@ -168,14 +157,12 @@ public record StorageProfile(
      * @param opaque when one of these holds no node has a whole copy, so nothing is known of places
      */
     public record Volume(
-            @JsonAlias("request") Resource resource,
+            @Schema.Required Resource resource,
             Template key,
             Optional<ValuePath> wanted,
             List<Condition> opaque) {
         public Volume {
-            given(resource, "volume.resource or volume.request");
-            given(key, "volume.key");
-            opaque = opaque == null ? List.of() : List.copyOf(opaque);
+            opaque = List.copyOf(opaque);
         }
     }
 }

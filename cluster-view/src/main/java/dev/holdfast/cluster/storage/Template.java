@@ -1,6 +1,5 @@
 package dev.holdfast.cluster.storage;
 
-import com.fasterxml.jackson.annotation.JsonCreator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -28,7 +27,6 @@ public record Template(List<Part> parts) {
      *
      * @throws IllegalArgumentException when the text is none
      */
-    @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
     public static Template of(String text) {
         if (!text.contains("{")) {
             return new Template(List.of(new Part.Value(ValuePath.of(text), "")));

@@ -1,6 +1,5 @@
 package dev.holdfast.cluster.storage;
 
-import com.fasterxml.jackson.annotation.JsonCreator;
 import dev.holdfast.policy.Amount;
 import java.util.List;
 
@@ -14,9 +13,7 @@ public record Usable(Amount amount) {
      *
      * @throws IllegalArgumentException for anything else
      */
-    @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
-    public static Usable of(Object given) {
-        String text = given.toString();
+    public static Usable of(String text) {
         for (Amount.Word word : WORDS) {
             if (word.name().equals(text)) {
                 return new Usable(word);

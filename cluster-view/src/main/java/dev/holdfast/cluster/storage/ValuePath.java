@@ -1,6 +1,5 @@
 package dev.holdfast.cluster.storage;
 
-import com.fasterxml.jackson.annotation.JsonCreator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +28,6 @@ public record ValuePath(List<Step> steps) {
      *
      * @throws IllegalArgumentException when the text is no path
      */
-    @JsonCreator
     public static ValuePath of(String text) {
         List<Step> steps = new ArrayList<>();
         Matcher matcher = STEP.matcher(text);

@@ -1,6 +1,7 @@
 package dev.holdfast.dryrun.preset;
 
 import dev.holdfast.policy.DataPlacementPolicy;
+import dev.holdfast.policy.Schema;
 import dev.holdfast.policy.document.Decoded;
 import dev.holdfast.policy.document.PolicyDecoder;
 import dev.holdfast.policy.document.Problem;
@@ -29,10 +30,10 @@ import org.jspecify.annotations.Nullable;
 public record Preset(
         String name,
         String database,
-        List<String> each,
-        Map<String, Object> selector,
+        @Schema.Required List<String> each,
+        @Schema.Free Map<String, Object> selector,
         Optional<Resource> resource,
-        List<PresetRole> roles) {
+        @Schema.Required List<PresetRole> roles) {
     /** Of a policy, in characters. */
     private static final int LONGEST_NAME = 63;
 
@@ -47,11 +48,7 @@ public record Preset(
     private static final Pattern LESS = Pattern.compile("<factor - ([0-9]{1,4})>");
 
     public Preset {
-        if (name == null || database == null || each == null || roles == null) {
-            throw new IllegalArgumentException("name, database, each and roles are needed");
-        }
         each = List.copyOf(each);
-        selector = selector == null ? Map.of() : selector;
         roles = List.copyOf(roles);
         List<String> names = roles.stream().map(PresetRole::name).toList();
         for (PresetRole role : roles) {
@@ -73,13 +70,7 @@ public record Preset(
      *     its own
      */
     public record Resource(
-            String group, String kind, String plural, String name, Optional<String> key) {
-        public Resource {
-            if (group == null || kind == null || plural == null || name == null) {
-                throw new IllegalArgumentException("resource needs group, kind, plural and name");
-            }
-        }
-    }
+            String group, String kind, String plural, String name, Optional<String> key) {}
 
     /**
      * A role, with what is assumed about it.
@@ -91,16 +82,15 @@ public record Preset(
      * @param read what the resource may say about it
      */
     public record PresetRole(
-            String assumed,
+            @Schema.Default("\"\"") String assumed,
             Optional<Sizes> when,
             Optional<String> sizeOf,
-            Map<String, Object> role,
+            @Schema.Required @Schema.Free Map<String, Object> role,
             List<Reading> read) {
         public PresetRole {
-            assumed = assumed == null ? "" : assumed;
-            read = read == null ? List.of() : List.copyOf(read);
-            if (role == null || (assumed.isEmpty() && read.isEmpty())) {
-                throw new IllegalArgumentException("each of roles needs role, and assumed or read");
+            read = List.copyOf(read);
+            if (assumed.isEmpty() && read.isEmpty()) {
+                throw new IllegalArgumentException("needs assumed or read");
             }
         }
 
@@ -117,8 +107,8 @@ public record Preset(
      */
     public record Sizes(List<Integer> members, List<Integer> volumes) {
         public Sizes {
-            members = members == null ? List.of() : List.copyOf(members);
-            volumes = volumes == null ? List.of() : List.copyOf(volumes);
+            members = List.copyOf(members);
+            volumes = List.copyOf(volumes);
         }
 
         boolean include(int ofMembers, int ofVolumes) {

@@ -1,5 +1,6 @@
 package dev.holdfast.dryrun.preset;
 
+import dev.holdfast.policy.document.RecordDocument;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -9,15 +10,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
+import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.DeserializationFeature;
-import tools.jackson.databind.json.JsonMapper;
 
 /** The presets: those that are built in, and those of an administrator's files. */
 public final class Presets {
@@ -54,8 +53,10 @@ public final class Presets {
                     "etcd-kubernetes",
                     "etcd-operator");
 
-    private static final JsonMapper TREES =
-            JsonMapper.builder().enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
+    private static final RecordDocument<Preset> DOCUMENT =
+            new RecordDocument<>(
+                    Preset.class,
+                    Map.of(String.class, text -> text, Pattern.class, Pattern::compile));
 
     private Presets() {}
 
@@ -98,22 +99,14 @@ public final class Presets {
         return List.copyOf(presets);
     }
 
-    /** Not by Jackson alone, which does not know the anchors of YAML. */
     private static Preset read(InputStream yaml) {
-        @Nullable Object tree = new Load(LoadSettings.builder().build()).loadFromInputStream(yaml);
-        return TREES.convertValue(Objects.requireNonNullElse(tree, ""), Preset.class);
+        return DOCUMENT.read(new Load(LoadSettings.builder().build()).loadFromInputStream(yaml));
     }
 
     private static Preset read(Path file) {
         try (InputStream in = Files.newInputStream(file)) {
             return read(in).checked();
-        } catch (JacksonException e) {
-            throw new InvalidPresetException(
-                    file
-                            + ": not a preset: "
-                            + e.getOriginalMessage()
-                                    .replaceFirst("^Cannot construct.*problem: ", ""));
-        } catch (InvalidPresetException | YamlEngineException e) {
+        } catch (IllegalArgumentException | InvalidPresetException | YamlEngineException e) {
             throw new InvalidPresetException(file + ": not a preset: " + e.getMessage());
         } catch (NoSuchFileException _) {
             throw new InvalidPresetException(file + ": no such file");

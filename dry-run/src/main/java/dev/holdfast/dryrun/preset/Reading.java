@@ -1,5 +1,6 @@
 package dev.holdfast.dryrun.preset;
 
+import dev.holdfast.policy.Schema;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,15 +16,14 @@ import org.jspecify.annotations.Nullable;
  * @param assumed for people: what is assumed where the resource does not say it
  * @param from the fields that may say it; the first with an expected value counts
  */
-public record Reading(String assumed, List<Source> from) {
+public record Reading(@Schema.Default("\"\"") String assumed, List<Source> from) {
     /** In a text: the value, or its sum with a number. */
     private static final Pattern VALUE = Pattern.compile("<value(?: \\+ ([0-9]{1,4}))?>");
 
     private static final int LONGEST = 60;
 
     public Reading {
-        assumed = assumed == null ? "" : assumed;
-        if (from == null || from.isEmpty()) {
+        if (from.isEmpty()) {
             throw new IllegalArgumentException("each of read needs from");
         }
         from = List.copyOf(from);
@@ -47,17 +47,9 @@ public record Reading(String assumed, List<Source> from) {
             Optional<Pattern> is,
             Optional<String> unset,
             String says,
-            String assumed,
-            Map<String, Object> role) {
+            @Schema.Default("\"\"") String assumed,
+            @Schema.Free Map<String, Object> role) {
         private static final Pattern NUMBER = Pattern.compile("[1-9][0-9]{0,2}");
-
-        public Source {
-            if (path == null || says == null) {
-                throw new IllegalArgumentException("each of from needs path and says");
-            }
-            assumed = assumed == null ? "" : assumed;
-            role = role == null ? Map.of() : role;
-        }
 
         /** The value, whether it counts or not; empty when there is none. */
         private String value(UnaryOperator<String> values) {

@@ -59,11 +59,8 @@ final class RoleChecks {
                 found.add(
                         PolicyCode.ORDINALS,
                         path,
-                        "pods of "
-                                + owner.kind()
-                                + " "
-                                + owner.name()
-                                + " have no ordinals that stay; select them by a label");
+                        "pods of %s %s have no ordinals that stay; select them by a label"
+                                .formatted(owner.kind(), owner.name()));
             }
         }
         if (owners.stream().filter(owner -> owner.kind().equals("StatefulSet")).count() > 1) {
@@ -131,19 +128,16 @@ final class RoleChecks {
                         found.add(
                                 PolicyCode.CONTRADICTION,
                                 path + ".factor",
-                                "is "
-                                        + replication.factor()
-                                        + ", but erasure data + parity is "
-                                        + (erasure.data() + erasure.parity())
-                                        + "; make them equal"));
+                                "is %s, but erasure data + parity is %s; make them equal"
+                                        .formatted(
+                                                replication.factor(),
+                                                erasure.data() + erasure.parity())));
         if (replication.external() >= replication.factor()) {
             found.add(
                     PolicyCode.CONTRADICTION,
                     path + ".external",
-                    "all "
-                            + replication.factor()
-                            + " units would be outside this cluster; external must be less"
-                            + " than factor");
+                    "all %s units would be outside this cluster; external must be less than factor"
+                            .formatted(replication.factor()));
         }
     }
 
@@ -159,12 +153,8 @@ final class RoleChecks {
             found.add(
                     PolicyCode.TOO_MANY_UNITS,
                     path,
-                    "asks for "
-                            + count
-                            + " units of a replica group of "
-                            + factor
-                            + "; say 1 to "
-                            + factor);
+                    "asks for %s units of a replica group of %s; say 1 to %s"
+                            .formatted(count, factor, factor));
         }
     }
 }

@@ -59,10 +59,8 @@ final class Warnings {
             found.add(
                     PolicyCode.ANY_WITHOUT_RACK,
                     path + ".replication.rack",
-                    "without a rack any "
-                            + replication.factor()
-                            + " members may hold the same data, also of one zone; set rack"
-                            + " to what the database reads");
+                    "without a rack any %s members may hold the same data, also of one zone; set rack to what the database reads"
+                            .formatted(replication.factor()));
         }
     }
 
@@ -91,10 +89,8 @@ final class Warnings {
             found.add(
                     PolicyCode.NO_ZONE_GOAL,
                     path + ".survive",
-                    "there are "
-                            + zones
-                            + " zones, but no goal says that the loss of one is survived; add"
-                            + " {lose: {zone: 1}}");
+                    "there are %s zones, but no goal says that the loss of one is survived; add {lose: {zone: 1}}"
+                            .formatted(zones));
         }
     }
 

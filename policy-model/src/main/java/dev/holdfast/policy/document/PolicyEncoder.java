@@ -66,7 +66,7 @@ public final class PolicyEncoder {
                                 entries.put((String) key, tree(table.value(), entry)));
                 yield entries;
             }
-            case Shape.Word _ -> value.toString();
+            case Shape.Word _, Shape.Parsed _ -> value.toString();
             case Shape.Quantity _ ->
                     switch ((Amount) value) {
                         case Amount.Units(int count) -> (Object) count;

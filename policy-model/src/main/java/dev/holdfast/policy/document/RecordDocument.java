@@ -3,6 +3,7 @@ package dev.holdfast.policy.document;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Documents of any record that is annotated as the policy's are: read strictly, and written. */
@@ -10,9 +11,10 @@ public final class RecordDocument<R extends Record> {
     private final Class<R> type;
     private final Shape.Structure shape;
 
-    private RecordDocument(Class<R> type) {
+    /** Documents with types that are parsed from text. A parser throws IllegalArgumentException. */
+    public RecordDocument(Class<R> type, Map<Class<?>, Function<String, ?>> parsers) {
         this.type = type;
-        this.shape = Shapes.of(type);
+        this.shape = new Shapes(parsers).structure(type);
     }
 
     /**
@@ -21,7 +23,7 @@ public final class RecordDocument<R extends Record> {
      * @throws IllegalStateException as {@link Shapes#of}
      */
     public static <R extends Record> RecordDocument<R> of(Class<R> type) {
-        return new RecordDocument<>(type);
+        return new RecordDocument<>(type, Map.of());
     }
 
     /**
@@ -35,6 +37,17 @@ public final class RecordDocument<R extends Record> {
         @Nullable Record read = new TreeReader(found).structure(shape, tree, JsonPath.ROOT);
         problems.addAll(found);
         return found.isEmpty() && type.isInstance(read) ? type.cast(read) : null;
+    }
+
+    /** The same, but all that is wrong is the message of an IllegalArgumentException. */
+    public R read(@Nullable Object tree) {
+        List<Problem> problems = new ArrayList<>();
+        @Nullable R read = read(tree == null ? Map.of() : tree, problems);
+        if (read == null) {
+            throw new IllegalArgumentException(
+                    String.join("\n  ", problems.stream().map(Problem::toString).toList()));
+        }
+        return read;
     }
 
     /** The tree of a record; absent optional fields and empty collections are left out. */

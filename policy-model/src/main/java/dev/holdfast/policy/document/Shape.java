@@ -4,6 +4,7 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
@@ -46,6 +47,9 @@ public sealed interface Shape {
 
     /** Any JSON object, kept as it is. */
     record Free() implements Shape {}
+
+    /** A string with a syntax of its own. A number or a boolean needs no quotes. */
+    record Parsed(Function<String, ?> parser) implements Shape {}
 
     /**
      * A field of a structure.

@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -18,17 +19,27 @@ public final class Shapes {
     /** Longest string where a component states no bound of its own, in characters. */
     public static final int LONGEST_TEXT = 2048;
 
-    private Shapes() {}
+    /** Most items of a list or a map that states no bound of its own. */
+    private static final int MOST_ITEMS = 256;
+
+    private final Map<Class<?>, Function<String, ?>> parsers;
+
+    Shapes(Map<Class<?>, Function<String, ?>> parsers) {
+        this.parsers = parsers;
+    }
 
     /**
      * The shape of a record type.
      *
-     * @throws IllegalStateException naming the component that has no size where one is needed, or a
-     *     type that documents cannot hold
+     * @throws IllegalStateException naming the component whose type documents cannot hold
      */
     public static Shape.Structure of(Class<? extends Record> type) {
+        return new Shapes(Map.of()).structure(type);
+    }
+
+    Shape.Structure structure(Class<? extends Record> type) {
         List<Shape.Field> fields =
-                Arrays.stream(type.getRecordComponents()).map(Shapes::field).toList();
+                Arrays.stream(type.getRecordComponents()).map(this::field).toList();
         return new Shape.Structure(constructor(type), fields);
     }
 
@@ -44,7 +55,7 @@ public final class Shapes {
         }
     }
 
-    private static Shape.Field field(RecordComponent component) {
+    private Shape.Field field(RecordComponent component) {
         String where = component.getDeclaringRecord().getName() + "." + component.getName();
         Type type = component.getGenericType();
         boolean wrapped = raw(type) == Optional.class;
@@ -59,7 +70,7 @@ public final class Shapes {
                 shape);
     }
 
-    private static Shape shape(Type type, RecordComponent component, String where) {
+    private Shape shape(Type type, RecordComponent component, String where) {
         Class<?> raw = raw(type);
         if (raw == Map.class && component.isAnnotationPresent(Schema.Free.class)) {
             return new Shape.Free();
@@ -67,38 +78,34 @@ public final class Shapes {
         if (raw == List.class || raw == Map.class) {
             return collection(raw, type, component, where);
         }
-        return scalar(raw, component, where);
+        @Nullable Function<String, ?> parser = parsers.get(raw);
+        return parser == null ? scalar(raw, component, where) : new Shape.Parsed(parser);
     }
 
-    private static Shape collection(
-            Class<?> raw, Type type, RecordComponent component, String where) {
+    private Shape collection(Class<?> raw, Type type, RecordComponent component, String where) {
         Schema.@Nullable Size size = component.getAnnotation(Schema.Size.class);
-        if (size == null) {
-            throw new IllegalStateException(
-                    where + " has no @Schema.Size: lists and maps need one");
-        }
+        int min = size == null ? 0 : size.min();
+        int max = size == null ? MOST_ITEMS : size.max();
         Shape inner = inner(argument(type, raw == List.class ? 0 : 1), component, where);
         if (raw == Map.class) {
-            return new Shape.Table(inner, size.min(), size.max());
+            return new Shape.Table(inner, min, max);
         }
         Schema.@Nullable MapKey key = component.getAnnotation(Schema.MapKey.class);
         return new Shape.Sequence(
                 inner,
-                size.min(),
-                size.max(),
+                min,
+                max,
                 Optional.ofNullable(key).map(Schema.MapKey::value),
                 component.isAnnotationPresent(Schema.Distinct.class));
     }
 
-    private static Shape inner(Type type, RecordComponent component, String where) {
-        Class<?> raw = raw(type);
-        if (raw == String.class) {
-            return new Shape.Text(0, LONGEST_TEXT, Optional.empty());
-        }
-        return shape(type, component, where);
+    private Shape inner(Type type, RecordComponent component, String where) {
+        return type == String.class && !parsers.containsKey(String.class)
+                ? new Shape.Text(0, LONGEST_TEXT, Optional.empty())
+                : shape(type, component, where);
     }
 
-    private static Shape scalar(Class<?> raw, RecordComponent component, String where) {
+    private Shape scalar(Class<?> raw, RecordComponent component, String where) {
         if (raw == String.class) {
             return text(component);
         }
@@ -116,7 +123,7 @@ public final class Shapes {
                     raw, Arrays.stream(raw.getEnumConstants()).map(Object::toString).toList());
         }
         if (raw.isRecord()) {
-            return of(raw.asSubclass(Record.class));
+            return structure(raw.asSubclass(Record.class));
         }
         throw new IllegalStateException(where + ": documents cannot hold a " + raw.getName());
     }

@@ -54,33 +54,33 @@ final class TreeReader {
         refuseUnknown(object, shape.fields().stream().map(Shape.Field::name).toList(), path);
         @Nullable Object[] arguments = new Object[shape.fields().size()];
         Arrays.setAll(arguments, i -> field(shape.fields().get(i), object, path));
-        return problems.size() > before ? null : construct(shape, arguments);
+        return problems.size() > before ? null : construct(shape, arguments, path);
     }
 
     private @Nullable Object field(Shape.Field field, Map<?, ?> object, JsonPath parent) {
         @Nullable Object given = object.get(field.name());
         JsonPath path = parent.field(field.name());
         @Nullable Object value = given == null ? field.fallback().orElse(null) : given;
-        if (value == null && field.required()) {
+        if (value == null && !field.required()) {
+            if (field.wrapped()) {
+                return Optional.empty();
+            }
+            value = empty(field.shape());
+        }
+        if (value == null) {
             problem(path, "is needed");
             return null;
         }
-        if (field.wrapped()) {
-            return value == null
-                    ? Optional.empty()
-                    : Optional.ofNullable(value(field.shape(), value, path));
-        }
-        return value(field.shape(), value == null ? empty(field.shape(), path) : value, path);
+        @Nullable Object read = value(field.shape(), value, path);
+        return field.wrapped() ? Optional.ofNullable(read) : read;
     }
 
-    /** What an absent field without a default is read from. */
-    private static Object empty(Shape shape, JsonPath path) {
+    /** What an absent field without a default is read from; null when it is needed. */
+    private static @Nullable Object empty(Shape shape) {
         return switch (shape) {
             case Shape.Sequence _ -> List.of();
             case Shape.Table _, Shape.Free _, Shape.Structure _ -> Map.of();
-            case Shape.Text _, Shape.Whole _, Shape.Flag _, Shape.Word _, Shape.Quantity _ ->
-                    throw new IllegalStateException(
-                            path.text() + " is neither required nor optional, and has no default");
+            default -> null;
         };
     }
 
@@ -91,6 +91,7 @@ final class TreeReader {
             case Shape.Sequence sequence -> sequence(sequence, given, path);
             case Shape.Table table -> table(table, given, path);
             case Shape.Text text -> text(text, given, path);
+            case Shape.Parsed parsed -> parsed(parsed, given, path);
             case Shape.Whole whole -> whole(whole, given, path);
             case Shape.Flag _ ->
                     given instanceof Boolean ? given : wrong(path, "true or false", given);
@@ -204,6 +205,16 @@ final class TreeReader {
         return text;
     }
 
+    private @Nullable Object parsed(Shape.Parsed shape, Object given, JsonPath path) {
+        try {
+            boolean plain = !(given instanceof Map || given instanceof List);
+            return plain ? shape.parser().apply(given.toString()) : wrong(path, "a string", given);
+        } catch (IllegalArgumentException e) {
+            problem(path, String.valueOf(e.getMessage()));
+            return null;
+        }
+    }
+
     private @Nullable Object whole(Shape.Whole shape, Object given, JsonPath path) {
         @Nullable BigInteger number = integral(given);
         if (number == null) {
@@ -241,20 +252,11 @@ final class TreeReader {
     }
 
     private @Nullable Object oneOf(List<String> words, String more, Object given, JsonPath path) {
-        String hint =
-                given instanceof String word
-                        ? Nearest.to(word, words)
-                                .map(near -> "; did you mean " + near + "?")
-                                .orElse("")
-                        : "";
-        problem(
-                path,
-                "must be one of "
-                        + String.join(", ", words)
-                        + more
-                        + ", not "
-                        + named(given)
-                        + hint);
+        Optional<String> near =
+                given instanceof String word ? Nearest.to(word, words) : Optional.empty();
+        String hint = near.map(word -> "; did you mean " + word + "?").orElse("");
+        String all = String.join(", ", words) + more;
+        problem(path, "must be one of " + all + ", not " + named(given) + hint);
         return null;
     }
 
@@ -290,10 +292,14 @@ final class TreeReader {
         };
     }
 
-    private static Record construct(Shape.Structure shape, @Nullable Object[] arguments) {
+    private @Nullable Record construct(Shape.Structure shape, @Nullable Object[] of, JsonPath at) {
         try {
-            return shape.constructor().newInstance(arguments);
+            return shape.constructor().newInstance(of);
         } catch (ReflectiveOperationException e) {
+            if (e.getCause() instanceof IllegalArgumentException refused) {
+                problem(at, String.valueOf(refused.getMessage()));
+                return null;
+            }
             throw new IllegalStateException("cannot call " + shape.constructor(), e);
         }
     }

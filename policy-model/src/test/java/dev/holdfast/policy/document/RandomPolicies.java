@@ -57,6 +57,7 @@ final class RandomPolicies {
                     quantity.numbers() && random.nextBoolean()
                             ? number(quantity.min(), quantity.max(), random)
                             : quantity.words().get(random.nextInt(quantity.words().size()));
+            case Shape.Parsed _ -> throw new AssertionError("no policy has such a field");
             case Shape.Free _ -> Map.of("a", List.of(random.nextInt(5), "b"));
         };
     }

@@ -54,6 +54,7 @@ public final class ReferencePage {
                     Shape.Flag _,
                     Shape.Word _,
                     Shape.Quantity _,
+                    Shape.Parsed _,
                     Shape.Free _ -> {}
         }
     }
@@ -82,7 +83,7 @@ public final class ReferencePage {
             case Shape.Structure _, Shape.Free _ -> "object";
             case Shape.Sequence sequence -> "list of " + type(sequence.item());
             case Shape.Table table -> "map to " + type(table.value());
-            case Shape.Text _ -> "string";
+            case Shape.Text _, Shape.Parsed _ -> "string";
             case Shape.Whole _ -> "integer";
             case Shape.Flag _ -> "boolean";
             case Shape.Word word -> choice(word.words());
@@ -97,7 +98,7 @@ public final class ReferencePage {
 
     private static String bounds(Shape shape) {
         return switch (shape) {
-            case Shape.Structure _, Shape.Flag _, Shape.Word _ -> "";
+            case Shape.Structure _, Shape.Flag _, Shape.Word _, Shape.Parsed _ -> "";
             case Shape.Free _ -> "free form";
             case Shape.Sequence sequence -> {
                 String unique =

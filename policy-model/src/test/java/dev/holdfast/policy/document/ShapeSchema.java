@@ -35,6 +35,7 @@ public final class ShapeSchema {
             case Shape.Table table -> table(table, field, schema);
             case Shape.Text text -> text(text, schema);
             case Shape.Whole whole -> whole(whole, schema);
+            case Shape.Parsed _ -> schema.put("type", "string");
             case Shape.Flag _ -> schema.put("type", "boolean");
             case Shape.Word word -> {
                 schema.put("type", "string");

@@ -6,6 +6,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.LoggingEvent;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.LoggerFactory;
 
@@ -17,10 +18,14 @@ import org.slf4j.LoggerFactory;
 public final class LogQueue extends AsyncAppender {
     private static final int LINES = 1024;
 
+    /** Whether the process has started logging. */
+    private static final AtomicBoolean USED = new AtomicBoolean();
+
     private final AtomicInteger dropped = new AtomicInteger();
 
     /** An empty queue that is not started. */
     public LogQueue() {
+        USED.set(true);
         setQueueSize(LINES);
         setDiscardingThreshold(0);
         setNeverBlock(true);
@@ -28,7 +33,7 @@ public final class LogQueue extends AsyncAppender {
 
     /** Writes what waits, for a second at most, and ends logging; for the end of the process. */
     public static void end() {
-        if (LoggerFactory.getILoggerFactory() instanceof LoggerContext logging) {
+        if (USED.get() && LoggerFactory.getILoggerFactory() instanceof LoggerContext logging) {
             logging.stop();
         }
     }

@@ -1,4 +1,4 @@
-package dev.holdfast.view;
+package dev.holdfast.extender;
 
 /** What to do where the truth is unknown, as in the API of admission webhooks. */
 public enum FailurePolicy {
