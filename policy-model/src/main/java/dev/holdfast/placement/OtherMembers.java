@@ -7,7 +7,6 @@ import dev.holdfast.replica.RoleContext;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.RoleMembers;
 import dev.holdfast.view.Topology;
-import dev.holdfast.view.VolumeState;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -15,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,12 +79,8 @@ record OtherMembers(List<Placed> placed, List<PodState> waiting) {
         }
         if (topology.labelled() > 0 && topology.existing(0) > 1) {
             int[] cells = nodes.cellsOf(pod);
-            long zones =
-                    Arrays.stream(cells)
-                            .map(cell -> topology.valueOfCell(0, cell))
-                            .distinct()
-                            .count();
-            if (zones == 1) {
+            IntStream zones = Arrays.stream(cells).map(cell -> topology.valueOfCell(0, cell));
+            if (zones.distinct().count() == 1) {
                 return inZone(nodes.nodesOf(pod), cells[0], taken);
             }
         }
@@ -100,11 +96,9 @@ record OtherMembers(List<Placed> placed, List<PodState> waiting) {
     private static @Nullable Spot onlyCopy(RoleContext role, PodState pod) {
         Set<Integer> copies = new HashSet<>();
         for (DataVolume data : DataVolume.allOf(role.view(), pod)) {
-            @Nullable VolumeState volume = data.volume();
-            if (volume != null && volume.copies() instanceof VolumeState.Copies.Listed listed) {
-                listed.current().forEach(node -> copies.add(role.view().nodeId(node)));
-            } else if (volume != null && !volume.affinity().isEmpty()) {
-                int[] matched = role.view().matching(volume.affinity());
+            data.listedOn(role.view()).forEach(copies::add);
+            if (data.volume() != null && !data.isListed() && !data.affinity().isEmpty()) {
+                int[] matched = role.view().matching(data.affinity());
                 if (matched.length == 1) {
                     copies.add(matched[0]);
                 }

@@ -44,6 +44,6 @@ public final class Placement {
                 waited |= pod.created() > 0 && now - pod.created() > wait;
             }
         }
-        return new PolicyDecisions(view, policies, waited);
+        return new PolicyDecisions(view, List.copyOf(policies), waited);
     }
 }

@@ -11,16 +11,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The verdicts of all policies that cover a pod: all rules hold. */
-final class PolicyDecisions implements PlacementDecision {
-    private final ClusterView view;
-    private final List<PolicyPlacement> policies;
-    private final boolean waited;
-
-    PolicyDecisions(ClusterView view, List<PolicyPlacement> policies, boolean waited) {
-        this.view = view;
-        this.policies = List.copyOf(policies);
-        this.waited = waited;
-    }
+record PolicyDecisions(ClusterView view, List<PolicyPlacement> policies, boolean waited)
+        implements PlacementDecision {
 
     @Override
     public boolean applies() {

@@ -34,8 +34,6 @@ final class PolicyPlacement {
     /** Nobody asked yet what excludes the nodes of a kind. */
     private static final byte NOT_JUDGED = -1;
 
-    private static final int[] NONE = {};
-
     private final ClusterView view;
     private final PolicyMembers policy;
     private final List<RoleValue> roles = new ArrayList<>();
@@ -121,7 +119,7 @@ final class PolicyPlacement {
         }
         alike.occupied().forEach(this::example);
         for (int some = 0; some < classes.count(); some++) {
-            int[] nodes = exclusions.ofClass(some) == PLACE ? classes.nodes(some) : NONE;
+            int[] nodes = exclusions.ofClass(some) == PLACE ? classes.nodes(some) : new int[0];
             for (int i = 0; i < nodes.length && kinds[some].excluded == NOT_JUDGED; i++) {
                 example(nodes[i]);
             }

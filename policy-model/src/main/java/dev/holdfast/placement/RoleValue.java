@@ -36,7 +36,7 @@ final class RoleValue {
     private final List<Placed> mates;
     private final List<Rest> rest = new ArrayList<>();
     private final int rackDomain;
-    private final GroupBuilder worst;
+    private GroupBuilder worst;
     private long work;
 
     /** A member that will run somewhere; a missing one votes and has data. */
@@ -119,7 +119,7 @@ final class RoleValue {
      * @param mostWork when it is done, the goals that are left get no answer
      */
     List<GoalValue> goals(int node, long mostWork) {
-        worst.clear();
+        worst = worst.emptied();
         GroupBounds group = GroupBounds.of(role, worst, builder -> fill(builder, node));
         List<GoalValue> values = new ArrayList<>();
         for (Goal goal : role.role().survive()) {
@@ -143,9 +143,10 @@ final class RoleValue {
         crowd.add(role.topology().cell(node), pod);
         Iterator<Integer> free = freeNodes(node);
         for (Placed other : others.placed()) {
-            boolean follows = isAway(other, node) && follows(other, node);
-            Spot spot =
-                    follows ? new Spot.OnNode(free.hasNext() ? free.next() : node) : other.spot();
+            Spot spot = other.spot();
+            if (isAway(other, node) && follows(other, node)) {
+                spot = new Spot.OnNode(free.hasNext() ? free.next() : node);
+            }
             int there =
                     switch (spot) {
                         case Spot.OnNode(int id) -> builder.sites().of(id);

@@ -38,7 +38,7 @@ public final class Schema {
         int max();
     }
 
-    /** Bounds of a list's or map's size and, for strings, of the length. */
+    /** Bounds of the size of a list or map (else 256), or of the length of a string (else 2048). */
     @Retention(RetentionPolicy.RUNTIME)
     @Target(ElementType.RECORD_COMPONENT)
     public @interface Size {

@@ -2,15 +2,28 @@ package dev.holdfast.quorum;
 
 import dev.holdfast.quorum.ReplicaGroup.Loss;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Values of domains that are lost, and with them every site that is in one of them.
- *
- * @param before the values that were lost before this one; null when nothing is lost at all
- */
-record Lost(Sites sites, int domain, int value, @Nullable Lost before) {
+/** Values of domains that are lost, and with them every site that is in one of them. */
+final class Lost {
+    private final Sites sites;
+    private final int domain;
+    private final int value;
+
+    /** What was lost before this value; null when nothing is lost at all. */
+    private final @Nullable Lost before;
+
+    private @Nullable BitSet all;
+
+    private Lost(Sites sites, int domain, int value, @Nullable Lost before) {
+        this.sites = sites;
+        this.domain = domain;
+        this.value = value;
+        this.before = before;
+    }
+
     /** No value yet, but the sites that are lost with any value of the domains that lose some. */
     static Lost of(Sites sites, int... lose) {
         Lost lost = new Lost(sites, 0, Sites.ANY, null);
@@ -25,12 +38,17 @@ record Lost(Sites sites, int domain, int value, @Nullable Lost before) {
     }
 
     boolean has(int site) {
-        for (Lost lost = this; lost.before != null; lost = lost.before) {
-            if (sites.valueOf(lost.domain, site) == lost.value) {
-                return true;
+        return before != null && (sites.valueOf(domain, site) == value || before.remembers(site));
+    }
+
+    private boolean remembers(int site) {
+        if (all == null && before != null) {
+            all = new BitSet();
+            for (int each = 0; each < sites.size(); each++) {
+                all.set(each, has(each));
             }
         }
-        return false;
+        return all != null && all.get(site);
     }
 
     /** The values that were added, in this order. */

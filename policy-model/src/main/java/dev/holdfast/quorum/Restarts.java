@@ -101,9 +101,7 @@ public final class Restarts {
             for (Cap cap : caps) {
                 int value = sites.valueOf(cap.domain, site);
                 long there =
-                        taken.stream()
-                                .filter(other -> sites.valueOf(cap.domain, other) == value)
-                                .count();
+                        taken.stream().filter(at -> sites.valueOf(cap.domain, at) == value).count();
                 if (value >= 0 && there + more > cap.max) {
                     return true;
                 }

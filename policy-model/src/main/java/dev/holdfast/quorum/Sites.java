@@ -29,6 +29,11 @@ public final class Sites {
         return domains;
     }
 
+    /** How many sites there are. */
+    public int size() {
+        return size;
+    }
+
     /** Whether a site has the value {@link #ANY}. */
     boolean hasAny() {
         return hasAny;

@@ -38,15 +38,7 @@ public record Unit(
 
     /** Whether it can restart on some site that is left. */
     boolean canRestart(Lost lost) {
-        if (!Need.allMet(serving, lost)) {
-            return false;
-        }
-        for (int site : mayRunAt) {
-            if (!lost.has(site)) {
-                return true;
-            }
-        }
-        return false;
+        return new Need(mayRunAt, 1).met(lost) && Need.allMet(serving, lost);
     }
 
     boolean lives(Lost lost) {

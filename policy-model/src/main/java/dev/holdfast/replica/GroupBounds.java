@@ -39,7 +39,7 @@ public final class GroupBounds {
         return of(role, new GroupBuilder(role, Assume.WORST), members);
     }
 
-    /** The same with an empty builder for the worst, which may be cleared after the last answer. */
+    /** The same with an empty builder for the worst, which may be emptied after the last answer. */
     public static GroupBounds of(
             RoleContext role, GroupBuilder worst, Consumer<GroupBuilder> members) {
         members.accept(worst);

@@ -57,11 +57,16 @@ public final class GroupBuilder {
         return this;
     }
 
-    /** Removes the members, to add them at other sites. What was read of their volumes is kept. */
-    public void clear() {
+    /** An empty builder for the same members at other sites. It may be this one. */
+    public GroupBuilder emptied() {
+        // Neither what is unknown nor unused sites may pile up from one group to the next.
+        if (!unknown.isEmpty() || sites.all().size() > 8 * units.size()) {
+            return new GroupBuilder(context, assume);
+        }
         stored = stored == null ? new HashMap<>() : stored;
         units.clear();
         racks.clear();
+        return this;
     }
 
     /** Where members are. */
@@ -168,8 +173,8 @@ public final class GroupBuilder {
         if (data.isEmpty()) {
             if (!first.volume().claims().isEmpty()) {
                 List<String> names = pod.claims().stream().map(PodState.Mount::volume).toList();
-                String cause = "volume.claims names no volume of pod %s; its volumes are %s";
-                return Volumes.all(unknownPlace(cause.formatted(pod.name(), names)));
+                String cause = "volume.claims names no volume of pod " + pod.name();
+                return Volumes.all(unknownPlace(cause + "; its volumes are " + names));
             }
             return Volumes.all(home(home));
         }
@@ -277,12 +282,11 @@ public final class GroupBuilder {
 
     /** Where a member may restart after a failure: capacity and fencing are taken for granted. */
     private int[] mayRunAt(PodState pod) {
-        return Nodes.keepsDataAtHome(context, pod)
-                ? new int[0]
-                : sitesOf(
-                        context.reach(
-                                Nodes.key(context, pod, assume),
-                                () -> Nodes.forRestart(context, pod, assume)));
+        if (Nodes.keepsDataAtHome(context, pod)) {
+            return new int[0];
+        }
+        Object key = Nodes.key(context, pod, assume);
+        return sitesOf(context.reach(key, () -> Nodes.forRestart(context, pod, assume)));
     }
 
     // --- racks

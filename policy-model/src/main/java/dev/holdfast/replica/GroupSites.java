@@ -135,10 +135,8 @@ public final class GroupSites {
         int alone =
                 loss.value() - (domain == topology.labelled() ? 0 : topology.valueBound(domain));
         @Nullable NodeState node = view.node(alone);
-        return topology.domains().get(domain).name()
-                + "/"
-                + (alone < 0
-                        ? topology.name(domain, loss.value())
-                        : node == null ? "new" : node.name());
+        String ofNode = node == null ? "new" : node.name();
+        String value = alone < 0 ? topology.name(domain, loss.value()) : ofNode;
+        return topology.domains().get(domain).name() + "/" + value;
     }
 }

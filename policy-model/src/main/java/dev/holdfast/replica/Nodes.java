@@ -87,8 +87,8 @@ public final class Nodes {
      */
     static int[] forRestart(RoleContext role, PodState pod, Assume assume) {
         Role first = role.firstRole(pod);
-        List<DataVolume> data = DataVolume.of(role.view(), first, pod);
         boolean required = first.dataLocality().mode() == DataLocality.Mode.Required;
+        List<DataVolume> local = required ? DataVolume.of(role.view(), first, pod) : List.of();
         List<NodeAffinity> affinities = new ArrayList<>(volumeAffinities(role.view(), pod));
         affinities.add(pod.constraints().affinity());
         NodeClasses classes = role.view().classes(role.policy().policy());
@@ -102,9 +102,7 @@ public final class Nodes {
                             && role.isAlive(node)
                             && role.topology().cell(node) != Topology.UNKNOWN
                             && pod.constraints().tolerates(condition.taints())
-                            && (!required
-                                    || data.stream()
-                                            .allMatch(each -> isOn(role, each, node, assume)));
+                            && local.stream().allMatch(each -> isOn(role, each, node, assume));
                 });
     }
 

@@ -114,7 +114,7 @@ class WorstFailureTest {
         int least(int[] lose, Operation operation, boolean failover) {
             int least = Integer.MAX_VALUE;
             for (int zones = 0; zones < 1 << ZONES; zones++) {
-                for (int nodes = 0; nodes < 1 << 5; nodes++) {
+                for (int nodes = 0; nodes < 1 << sites.size(); nodes++) {
                     if (Integer.bitCount(zones) <= lose[0] && Integer.bitCount(nodes) <= lose[1]) {
                         least =
                                 Math.min(
@@ -131,7 +131,7 @@ class WorstFailureTest {
             for (int zone = 0; zone < ZONES; zone++) {
                 lost = (zones >> zone & 1) == 1 ? lost.with(0, zone) : lost;
             }
-            for (int node = 0; node < 5; node++) {
+            for (int node = 0; node < sites.size(); node++) {
                 lost = (nodes >> node & 1) == 1 ? lost.with(1, node) : lost;
             }
             return lost;

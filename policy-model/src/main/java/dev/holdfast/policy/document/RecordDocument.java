@@ -11,7 +11,7 @@ public final class RecordDocument<R extends Record> {
     private final Class<R> type;
     private final Shape.Structure shape;
 
-    /** Documents with types that are parsed from text. A parser throws IllegalArgumentException. */
+    /** For reading types that are parsed from text. A parser throws IllegalArgumentException. */
     public RecordDocument(Class<R> type, Map<Class<?>, Function<String, ?>> parsers) {
         this.type = type;
         this.shape = new Shapes(parsers).structure(type);

@@ -48,7 +48,7 @@ public sealed interface Shape {
     /** Any JSON object, kept as it is. */
     record Free() implements Shape {}
 
-    /** A string with a syntax of its own. A number or a boolean needs no quotes. */
+    /** A string with a syntax of its own. A whole number or a boolean needs no quotes. */
     record Parsed(Function<String, ?> parser) implements Shape {}
 
     /**

@@ -44,10 +44,8 @@ public final class Shapes {
     }
 
     private static Constructor<? extends Record> constructor(Class<? extends Record> type) {
-        Class<?>[] types =
-                Arrays.stream(type.getRecordComponents())
-                        .map(RecordComponent::getType)
-                        .toArray(Class<?>[]::new);
+        RecordComponent[] all = type.getRecordComponents();
+        Class<?>[] types = Arrays.stream(all).map(RecordComponent::getType).toArray(Class[]::new);
         try {
             return type.getDeclaredConstructor(types);
         } catch (NoSuchMethodException e) {

@@ -207,7 +207,8 @@ final class TreeReader {
 
     private @Nullable Object parsed(Shape.Parsed shape, Object given, JsonPath path) {
         try {
-            boolean plain = !(given instanceof Map || given instanceof List);
+            boolean plain =
+                    given instanceof String || given instanceof Boolean || integral(given) != null;
             return plain ? shape.parser().apply(given.toString()) : wrong(path, "a string", given);
         } catch (IllegalArgumentException e) {
             problem(path, String.valueOf(e.getMessage()));
@@ -222,9 +223,8 @@ final class TreeReader {
         }
         if (number.compareTo(BigInteger.valueOf(shape.min())) < 0
                 || number.compareTo(BigInteger.valueOf(shape.max())) > 0) {
-            problem(
-                    path,
-                    "must be between " + shape.min() + " and " + shape.max() + ", not " + number);
+            String range = shape.min() + " and " + shape.max();
+            problem(path, "must be between " + range + ", not " + number);
             return null;
         }
         return shape.wide() ? (Object) number.longValueExact() : (Object) number.intValueExact();
