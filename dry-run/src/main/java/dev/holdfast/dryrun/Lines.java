@@ -92,8 +92,8 @@ final class Lines {
 
     /** Breaks at spaces; a word that is longer than a line stays whole. */
     static List<String> wrapped(String text, int width) {
-        if (text.length() <= width) {
-            return List.of(text.stripLeading());
+        if (text.length() <= width && !text.startsWith(" ")) {
+            return List.of(text);
         }
         List<String> lines = new ArrayList<>();
         StringBuilder line = new StringBuilder();

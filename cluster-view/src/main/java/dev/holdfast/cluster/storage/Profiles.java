@@ -117,6 +117,12 @@ public final class Profiles {
         }
         Map<Object, Object> profile = new LinkedHashMap<>(given);
         for (String section : List.of("copies", "volume", "nodes")) {
+            if (given.containsKey("rest")
+                    && given.get(section) instanceof Map<?, ?> rules
+                    && !rules.containsKey("request")) {
+                throw new IllegalArgumentException(
+                        section + ": a profile with rest needs request in place of resource");
+            }
             profile.computeIfPresent(section, (_, rules) -> withResource(rules));
         }
         return DOCUMENT.read(profile);

@@ -48,10 +48,6 @@ public record StorageProfile(
 
     private static UnaryOperator<Resource> own(String name, Optional<Rest> rest) {
         return resource -> {
-            if (rest.isPresent() && !resource.isAnswer()) {
-                throw new IllegalArgumentException(
-                        "a profile with rest needs request in place of resource");
-            }
             if (!resource.isAnswer()) {
                 return resource;
             }
@@ -112,8 +108,7 @@ public record StorageProfile(
     }
 
     /**
-     * A custom resource by its group, version, plural and kind; or, written as one word, the
-     * answers to the REST request of that name.
+     * A custom resource by its group, version, plural and kind, or the answers to a REST request.
      */
     public record Resource(
             String group, String version, String plural, String kind, boolean namespaced) {

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
@@ -58,6 +59,8 @@ public final class Presets {
                     Preset.class,
                     Map.of(String.class, text -> text, Pattern.class, Pattern::compile));
 
+    private static final int DEEPEST = 32;
+
     private Presets() {}
 
     /** Read once, when they are first needed. */
@@ -100,7 +103,24 @@ public final class Presets {
     }
 
     private static Preset read(InputStream yaml) {
-        return DOCUMENT.read(new Load(LoadSettings.builder().build()).loadFromInputStream(yaml));
+        @Nullable Object tree = new Load(LoadSettings.builder().build()).loadFromInputStream(yaml);
+        checkValues("the file", tree, 0);
+        return DOCUMENT.read(tree);
+    }
+
+    /** A label without a value would be left out of a selector, which then selects more pods. */
+    private static void checkValues(Object name, @Nullable Object value, int depth) {
+        if (value == null) {
+            throw new InvalidPresetException(name + " has an empty value");
+        }
+        if (depth > DEEPEST) {
+            throw new InvalidPresetException(name + " is nested too deeply, or contains itself");
+        }
+        if (value instanceof Map<?, ?> fields) {
+            fields.forEach((field, each) -> checkValues(field, each, depth + 1));
+        } else if (value instanceof List<?> items) {
+            items.forEach(each -> checkValues(name, each, depth + 1));
+        }
     }
 
     private static Preset read(Path file) {

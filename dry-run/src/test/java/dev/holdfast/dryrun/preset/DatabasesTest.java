@@ -448,6 +448,24 @@ final class DatabasesTest {
                 .hasMessageContaining("spec.roles[0].replication.factors");
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "selector: {matchLabels: {component: }} | component has an empty value",
+                "selector: &a {x: *a} | x is nested too deeply, or contains itself",
+                "roles: [{asumed: x, role: {}}] | roles[0].asumed: unknown field; did you mean assumed?",
+                "roles: [{read: [{from: [{find: (}]}]}] | roles[0].read[0].from[0].find: Unclosed group"
+            })
+    void aMistakeInAPresetIsNamed(String text, String message, @TempDir Path folder)
+            throws IOException {
+        Path file = Files.writeString(folder.resolve("own.yaml"), text);
+
+        assertThatThrownBy(() -> Presets.with(List.of(file)))
+                .isInstanceOf(InvalidPresetException.class)
+                .hasMessageContaining(message);
+    }
+
     @Test
     void aPresetThatMakesNoPolicyIsRefusedWithTheField(@TempDir Path folder) throws IOException {
         Path file =
