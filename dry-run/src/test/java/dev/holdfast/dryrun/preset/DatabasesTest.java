@@ -455,11 +455,13 @@ final class DatabasesTest {
                 "selector: {matchLabels: {component: }} | component has an empty value",
                 "selector: &a {x: *a} | x is nested too deeply, or contains itself",
                 "roles: [{asumed: x, role: {}}] | roles[0].asumed: unknown field; did you mean assumed?",
-                "roles: [{read: [{from: [{find: (}]}]}] | roles[0].read[0].from[0].find: Unclosed group"
+                "roles: [{role: {}, read: [{from: [{path: a, find: (}]}]}] | roles[0].read[0].from[0].find: Unclosed group"
             })
     void aMistakeInAPresetIsNamed(String text, String message, @TempDir Path folder)
             throws IOException {
-        Path file = Files.writeString(folder.resolve("own.yaml"), text);
+        Path file =
+                Files.writeString(
+                        folder.resolve("own.yaml"), "name: a\ndatabase: A\neach: [app]\n" + text);
 
         assertThatThrownBy(() -> Presets.with(List.of(file)))
                 .isInstanceOf(InvalidPresetException.class)

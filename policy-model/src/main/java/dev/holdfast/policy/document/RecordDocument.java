@@ -39,13 +39,12 @@ public final class RecordDocument<R extends Record> {
         return found.isEmpty() && type.isInstance(read) ? type.cast(read) : null;
     }
 
-    /** The same, but all that is wrong is the message of an IllegalArgumentException. */
+    /** The same, but the first problem is the message of an IllegalArgumentException. */
     public R read(@Nullable Object tree) {
         List<Problem> problems = new ArrayList<>();
         @Nullable R read = read(tree == null ? Map.of() : tree, problems);
         if (read == null) {
-            throw new IllegalArgumentException(
-                    String.join("\n  ", problems.stream().map(Problem::toString).toList()));
+            throw new IllegalArgumentException(problems.getFirst().toString());
         }
         return read;
     }
