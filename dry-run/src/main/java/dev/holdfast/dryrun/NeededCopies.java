@@ -75,9 +75,14 @@ final class NeededCopies {
     }
 
     private boolean isNeeded(Listed listed, String node, int needed) {
+        List<String> votes =
+                listed.copies().stream()
+                        .filter(VolumeState.Copy::votes)
+                        .map(VolumeState.Copy::node)
+                        .toList();
         long others =
-                listed.current().filter(on -> !on.equals(node) && isReady(on)).distinct().count();
-        return others < needed && (listed.hasCurrent(node) || listed.mayHaveCurrent(node));
+                votes.stream().filter(on -> !on.equals(node) && isReady(on)).distinct().count();
+        return others < needed && (votes.contains(node) || listed.mayHaveCurrent(node));
     }
 
     private boolean isReady(String name) {

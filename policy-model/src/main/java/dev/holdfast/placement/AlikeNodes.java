@@ -107,8 +107,7 @@ final class AlikeNodes {
     private static boolean canSpareOne(RoleContext role, PodState of, Listed listed) {
         int spare = -DataVolume.needed(role.firstRole(of).volume(), listed);
         for (Copy copy : listed.copies()) {
-            boolean current = copy.state() == Copy.State.Current;
-            if (current && role.isAlive(role.view().nodeId(copy.node())) && ++spare > 0) {
+            if (copy.votes() && role.isAlive(role.view().nodeId(copy.node())) && ++spare > 0) {
                 return true;
             }
         }

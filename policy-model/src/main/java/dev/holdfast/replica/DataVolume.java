@@ -9,6 +9,7 @@ import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.StorageClassState;
 import dev.holdfast.view.VolumeState;
+import dev.holdfast.view.VolumeState.Copy.State;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -115,11 +116,12 @@ public record DataVolume(
                 : IntStream.empty();
     }
 
-    /** How many current copies a volume needs to be attached. */
+    /** How many votes a volume needs to be attached. A tie-breaker alone is never enough. */
     public static int needed(Volume promise, VolumeState.Copies.Listed listed) {
         int wanted = promise.copies() instanceof Amount.Units(int count) ? count : listed.wanted();
         Amount usable = promise.usable() == Amount.Word.Auto ? listed.usable() : promise.usable();
-        return Math.max(1, usable.of(Math.max(1, wanted)));
+        boolean tie = listed.copies().stream().anyMatch(copy -> copy.state() == State.TieBreaker);
+        return Math.max(tie ? 2 : 1, usable.of(Math.max(1, wanted)));
     }
 
     /**

@@ -181,9 +181,12 @@ public final class GroupBuilder {
         Volumes volumes = new Volumes(new Need[data.size()], new Need[data.size()]);
         boolean bound = true;
         for (int i = 0; i < data.size(); i++) {
-            Need serving = volume(first.volume(), data.get(i), home);
+            Need serving = volume(first.volume(), data.get(i), home, true);
             volumes.serving[i] = serving;
-            volumes.living[i] = serving.count() > 1 ? new Need(serving.sites(), 1) : serving;
+            volumes.living[i] =
+                    serving.count() > 1
+                            ? volume(first.volume(), data.get(i), home, false)
+                            : serving;
             bound &= !data.get(i).unbound();
         }
         if (bound && stored != null) {
@@ -192,7 +195,7 @@ public final class GroupBuilder {
         return volumes;
     }
 
-    private Need volume(Volume promise, DataVolume data, int home) {
+    private Need volume(Volume promise, DataVolume data, int home, boolean toAttach) {
         @Nullable String cause = data.unknownCause();
         if (cause != null) {
             return unknownPlace(cause);
@@ -201,9 +204,11 @@ public final class GroupBuilder {
         if (volume == null) {
             return home(home);
         }
-        return volume.copies() instanceof VolumeState.Copies.Listed listed
-                ? new Need(copies(volume.name(), listed), DataVolume.needed(promise, listed))
-                : new Need(attachable(volume), 1);
+        if (!(volume.copies() instanceof VolumeState.Copies.Listed listed)) {
+            return new Need(attachable(volume), 1);
+        }
+        int needed = toAttach ? DataVolume.needed(promise, listed) : 1;
+        return new Need(copies(volume.name(), listed, toAttach), needed);
     }
 
     /** The data is where the member is. */
@@ -223,7 +228,7 @@ public final class GroupBuilder {
         return mayBeLost ? Need.IMPOSSIBLE : Need.of(sites.anywhere());
     }
 
-    private int[] copies(String volume, VolumeState.Copies.Listed listed) {
+    private int[] copies(String volume, VolumeState.Copies.Listed listed, boolean toAttach) {
         int[] found = new int[listed.copies().size()];
         int count = 0;
         for (VolumeState.Copy copy : listed.copies()) {
@@ -231,6 +236,7 @@ public final class GroupBuilder {
             boolean counts =
                     switch (copy.state()) {
                         case Current -> true;
+                        case TieBreaker -> toAttach;
                         case Stale, Rebuilding, Leaving -> false;
                         case Unknown -> {
                             unknown.add("copy of volume " + volume + " on node " + copy.node());

@@ -44,7 +44,10 @@ final class LostData {
         return switch (volume.copies()) {
             case VolumeState.Copies.Unknown _ -> List.of();
             case VolumeState.Copies.Listed listed ->
-                    listed.copies().stream().map(Copy::node).toList();
+                    listed.copies().stream()
+                            .filter(copy -> copy.state() != Copy.State.TieBreaker)
+                            .map(Copy::node)
+                            .toList();
             case VolumeState.Copies.FromAffinity() -> namedNodes(volume.affinity());
         };
     }

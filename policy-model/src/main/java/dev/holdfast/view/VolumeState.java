@@ -68,9 +68,18 @@ public record VolumeState(String name, NodeAffinity affinity, Copies copies, Str
 
     /** One copy on one node. */
     public record Copy(String node, State state) {
-        /** Whether it has the newest data: only {@code Current} does, {@code Unknown} may. */
+        /** Whether it counts towards the copies that its volume needs to be attached. */
+        public boolean votes() {
+            return state == State.Current || state == State.TieBreaker;
+        }
+
+        /**
+         * Only {@code Current} has the newest data, and {@code Unknown} may. A {@code TieBreaker}
+         * has a vote and no data; a volume has one at most.
+         */
         public enum State {
             Current,
+            TieBreaker,
             Stale,
             Rebuilding,
             Leaving,

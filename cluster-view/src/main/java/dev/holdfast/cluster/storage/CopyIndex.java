@@ -168,6 +168,10 @@ public final class CopyIndex {
         CopyRules rules = profile.copies().get();
         List<Copy> listed = new ArrayList<>();
         copies.getOrDefault(key, new TreeMap<>()).values().forEach(listed::addAll);
+        List<Copy> tieBreakers =
+                CopyStates.merged(
+                        listed.stream().filter(CopyStates::isTieBreaker).toList(), nodeName);
+        listed.removeIf(CopyStates::isTieBreaker);
         if (listed.isEmpty()) {
             return unheard(
                     volume,
@@ -181,8 +185,16 @@ public final class CopyIndex {
                     missing(profile.volume().get().resource(), "says how many there should be"));
         }
         List<Copy> merged = rules.withData(CopyStates.merged(listed, nodeName));
+        int wantedCopies = count.orElse(merged.size());
+        // DRBD's calc_quorum: tie-breakers count only among an even number of copies.
+        if (tieBreakers.isEmpty() || wantedCopies % 2 == 1) {
+            return new Copies.Listed(merged, wantedCopies, rules.usable(merged.size()), source());
+        }
         return new Copies.Listed(
-                merged, count.orElse(merged.size()), rules.usable(merged.size()), source());
+                CopyStates.withOneMoreVote(merged, tieBreakers),
+                wantedCopies + 1,
+                rules.usable().amount(),
+                source());
     }
 
     private static String missing(StorageProfile.Resource resource, String what) {

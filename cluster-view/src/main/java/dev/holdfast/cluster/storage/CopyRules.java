@@ -20,10 +20,10 @@ import java.util.function.UnaryOperator;
  * @param links answers to other REST requests that a copy is joined with
  * @param node where a copy names its node
  * @param nodeLabel the node label that carries this name, where it is not the Node's own
- * @param only what makes it a copy that holds data
+ * @param only what makes it a copy or a tie-breaker
  * @param states the first whose conditions hold is the copy's state; none: Unknown
  * @param usable how many copies must live for the volume to attach: One, Majority, All or a number
- * @param usableOfTwo the same where there are two, if a third node breaks the tie
+ * @param usableOfTwo the same where there are two, and no tie-breaker
  * @param unused the state that all copies of a volume have until it is attached for the first time
  * @param affinity the label by which the volume's node affinity names nodes with copies; by others
  *     it names those that reach them over the network. Any label when absent

@@ -18,13 +18,30 @@ public final class CopyStates {
                     Copy.State.Unknown,
                     Copy.State.Rebuilding,
                     Copy.State.Leaving,
-                    Copy.State.Stale);
+                    Copy.State.Stale,
+                    Copy.State.TieBreaker);
 
     private CopyStates() {}
 
     /** The affinity speaks, or with none of it nobody does, for this cause. */
     public static Copies fromAffinity(PersistentVolume volume, String cause) {
         return volume.affinity().isEmpty() ? new Copies.Unknown(cause) : new Copies.FromAffinity();
+    }
+
+    static boolean isTieBreaker(Copy copy) {
+        return copy.state() == Copy.State.TieBreaker;
+    }
+
+    /**
+     * The copies and their tie-breakers. Several tie-breakers share one vote, which their majority
+     * has. So it is unknown whether any one of them counts.
+     */
+    static List<Copy> withOneMoreVote(List<Copy> copies, List<Copy> tieBreakers) {
+        List<Copy> all = new ArrayList<>(copies);
+        for (Copy one : tieBreakers) {
+            all.add(tieBreakers.size() == 1 ? one : new Copy(one.node(), Copy.State.Unknown));
+        }
+        return all;
     }
 
     /**

@@ -17,8 +17,17 @@ copies:
   key: "{name}/{@item.volume_number|0}"
   node: "@object.node_name"
   links: [{as: "@node", request: nodes, by: "@object.node_name"}]
-  only: [{path: "@object.flags", hasNone: [DISKLESS, DRBD_DISKLESS, TIE_BREAKER, NVME_INITIATOR, EBS_INITIATOR]}]
+  only: [{path: "@object.flags", hasNone: [NVME_INITIATOR, EBS_INITIATOR]}]
   states:
+  # Each DRBD node without a disk breaks ties, also one that is there for a pod.
+  - state: TieBreaker
+    when:
+    - {path: "@object.flags", has: [DISKLESS, DRBD_DISKLESS, TIE_BREAKER]}
+    - {path: "@object.flags", hasNone: [DELETE, DRBD_DELETE, EVICTED, EVACUATE, INACTIVE, FAILED, FAILED_DEPLOYMENT, FAILED_DISCONNECT]}
+    - {path: "@node.connection_status", in: [ONLINE]}
+    - {path: state.disk_state, in: [Diskless, TieBreaker]}
+  - state: Unknown
+    when: [{path: "@object.flags", has: [DISKLESS, DRBD_DISKLESS, TIE_BREAKER]}]
   - state: Leaving
     when: [{path: "@object.flags", has: [DELETE, DRBD_DELETE, DISK_REMOVING, DISK_REMOVE_REQUESTED, EVICTED, EVACUATE]}]
   - state: Leaving
@@ -53,8 +62,7 @@ copies:
     - {path: layer_data_list, is: NotEmpty}
     - {path: "@object.layer_object.drbd", is: Absent}
     - {path: state.disk_state, in: [Created]}
-  # LINSTOR sets the quorum to the majority (auto-quorum). With two copies it adds a node that breaks the tie.
-  # That node is taken to be alive. Asking for both copies is no cure: a member that runs on one would count as down, and could be evicted.
+  # LINSTOR sets the quorum to the majority, and switches it off for two copies without a tie-breaker (CtrlRscAutoQuorumHelper).
   usable: Majority
   usableOfTwo: One
   # Node affinity may name the nodes that had copies once. It tells neither their state nor the quorum.

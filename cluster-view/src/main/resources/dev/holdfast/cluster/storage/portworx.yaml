@@ -29,6 +29,8 @@ copies:
     - {path: "@node.status", in: [STATUS_OK]}
     - {path: "@object.volume.status", in: [VOLUME_STATUS_UP, VOLUME_STATUS_DEGRADED]}
   usable: One
+  # Node affinity tells at most where a volume can be attached. Any node there may have its only copy.
+  affinity: none
 volume:
   request: volumes
   key: volume.id

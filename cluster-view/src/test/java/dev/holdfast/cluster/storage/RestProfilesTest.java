@@ -32,8 +32,8 @@ final class RestProfilesTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "pvc-two | n1 Current, n2 Current",
-                "pvc-two/0 | n1 Current, n2 Current",
+                "pvc-two | n1 Current, n2 Current, n3 TieBreaker",
+                "pvc-two/0 | n1 Current, n2 Current, n3 TieBreaker",
                 "pvc-two/1 | n1 Rebuilding, n2 Current",
                 "pvc-states | n1 Stale, n2 Stale, n3 Unknown, n4 Unknown",
                 "pvc-flags | n1 Leaving, n2 Stale, n3 Leaving, n5 Leaving",
@@ -44,7 +44,7 @@ final class RestProfilesTest {
             })
     void linstorVolume(String handle, String copies) throws IOException {
         int count = copies.split(",").length;
-        // DRBD needs the majority; with two copies a third node breaks the tie.
+        // DRBD needs the majority; LINSTOR switches that off for two copies without a tie-breaker.
         Amount usable = count == 2 ? Amount.Word.One : Amount.Word.Majority;
 
         assertThat(copies("linstor", "linstor.csi.linbit.com", handle))
@@ -56,8 +56,9 @@ final class RestProfilesTest {
                                 "linstor"));
     }
 
-    @Test
-    void aVolumeIsNotWhereItCanBeReached() throws IOException {
+    @ParameterizedTest
+    @CsvSource({"mayastor, io.openebs.csi-mayastor", "portworx, pxd.portworx.com"})
+    void aVolumeIsNotWhereItCanBeReached(String profile, String driver) throws IOException {
         NodeAffinity reachable =
                 new NodeAffinity(
                         List.of(
@@ -69,7 +70,7 @@ final class RestProfilesTest {
                                                         List.of("mayastor"))),
                                         List.of())));
 
-        assertThat(copies("mayastor", "io.openebs.csi-mayastor", "unheard-of", reachable))
+        assertThat(copies(profile, driver, "unheard-of", reachable))
                 .isInstanceOf(Copies.Unknown.class);
     }
 
