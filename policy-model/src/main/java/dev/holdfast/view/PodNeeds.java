@@ -19,7 +19,7 @@ public record PodNeeds(
         List<Apart> apart,
         List<String> notModelled,
         boolean mayPreempt) {
-    /** Among {@link #notModelled} where a StatefulSet without claims writes to its node. */
+    /** Among {@link #notModelled} where a pod without claims may write data to its node. */
     public static final String HOST_DATA = "its data in a hostPath";
 
     /** A pod that asks for nothing. */

@@ -73,6 +73,10 @@ items:
                     Nobody                        | data, persistentVolumeClaim: {claimName: c} | 2
                     StatefulSet, controller: true | data, hostPath: {path: /data}               | 2
                     StatefulSet, controller: true | time, hostPath: {path: /etc/localtime}      | 0
+                    StatefulSet, controller: true | data, hostPath: {path: /dev/nvme1n1}        | 2
+                    ReplicaSet, controller: true  | data, hostPath: {path: /srv/mysql}          | 2
+                    Nobody                        | data, hostPath: {path: /srv/mysql}          | 2
+                    Node, controller: true        | data, hostPath: {path: /srv/audit}          | 0
                     ReplicaSet, controller: true  | data, hostPath: {path: /var/log}            | 0
                     ReplicaSet, controller: true  | data, ephemeral: {volumeClaimTemplate: {}}  | 0
                     """)

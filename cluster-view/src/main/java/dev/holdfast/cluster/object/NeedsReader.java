@@ -47,12 +47,11 @@ final class NeedsReader {
     private NeedsReader() {}
 
     /**
-     * @param unclaimed whether the pod is of a StatefulSet and has no claim for its data
+     * @param paths where on its node the pod may keep data
      */
-    static PodNeeds read(Field spec, boolean unclaimed) {
+    static PodNeeds read(Field spec, HostPaths paths) {
         List<String> notModelled = notModelled(spec);
-        if (unclaimed
-                && spec.at("volumes").items().stream().anyMatch(one -> isHostData(spec, one))) {
+        if (paths.haveData(spec)) {
             notModelled.add(PodNeeds.HOST_DATA);
         }
         List<PodNeeds.Apart> apart = new ArrayList<>();
@@ -126,19 +125,5 @@ final class NeedsReader {
         return containers.items().stream()
                 .flatMap(container -> container.at("ports").items().stream())
                 .anyMatch(port -> port.at("hostPort").number(0) != 0);
-    }
-
-    /** Whether a volume is a place on the node where the pod may write data. */
-    private static boolean isHostData(Field spec, Field volume) {
-        Field path = volume.at("hostPath");
-        if (!path.isPresent() || path.at("type").text().equals("Socket")) {
-            return false;
-        }
-        List<Field> mounts =
-                spec.at("containers").items().stream()
-                        .flatMap(container -> container.at("volumeMounts").items().stream())
-                        .filter(mount -> mount.at("name").text().equals(volume.at("name").text()))
-                        .toList();
-        return mounts.isEmpty() || mounts.stream().anyMatch(mount -> !mount.at("readOnly").flag());
     }
 }

@@ -23,7 +23,10 @@ final class OwnerReader {
         List<Field> claimTemplates = spec.at("volumeClaimTemplates").items();
         PodState template =
                 PodReader.read(
-                        spec.at("template"), namespace, OwnerState.POD, claimTemplates.isEmpty());
+                        spec.at("template"),
+                        namespace,
+                        OwnerState.POD,
+                        claimTemplates.isEmpty() ? HostPaths.ALL : HostPaths.NONE);
         List<PodState.Mount> mounts = new ArrayList<>(template.claims());
         List<String> notModelled = new ArrayList<>(template.needs().notModelled());
         for (Field claim : claimTemplates) {

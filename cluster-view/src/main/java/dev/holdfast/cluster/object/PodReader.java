@@ -20,20 +20,17 @@ final class PodReader {
     private PodReader() {}
 
     static PodState read(Field pod) {
-        boolean stateful =
-                owner(pod.at("metadata"))
-                        .filter(set -> set.kind().equals("StatefulSet"))
-                        .isPresent();
-        return read(pod, Metadata.namespace(pod), Metadata.name(pod), stateful);
+        String owner = owner(pod.at("metadata")).map(PodState.Owner::kind).orElse("");
+        return read(pod, Metadata.namespace(pod), Metadata.name(pod), HostPaths.of(owner));
     }
 
     /**
      * The same of a pod or of a template of pods.
      *
      * @param name stands for the pod's name in those of its claims
-     * @param stateful whether it is of a StatefulSet, and names all its claims itself
+     * @param paths where it may keep data if it names no claim
      */
-    static PodState read(Field pod, String namespace, String name, boolean stateful) {
+    static PodState read(Field pod, String namespace, String name, HostPaths paths) {
         Field metadata = pod.at("metadata");
         Field spec = pod.at("spec");
         Field status = pod.at("status");
@@ -57,7 +54,7 @@ final class PodReader {
                 constraints(spec),
                 isRefused(Metadata.condition(pod, "PodScheduled")),
                 isMarked(spec),
-                NeedsReader.read(spec, stateful && mounts.isEmpty()));
+                NeedsReader.read(spec, mounts.isEmpty() ? paths : HostPaths.NONE));
     }
 
     /** Whether kube-scheduler asks Holdfast about the pod. */

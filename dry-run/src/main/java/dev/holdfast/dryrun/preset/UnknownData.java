@@ -39,9 +39,11 @@ final class UnknownData {
     }
 
     private static boolean mayKeepData(PodState pod, Map<String, Set<String>> usedOn) {
+        if (pod.claims().isEmpty()) {
+            return pod.needs().notModelled().contains(PodNeeds.HOST_DATA);
+        }
         if (pod.owner().filter(owner -> owner.kind().equals("ReplicaSet")).isEmpty()) {
-            return !pod.claims().isEmpty()
-                    || pod.needs().notModelled().contains(PodNeeds.HOST_DATA);
+            return true;
         }
         // Neither an ephemeral volume nor files that several nodes share make a database.
         return pod.claims().stream()
