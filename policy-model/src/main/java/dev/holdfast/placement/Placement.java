@@ -6,12 +6,19 @@ import dev.holdfast.view.PolicyMembers;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Where a pod may run: the policies' answer for every node. */
 public final class Placement {
+    /** Members looked at for a policy before no more places are judged: some tenths of a second. */
+    static final long MOST_WORK = 20_000_000;
+
+    /** The same for some milliseconds. */
+    private static final long LITTLE_WORK = MOST_WORK / 100;
+
     private Placement() {}
 
-    private record Question(PodState pod, long second) {}
+    private record Question(PodState pod, long second, long mostWork) {}
 
     /**
      * What the policies say about every node for a pod. Asked again about the same pod, view and
@@ -21,13 +28,22 @@ public final class Placement {
      * @param now compared with the pod's age and the time since when nodes are NotReady
      */
     public static PlacementDecision decide(ClusterView view, PodState pod, Instant now) {
-        return view.remembered(
-                PlacementDecision.class,
-                new Question(pod, now.getEpochSecond()),
-                asked -> decided(view, asked.pod, asked.second));
+        return remembered(view, new Question(pod, now.getEpochSecond(), MOST_WORK));
     }
 
-    private static PlacementDecision decided(ClusterView view, PodState pod, long now) {
+    /** The same for a thread that others wait for; empty if it takes more than milliseconds. */
+    public static Optional<PlacementDecision> ifQuick(ClusterView view, PodState pod, Instant now) {
+        var decision = remembered(view, new Question(pod, now.getEpochSecond(), LITTLE_WORK));
+        boolean whole = decision.policies().stream().allMatch(one -> one.work() <= LITTLE_WORK);
+        return whole ? Optional.of(decision) : Optional.empty();
+    }
+
+    private static PolicyDecisions remembered(ClusterView view, Question question) {
+        return view.remembered(PolicyDecisions.class, question, asked -> decided(view, asked));
+    }
+
+    private static PolicyDecisions decided(ClusterView view, Question asked) {
+        PodState pod = asked.pod;
         List<PolicyPlacement> policies = new ArrayList<>();
         boolean waited = false;
         for (PolicyMembers policy : view.policies(pod.namespace())) {
@@ -39,9 +55,11 @@ public final class Placement {
                 member = found.member();
             }
             if (!roles.isEmpty()) {
-                policies.add(new PolicyPlacement(view, policy, roles, member, now));
+                policies.add(
+                        new PolicyPlacement(
+                                view, policy, roles, member, asked.second, asked.mostWork));
                 long wait = policy.policy().spec().maxWaitSeconds();
-                waited |= pod.created() > 0 && now - pod.created() > wait;
+                waited |= pod.created() > 0 && asked.second - pod.created() > wait;
             }
         }
         return new PolicyDecisions(view, List.copyOf(policies), waited);

@@ -25,12 +25,6 @@ import org.jspecify.annotations.Nullable;
 final class PolicyPlacement {
     private static final byte PLACE = Exclusions.PLACE;
 
-    /**
-     * Members looked at before no more places are judged: some tenths of a second. One policy must
-     * not hold up the placement of everybody's pods.
-     */
-    private static final long MOST_WORK = 20_000_000;
-
     /** Nobody asked yet what excludes the nodes of a kind. */
     private static final byte NOT_JUDGED = -1;
 
@@ -74,13 +68,15 @@ final class PolicyPlacement {
     /**
      * @param roleIndices the roles whose rules the pod is placed by; not empty
      * @param now seconds since the epoch
+     * @param mostWork how many members may be looked at
      */
     PolicyPlacement(
             ClusterView view,
             PolicyMembers policy,
             List<Integer> roleIndices,
             PodState pod,
-            long now) {
+            long now,
+            long mostWork) {
         this.view = view;
         this.policy = policy;
         BitSet lost = PodNodes.lost(view, policy.policy(), now);
@@ -101,7 +97,7 @@ final class PolicyPlacement {
         findExamples();
         for (Kind kind : kinds) {
             if (kind.example >= 0 && !tooMuchWork) {
-                kind.value = value(kind.example);
+                kind.value = value(kind.example, mostWork);
             }
         }
         rank();
@@ -155,16 +151,16 @@ final class PolicyPlacement {
     }
 
     /** Null when it would take too much work. */
-    private @Nullable PlaceValue value(int node) {
+    private @Nullable PlaceValue value(int node, long mostWork) {
         boolean split = false;
         boolean away = false;
         List<GoalValue> goals = new ArrayList<>();
         for (RoleValue role : roles) {
             split |= role.splitsRack(node);
             away |= role.isAwayFromRack(node);
-            goals.addAll(role.goals(node, MOST_WORK - work()));
+            goals.addAll(role.goals(node, mostWork - work()));
         }
-        tooMuchWork = work() > MOST_WORK;
+        tooMuchWork = work() > mostWork;
         return tooMuchWork ? null : new PlaceValue(split, goals, away);
     }
 

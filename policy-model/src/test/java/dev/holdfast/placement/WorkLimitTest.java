@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.policy.Amount;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.testkit.SmallCluster;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,6 +65,16 @@ class WorkLimitTest {
         assertThat(code(cluster, "big-39", "n50")).isEqualTo(ReasonCode.TOO_MUCH_WORK);
     }
 
+    @Test
+    void onlyAWholeDecisionIsQuick() {
+        SmallCluster big = cluster(2);
+        SmallCluster small =
+                new SmallCluster().nodes("a1", "b1").enforce("replication: {factor: 3}").db("db-0");
+
+        assertThat(Placement.ifQuick(big.view(), big.pod("big-39"), Instant.EPOCH)).isEmpty();
+        assertThat(Placement.ifQuick(small.view(), small.pod("db-0"), Instant.EPOCH)).isPresent();
+    }
+
     /** Members looked at for a decision about the last of 300, on volumes with three copies. */
     private static long workFor300(int nodes, String goals) {
         SmallCluster cluster =
@@ -89,7 +100,12 @@ class WorkLimitTest {
 
     private static long work(SmallCluster cluster, String pod) {
         return new PolicyPlacement(
-                        cluster.view(), cluster.members("p"), List.of(0), cluster.pod(pod), 0)
+                        cluster.view(),
+                        cluster.members("p"),
+                        List.of(0),
+                        cluster.pod(pod),
+                        0,
+                        Placement.MOST_WORK)
                 .work();
     }
 
@@ -118,5 +134,22 @@ class WorkLimitTest {
         }
 
         assertThat(work(cluster, "db-15")).isLessThan(LITTLE);
+    }
+
+    @ParameterizedTest(name = "{0} members run")
+    @ValueSource(ints = {0, 8, 15})
+    void aWideErasureCodeOnManyNodesIsDecidedInMilliseconds(int running) {
+        SmallCluster cluster =
+                new SmallCluster()
+                        .enforce(
+                                "replication: {factor: 16, erasure: {data: 11, parity: 5}}, survive: [{lose: {zone: 1, node: 1}}]");
+        for (int i = 0; i < 90; i++) {
+            cluster.node("n" + i, Map.of("topology.kubernetes.io/zone", "z" + i % 5));
+        }
+        IntStream.range(0, running).forEach(i -> cluster.db("db-%d@n%d".formatted(i, i)));
+        cluster.db("db-15");
+
+        assertThat(Placement.ifQuick(cluster.view(), cluster.pod("db-15"), Instant.EPOCH))
+                .isPresent();
     }
 }

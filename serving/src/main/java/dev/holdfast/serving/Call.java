@@ -113,12 +113,7 @@ final class Call {
     }
 
     private void ask(Endpoint endpoint, Request whole) {
-        Future<Reply> reply =
-                switch (endpoint.runs()) {
-                    case ON_EVENT_LOOP -> evaluate(endpoint, whole);
-                    case ON_VIRTUAL_THREAD ->
-                            capacity.longCalls().run(this, () -> evaluate(endpoint, whole));
-                };
+        Future<Reply> reply = started(endpoint, whole);
         if (reply.isComplete()) {
             answer(endpoint, reply);
             return;
@@ -126,6 +121,16 @@ final class Call {
         Context loop = vertx.getOrCreateContext();
         request.response().closeHandler(_ -> lost());
         reply.onComplete(_ -> loop.runOnContext(_ -> answer(endpoint, reply)));
+    }
+
+    private Future<Reply> started(Endpoint endpoint, Request whole) {
+        if (endpoint.runs() == Endpoint.Runs.ON_EVENT_LOOP) {
+            Future<Reply> reply = evaluate(endpoint, whole);
+            if (!(reply.cause() instanceof Endpoint.TakesLong)) {
+                return reply;
+            }
+        }
+        return capacity.longCalls().run(this, () -> evaluate(endpoint, whole));
     }
 
     /**

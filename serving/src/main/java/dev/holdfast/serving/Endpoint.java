@@ -30,7 +30,8 @@ public record Endpoint(
     public enum Runs {
         /**
          * The listener's event loop: all its other requests wait meanwhile, so the function must
-         * not block, and takes well under a millisecond.
+         * not block, and takes some milliseconds at most. If it throws {@link TakesLong}, it is
+         * called again on a virtual thread.
          */
         ON_EVENT_LOOP,
 
@@ -40,6 +41,19 @@ public record Endpoint(
          * option {@code jdk.virtualThreadScheduler.parallelism} says.
          */
         ON_VIRTUAL_THREAD
+    }
+
+    /**
+     * Thrown by a function that has changed nothing yet, and needs more time than an event loop
+     * has.
+     */
+    public static final class TakesLong extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        /** Without a stack trace: it is no mistake. */
+        public TakesLong() {
+            super("the call takes too long for an event loop", null, false, false);
+        }
     }
 
     /** Called by POST. */

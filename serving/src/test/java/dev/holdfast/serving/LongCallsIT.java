@@ -18,6 +18,8 @@ import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Endpoints that take their time: on a virtual thread, or with a reply that comes later. */
 final class LongCallsIT {
@@ -47,6 +49,7 @@ final class LongCallsIT {
                                         "/echo",
                                         body -> Reply.json(body, "ok")),
                                 endpoint("/blocking", Runs.ON_VIRTUAL_THREAD, _ -> blocked()),
+                                endpoint("/long", Runs.ON_EVENT_LOOP, _ -> blockedElsewhere()),
                                 endpoint("/later", Runs.ON_EVENT_LOOP, _ -> later())));
     }
 
@@ -69,6 +72,13 @@ final class LongCallsIT {
 
     private Future<Reply> blocked() {
         return Future.succeededFuture(later().toCompletionStage().toCompletableFuture().join());
+    }
+
+    private Future<Reply> blockedElsewhere() {
+        if (!Thread.currentThread().isVirtual()) {
+            throw new Endpoint.TakesLong();
+        }
+        return blocked();
     }
 
     private Promise<Reply> next() throws InterruptedException {
@@ -98,9 +108,10 @@ final class LongCallsIT {
         }
     }
 
-    @Test
-    void aCallThatBlocksDoesNotHoldUpAShortOne() throws Exception {
-        try (Wire wire = ask("/blocking")) {
+    @ParameterizedTest
+    @ValueSource(strings = {"/blocking", "/long"})
+    void aCallThatBlocksDoesNotHoldUpAShortOne(String path) throws Exception {
+        try (Wire wire = ask(path)) {
             Promise<Reply> reply = next();
             assertStillServes();
 

@@ -19,6 +19,13 @@ public final class CommandFailed extends Exception {
         this.exitCode = exitCode;
     }
 
+    /** With the message of its cause. */
+    public static CommandFailed because(int exitCode, Exception cause) {
+        CommandFailed failed = new CommandFailed(exitCode, cause.getMessage());
+        failed.initCause(cause);
+        return failed;
+    }
+
     /** Objects that cannot be read, a line for each mistake. */
     public static CommandFailed unreadable(List<Finding> findings) {
         return new CommandFailed(

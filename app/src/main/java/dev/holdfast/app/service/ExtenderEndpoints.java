@@ -4,13 +4,18 @@ import dev.holdfast.extender.Answer;
 import dev.holdfast.extender.Extender;
 import dev.holdfast.extender.Outcome;
 import dev.holdfast.extender.Sampling;
+import dev.holdfast.placement.Placement;
+import dev.holdfast.placement.PlacementDecision;
 import dev.holdfast.serving.Endpoint;
 import dev.holdfast.serving.Endpoint.Runs;
 import dev.holdfast.serving.Reply;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PodState;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Future;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -57,6 +62,17 @@ final class ExtenderEndpoints {
                         "prioritize", Runs.ON_EVENT_LOOP, extender::prioritize, Optional.empty()),
                 endpoints.observed(
                         "preempt", Runs.ON_VIRTUAL_THREAD, extender::preempt, Optional.empty()));
+    }
+
+    /**
+     * Where a pod may run now.
+     *
+     * @throws Endpoint.TakesLong on an event loop, if that takes more than some milliseconds
+     */
+    static PlacementDecision decide(ClusterView view, PodState pod) {
+        return Thread.currentThread().isVirtual()
+                ? Placement.decide(view, pod, Instant.now())
+                : Placement.ifQuick(view, pod, Instant.now()).orElseThrow(Endpoint.TakesLong::new);
     }
 
     /** The same without counting and logging, for the requests that the process makes to itself. */

@@ -18,7 +18,6 @@ import dev.holdfast.cluster.storage.Profiles;
 import dev.holdfast.dryrun.preset.Presets;
 import dev.holdfast.eviction.Eviction;
 import dev.holdfast.extender.Extender;
-import dev.holdfast.placement.Placement;
 import dev.holdfast.serving.Endpoint;
 import dev.holdfast.serving.Limits;
 import dev.holdfast.serving.ListenAt;
@@ -87,7 +86,7 @@ public final class Service implements AutoCloseable {
         Extender extender =
                 new Extender(
                         withLetMembers(let),
-                        (view, pod) -> Placement.decide(view, pod, Instant.now()),
+                        ExtenderEndpoints::decide,
                         (view, victims) -> Eviction.mayPreempt(view, victims, Instant.now()),
                         configuration.extender().failurePolicy());
         this.sampling = SamplingWatch.start(source.events(), shell.registry());
@@ -219,7 +218,7 @@ public final class Service implements AutoCloseable {
             return service;
         } catch (Shell.OpenFailed e) {
             shell.close();
-            throw new CommandFailed(ExitCode.UNAVAILABLE, e.getMessage());
+            throw CommandFailed.because(ExitCode.UNAVAILABLE, e);
         } catch (CommandFailed | RuntimeException e) {
             shell.close();
             throw e;
