@@ -35,6 +35,7 @@ final class LauncherIT {
         builder.environment().put("PATH", System.getProperty("java.home") + "/bin:/usr/bin:/bin");
         builder.environment().put("LC_ALL", "C");
         builder.environment().put("JAVA_HOME", "/nowhere");
+        builder.environment().put("CLICOLOR_FORCE", "1");
         Path err = folder.resolve("err");
         Process process = builder.directory(folder.toFile()).redirectError(err.toFile()).start();
         String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -56,7 +57,7 @@ final class LauncherIT {
         Run run = run(link, "survive", ROOT + "/manifests/examples/demo/cluster");
 
         assertThat(run.exitCode()).as(run.err()).isZero();
-        assertThat(run.out()).startsWith("cassandra/cassandra: 6 members");
+        assertThat(run.out()).startsWith("cassandra/cassandra: 6 members").contains("\u001b[31mNO");
         assertThat(run.err()).isEmpty();
     }
 

@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /** Lines for people, 80 columns wide where the words allow it. */
-final class Lines {
+public final class Lines {
     private static final int WIDTH = 80;
 
     /** All columns but the widest take no more than this. */
@@ -14,7 +14,7 @@ final class Lines {
     private final List<String> lines = new ArrayList<>();
 
     /** Adds a paragraph, or an item of a list; the lines after the first are indented under it. */
-    Lines add(String indent, String text) {
+    public Lines add(String indent, String text) {
         String under = " ".repeat(indent.length() + (indent.endsWith("- ") ? 0 : 2));
         List<String> wrapped = wrapped(text, WIDTH - under.length());
         for (int i = 0; i < wrapped.size(); i++) {
@@ -23,14 +23,21 @@ final class Lines {
         return this;
     }
 
+    /** Adds a paragraph whose lines all have the same indent. */
+    public Lines paragraph(String indent, String text) {
+        wrapped(text, WIDTH - indent.length())
+                .forEach(line -> lines.add((indent + line).stripTrailing()));
+        return this;
+    }
+
     /** Adds a command to copy: it is never broken. */
-    Lines command(String text) {
+    public Lines command(String text) {
         lines.add("  " + text);
         return this;
     }
 
     /** Adds an empty line, unless there is nothing before it. */
-    Lines gap() {
+    public Lines gap() {
         if (!lines.isEmpty() && !lines.getLast().isEmpty()) {
             lines.add("");
         }
@@ -109,7 +116,7 @@ final class Lines {
     }
 
     /** Everything, each line with its end. */
-    String text() {
+    public String text() {
         return String.join("\n", lines).stripTrailing() + "\n";
     }
 }

@@ -101,7 +101,7 @@ public final class LintCommand implements Callable<Integer> {
     }
 
     private static void print(PrintWriter out, List<String> names, Lint findings) {
-        out.print(findings.text());
+        out.print(Colours.forTerminal(findings.text()));
         out.println(
                 "%s, %s, %s"
                         .formatted(

@@ -49,11 +49,17 @@ final class Output {
             description = "table, json or yaml (default: table)")
     private Format format = Format.table;
 
-    /** As the command line says. */
-    Output() {}
+    private final boolean local;
 
+    /** As the command line says. */
+    Output() {
+        this.local = true;
+    }
+
+    /** For a caller of the server. */
     Output(Format format) {
         this.format = format;
+        this.local = false;
     }
 
     Format format() {
@@ -85,9 +91,14 @@ final class Output {
                                         + " "
                                         + item.finding()));
         err.flush();
-        out.print(answer.text().get());
+        out.print(coloured(answer.text().get()));
         out.flush();
         return answer.exitCode();
+    }
+
+    /** An answer in this format, in colour if a person reads it on this terminal. */
+    String coloured(String answer) {
+        return local && !forPrograms() ? Colours.forTerminal(answer) : answer;
     }
 
     /** A tree of maps, lists, texts and numbers as JSON, in the order that it has. */

@@ -74,7 +74,8 @@ public final class PageCommand implements Callable<Integer> {
             out.flush();
             new CountDownLatch(1).await();
         } catch (Shell.OpenFailed e) {
-            throw new CommandFailed(ExitCode.UNAVAILABLE, e.getMessage());
+            throw new CommandFailed(
+                    ExitCode.UNAVAILABLE, e.getMessage() + "; --port 0 takes a free port");
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }

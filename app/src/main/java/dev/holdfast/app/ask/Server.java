@@ -90,7 +90,7 @@ final class Server {
         try {
             int exitCode =
                     Integer.parseInt(String.valueOf(answer.header(AnswerEndpoints.EXIT_CODE)));
-            out.print(answer.body());
+            out.print(output.coloured(answer.body()));
             out.flush();
             return exitCode;
         } catch (NumberFormatException _) {

@@ -60,7 +60,7 @@ final class Watch {
         }
         boolean redraw =
                 Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent()
-                        && !"dumb".equals(System.getenv("TERM"))
+                        && !Colours.isDumb()
                         && !output.forPrograms();
         try {
             repeat(asked, output, redraw, () -> Thread.sleep(PAUSE), out, err);

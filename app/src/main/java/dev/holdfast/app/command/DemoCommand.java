@@ -1,5 +1,6 @@
 package dev.holdfast.app.command;
 
+import dev.holdfast.app.ask.Colours;
 import dev.holdfast.app.config.Configuration;
 import dev.holdfast.app.exit.CommandFailed;
 import dev.holdfast.app.exit.ExitCode;
@@ -8,6 +9,7 @@ import dev.holdfast.app.service.Service;
 import dev.holdfast.dryrun.Survive;
 import dev.holdfast.dryrun.advice.Budget;
 import dev.holdfast.serving.ListenAt;
+import dev.holdfast.serving.Shell;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,6 +66,20 @@ public final class DemoCommand implements Callable<Integer> {
                     ExitCode.DATA,
                     "the example cluster is not at " + demo + "; run ./holdfast from its clone");
         }
+        try {
+            return serve(demo);
+        } catch (CommandFailed e) {
+            if (e.getCause() instanceof Shell.OpenFailed) {
+                throw new CommandFailed(
+                        e.exitCode(),
+                        e.getMessage()
+                                + "\nBeside another demo: holdfast demo --probes-port 0 --extender-port 0 --page-port 0");
+            }
+            throw e;
+        }
+    }
+
+    private int serve(Path demo) throws CommandFailed {
         Configuration fallback = Configuration.DEFAULT;
         return ServeCommand.serve(
                 new Configuration(
@@ -84,7 +100,7 @@ public final class DemoCommand implements Callable<Integer> {
                                         new ListenAt("127.0.0.1", pagePort, Optional.empty())))),
                 service -> {
                     PrintWriter out = spec.commandLine().getOut();
-                    out.print(survive(service) + more(service, demo));
+                    out.print(Colours.forTerminal(survive(service)) + more(service, demo));
                     out.flush();
                 });
     }

@@ -44,7 +44,7 @@ public final class ExplainCommand implements Callable<Integer> {
             throw new CommandFailed(ExitCode.USAGE, "there is no code " + code + hint(wanted));
         }
         PrintWriter out = spec.commandLine().getOut();
-        page.get().lines().forEach(out::println);
+        out.print(PlainText.of(page.get()));
         out.flush();
         return ExitCode.OK;
     }

@@ -18,15 +18,21 @@ final class ExplainCommandTest {
         Run run = Run.of("explain", reason.code());
 
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
-        assertThat(run.out()).startsWith("# " + reason.code() + ": ").contains("**What to do.**");
+        assertThat(run.out())
+                .startsWith(reason.code() + ": ")
+                .contains("\nWhat to do:\n")
+                .doesNotContain("**", "```", "](");
+        // Examples are printed as they are.
+        assertThat(run.out().lines())
+                .allMatch(line -> line.length() <= 80 || line.startsWith("    "));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"Safe", "NoMembers", "VolumeBoundBeforeMember", "NodeUnreachable"})
     void aConditionIsExplainedAlone(String name) {
         assertThat(Run.of("explain", name).out())
-                .startsWith("# " + name + "\n")
-                .containsOnlyOnce("**What to do.**");
+                .startsWith(name + "\n")
+                .containsOnlyOnce("\nWhat to do:\n");
     }
 
     @Test
@@ -35,7 +41,7 @@ final class ExplainCommandTest {
             Run run = Run.of("explain", code.id().toLowerCase(java.util.Locale.ROOT));
 
             assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
-            assertThat(run.out()).startsWith("# " + code.id() + ": ").contains("**What to do.**");
+            assertThat(run.out()).startsWith(code.id() + ": ").contains("\nWhat to do:\n");
         }
     }
 

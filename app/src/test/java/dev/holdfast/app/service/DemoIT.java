@@ -3,6 +3,7 @@ package dev.holdfast.app.service;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdfast.app.Run;
 import dev.holdfast.app.config.Configuration;
 import dev.holdfast.app.exit.CommandFailed;
 import dev.holdfast.serving.ListenAt;
@@ -112,5 +113,16 @@ final class DemoIT {
     @Test
     void theWarmUpIsNotCountedAsCalls() throws IOException {
         assertThat(running.metric("holdfast_extender_requests_total")).isZero();
+    }
+
+    @Test
+    void aPortThatIsInUseIsNamedWithTheOptionsForAnother() {
+        String taken = Integer.toString(running.service().extenderPort());
+        System.setProperty("holdfast.home", "..");
+
+        Run run = Run.of("demo", "--probes-port", taken);
+
+        assertThat(run.err()).contains("127.0.0.1:" + taken, "--probes-port 0");
+        assertThat(run.out()).isEmpty();
     }
 }
