@@ -2,6 +2,7 @@ package dev.holdfast.policy;
 
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +39,14 @@ public record LabelSelector(
             }
         }
         return true;
+    }
+
+    /** The keys of the labels that it looks at. */
+    public List<String> keys() {
+        return Stream.concat(
+                        matchLabels.keySet().stream(),
+                        matchExpressions.stream().map(Requirement::key))
+                .toList();
     }
 
     /** How a requirement compares. */

@@ -1,13 +1,16 @@
 package dev.holdfast.replica;
 
+import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.policy.Replication;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.OwnerState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
+import dev.holdfast.view.RoleMembers;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -50,8 +53,12 @@ public final class ExpectedMembers {
         view.forEachOwner(namespace, expected::addReplicas);
         List<ClaimState> idle = new ArrayList<>();
         view.forEachIdleClaim(namespace, idle::add);
-        Set<String> templates = idle.isEmpty() ? Set.of() : expected.claimTemplates();
-        idle.forEach(claim -> expected.addClaim(claim, templates));
+        idle.removeIf(claim -> !policy.policy().spec().selector().matches(claim.labels()));
+        if (!idle.isEmpty()) {
+            Set<String> templates = expected.claimTemplates();
+            Map<String, PodState> pools = expected.pools();
+            idle.forEach(claim -> expected.addClaim(claim, templates, pools));
+        }
         return expected.missing.values();
     }
 
@@ -79,18 +86,47 @@ public final class ExpectedMembers {
         return templates;
     }
 
-    private void addClaim(ClaimState claim, Set<String> templates) {
-        boolean known = missing.keySet().stream().anyMatch(pod -> claim.name().endsWith("-" + pod));
-        if (known || !policy.policy().spec().selector().matches(claim.labels())) {
+    /** One member of each pool that no StatefulSet makes, by its name without the number. */
+    private Map<String, PodState> pools() {
+        Map<String, PodState> pools = new TreeMap<>();
+        for (RoleMembers members : policy.roles()) {
+            members.all().forEach((name, pod) -> pools.put(withoutNumber(name), pod));
+        }
+        pools.values().removeIf(pod -> pod.ordinal().isPresent());
+        return pools;
+    }
+
+    private static String withoutNumber(String name) {
+        return name.substring(0, name.lastIndexOf('-') + 1);
+    }
+
+    private void addClaim(ClaimState claim, Set<String> templates, Map<String, PodState> pools) {
+        if (missing.keySet().stream().anyMatch(pod -> claim.name().endsWith("-" + pod))) {
             return;
         }
+        String stem = withoutNumber(claim.name());
+        Optional<String> pool =
+                pools.keySet().stream().filter(name -> stem.endsWith("-" + name)).findFirst();
         String pod =
-                templates.stream()
-                        .filter(template -> claim.name().startsWith(template + "-"))
-                        .map(template -> claim.name().substring(template.length() + 1))
-                        .findFirst()
+                pool.map(name -> name + claim.name().substring(stem.length()))
+                        .or(() ->
+                                templates.stream()
+                                        .filter(template -> claim.name().startsWith(template + "-"))
+                                        .map(template ->
+                                                claim.name().substring(template.length() + 1))
+                                        .findFirst())
                         .orElse(claim.name());
-        add(pod, claim.labels(), Optional.empty());
+        // Strimzi puts the labels of roles on pods only. If its whole pool is gone, a claim may be
+        // of any role.
+        RoleMembers members = policy.roles().get(role);
+        Map<String, String> labels = new HashMap<>();
+        pool.map(pools::get)
+                .or(() -> pools.values().stream().filter(members::matches).findFirst())
+                .ifPresent(like -> labels.putAll(like.labels()));
+        labels.keySet()
+                .retainAll(members.role().selector().orElse(LabelSelector.EVERYTHING).keys());
+        labels.putAll(claim.labels());
+        add(pod, labels, Optional.empty());
     }
 
     private void add(String name, Map<String, String> labels, Optional<String> statefulSet) {

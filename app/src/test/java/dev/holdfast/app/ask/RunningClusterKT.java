@@ -148,7 +148,7 @@ final class RunningClusterKT {
                 .as(some.err())
                 .contains(
                         "3 copies of each partition.",
-                        "You could not list kafkas.kafka.strimzi.io, which would say it exactly.")
+                        "You could not list kafkas.kafka.strimzi.io, which have the real settings.")
                 .doesNotContain("Read from", "you may not list kafkas");
         assertThat(some.err()).doesNotContain("kafkas");
     }

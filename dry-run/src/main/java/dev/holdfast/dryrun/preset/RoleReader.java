@@ -36,11 +36,11 @@ final class RoleReader {
         this.unread =
                 switch (answer) {
                     case Answer.Found _ -> "";
-                    case Answer.Missing _ -> resource + " was not read. It would say it exactly.";
+                    case Answer.Missing _ -> resource + " has the real settings, and was not read.";
                     case Answer.Unlisted _ ->
                             preset.resource()
                                     .map(its ->
-                                            "You could not list %s.%s, which would say it exactly."
+                                            "You could not list %s.%s, which have the real settings."
                                                     .formatted(its.plural(), its.group()))
                                     .orElse("");
                 };

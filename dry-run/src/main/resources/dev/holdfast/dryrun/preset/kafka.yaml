@@ -5,7 +5,7 @@ selector:
   matchLabels: {strimzi.io/name: <strimzi.io/cluster>-kafka} # exporters carry the cluster's label too
 resource: {group: kafka.strimzi.io, kind: Kafka, plural: kafkas, name: <strimzi.io/cluster>}
 roles:
-- assumed: A majority of the controllers elects the leader.
+- assumed: A majority of the controllers elects the leader. A node whose pod is gone is known by its claim.
   role:
     name: controllers
     selector: {matchLabels: {strimzi.io/controller-role: "true"}}

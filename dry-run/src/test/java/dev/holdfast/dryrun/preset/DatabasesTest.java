@@ -280,7 +280,7 @@ final class DatabasesTest {
 
         assertThat(basis(databases).assumed())
                 .endsWith(
-                        "You could not list kafkas.kafka.strimzi.io, which would say it exactly.");
+                        "You could not list kafkas.kafka.strimzi.io, which have the real settings.");
         assertThat(requireNonNull(databases.known().get("db/kafka-bus")).basis("controllers"))
                 .isEqualTo(new Basis("", "A majority of the controllers elects the leader."));
     }
@@ -289,7 +289,7 @@ final class DatabasesTest {
     void aResourceThatNobodyReadIsNamed() throws IOException {
         assertThat(basis(kafka(Resources.NONE)).assumed())
                 .contains("3 copies of each partition.")
-                .endsWith("Kafka db/bus was not read. It would say it exactly.");
+                .endsWith("Kafka db/bus has the real settings, and was not read.");
     }
 
     /** Tenants write these files, and whoever asks about all databases waits for the answer. */
@@ -493,5 +493,44 @@ final class DatabasesTest {
 
         assertThat(Databases.of(down, Presets.builtIn(), Resources.NONE).known()).hasSize(1);
         assertThat(Databases.of(off, Presets.builtIn(), Resources.NONE).known()).isEmpty();
+    }
+
+    /** Strimzi makes its pods itself, and its claims do not have the labels of roles. */
+    private static SmallCluster kafka(String... idleClaims) {
+        Map<String, String> common =
+                Map.of("strimzi.io/cluster", "k", "strimzi.io/name", "k-kafka");
+        SmallCluster cluster = nodes();
+        for (String role : List.of("controller", "broker")) {
+            Map<String, String> labels = new TreeMap<>(common);
+            labels.put("strimzi.io/" + role + "-role", "true");
+            for (int i = 0; i < 3; i++) {
+                cluster.pod("k-" + role + "-" + i, "abc".charAt(i) + "1", labels);
+                cluster.local("k-" + role + "-" + i, "abc".charAt(i) + "1");
+            }
+        }
+        List.of(idleClaims).forEach(claim -> cluster.claim(claim, common, Optional.empty()));
+        return cluster;
+    }
+
+    @ParameterizedTest(name = "{0}: controllers {1}, brokers {2}")
+    @CsvSource({
+        "data-k-broker-3, HOLD, FAIL",
+        "data-0-k-broker-3 data-1-k-broker-3, HOLD, FAIL",
+        "data-k-controller-3 data-k-controller-4, FAIL, HOLD",
+        "data-k-other-3, FAIL, FAIL",
+        "data-1-k-broker-0, HOLD, HOLD"
+    })
+    void aKafkaNodeWhosePodIsGoneCountsAsDown(String claims, String controllers, String brokers) {
+        ClusterView view =
+                Databases.of(kafka(claims.split(" ", -1)).view(), Presets.builtIn(), Resources.NONE)
+                        .view();
+
+        assertThat(results(view, policies(view).getFirst()))
+                .isEqualTo(
+                        Map.of(
+                                "controllers",
+                                List.of(controllers, controllers),
+                                "brokers",
+                                List.of(brokers, brokers)));
     }
 }
