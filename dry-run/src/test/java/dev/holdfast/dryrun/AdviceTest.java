@@ -16,6 +16,7 @@ import dev.holdfast.view.Change;
 import dev.holdfast.view.PodState;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -240,5 +241,20 @@ final class AdviceTest {
 
         assertThat(first(cluster).text())
                 .isEqualTo("start db-3 on b2 (zone b), start db-4 on c2 (zone c)");
+    }
+
+    @Test
+    void moreMembersBesideAnArbiterNeedMoreAcknowledgements() {
+        SmallCluster cluster =
+                withRole(
+                                "replication: {factor: 3, witness: {matchLabels: {arbiter: a}}}, quorum: {acks: 2}, "
+                                        + LOSE_ZONE)
+                        .nodes("a1", "a2", "b1", "b2", "c1")
+                        .db("db-0@a1", "db-1@b1")
+                        .owner("db", 2, SmallCluster.DB)
+                        .pod("arbiter", "c1", Map.of("app", "db", "arbiter", "a"));
+
+        // Three of four must acknowledge, and three zones cannot keep four members apart.
+        assertThat(suggestions(cluster)).noneMatch(one -> one.text().contains("set factor 5"));
     }
 }

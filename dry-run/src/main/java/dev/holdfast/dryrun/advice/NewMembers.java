@@ -3,7 +3,9 @@ package dev.holdfast.dryrun.advice;
 import dev.holdfast.dryrun.advice.Step.Action;
 import dev.holdfast.dryrun.advice.Trial.Option;
 import dev.holdfast.dryrun.whatif.WhatIf;
+import dev.holdfast.policy.Amount;
 import dev.holdfast.policy.Replication;
+import dev.holdfast.policy.Role;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
@@ -88,9 +90,24 @@ final class NewMembers {
                         trial.roleIndex(),
                         "replication",
                         Map.of("factor", factor))
+                .flatMap(policy ->
+                        PolicyEdit.role(
+                                policy,
+                                trial.roleIndex(),
+                                "quorum",
+                                Map.of("acks", acks(trial.role().role(), factor))))
                 .map(policy -> {
                     changes.add(new Change.PolicyPut(policy));
                     return new Option(steps, changes);
                 });
+    }
+
+    /**
+     * Acknowledgements of a majority grow with the group, as MongoDB's {@code w: majority} does.
+     */
+    private static int acks(Role role, int factor) {
+        int acks = role.quorum().acks();
+        boolean majority = acks > 1 && acks == Amount.Word.Majority.of(role.replication().factor());
+        return majority ? Amount.Word.Majority.of(factor) : acks;
     }
 }
