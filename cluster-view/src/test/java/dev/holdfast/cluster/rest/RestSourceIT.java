@@ -114,8 +114,8 @@ final class RestSourceIT {
         try (RestSource source = start(QUICK)) {
             Recorder.await(() -> recorder.rounds() > 0, "the first round");
             server.on(RESOURCES, answer);
-            Recorder.await(() -> source.problem().isPresent(), "the failure");
-            assertThat(source.problem().orElseThrow()).contains(why);
+            // On a busy machine an earlier round may have run out of time.
+            Recorder.await(() -> source.problem().orElse("").contains(why), why);
             assertThat(states(source, "pvc-two/0", "n1")).isEqualTo(Copy.State.Current);
 
             server.recorded(RESOURCES, "linstor/resources.json");
@@ -268,8 +268,7 @@ final class RestSourceIT {
         server.on(RESOURCES, exchange -> StorageServer.send(exchange, 200, page(0, 5)));
         try (RestSource source =
                 RestSource.start(endpoint(small, QUICK), recorder, new Random(1))) {
-            Recorder.await(() -> source.problem().isPresent(), "the failure");
-            assertThat(source.problem().orElseThrow()).contains("offset");
+            Recorder.await(() -> source.problem().orElse("").contains("offset"), "the failure");
         }
     }
 
