@@ -8,7 +8,7 @@
   <version>${revision}</version>
   <packaging>pom</packaging>
   <name>Holdfast</name>
-  <description>Keeps replicated databases on Kubernetes on top of their data, and keeps the data alive.</description>
+  <description>Tells whether databases on Kubernetes survive the loss of a node or a zone.</description>
   <licenses>
     <license>
       <name>Apache-2.0</name>

@@ -844,7 +844,7 @@ spec:
                                 type: integer
                                 format: int32
                               breakingFailure:
-                                description: "A smallest failure under which the goal is lost, for example `zone/a`; empty when nothing more need fail."
+                                description: "A smallest failure under which the goal is lost, for example `zone/a`; empty when the goal is lost already."
                                 type: array
                                 maxItems: 64
                                 x-kubernetes-list-type: atomic

@@ -135,6 +135,13 @@ public record DrainCheck(Subject subject, Answer answer, List<String> notes, Lin
                                 + pods.stream()
                                         .map(PodState::key)
                                         .collect(Collectors.joining(", ")));
+        List<String> elsewhere = new ArrayList<>(copies.neededBy(node));
+        pods.forEach(pod -> elsewhere.remove(pod.key()));
+        if (!elsewhere.isEmpty()) {
+            notes.add(
+                    "These members cannot run without the copies of their volumes there: "
+                            + String.join(", ", elsewhere));
+        }
         pods.stream().flatMap(pod -> databases.assumed(pod).stream()).forEach(notes::add);
         return new DrainCheck(
                 new Subject(Kind.NODE, node),

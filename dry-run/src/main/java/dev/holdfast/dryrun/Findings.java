@@ -75,7 +75,7 @@ final class Findings {
                         "`%s` of %s fails already: %s"
                                 .formatted(goal.goal(), goal.policy(), after.because()));
             } else {
-                add(true, after.because(), Optional.empty());
+                add(true, "in " + goal.policy() + ", " + after.because(), Optional.empty());
             }
         }
     }

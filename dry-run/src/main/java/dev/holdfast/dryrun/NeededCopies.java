@@ -114,6 +114,15 @@ final class NeededCopies {
         return unread.isEmpty() ? answer : unknown(unread.first(), "make it known, then ask again");
     }
 
+    /** The members that cannot run without a copy on a node, as {@code namespace/name}, sorted. */
+    List<String> neededBy(String node) {
+        return needing.getOrDefault(node, List.of()).stream()
+                .map(PodState::key)
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
     private static Answer unknown(String message, String fix) {
         return new Answer(
                 Result.UNKNOWN,

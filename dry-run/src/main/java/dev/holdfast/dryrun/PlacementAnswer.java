@@ -170,7 +170,8 @@ final class PlacementAnswer {
                     "no policy and no preset says what the data of "
                             + (open.isEmpty() ? scope.who() : String.join(", ", open))
                             + " needs",
-                    Optional.of("write a policy, and give it with the question"));
+                    Optional.of(
+                            "give a policy with the question; holdfast lint says whether its selector matches"));
         }
         return policies;
     }

@@ -51,7 +51,11 @@ record PlacementStatus(
                 goal.after().ifPresent(outcome -> findings.judge(goal, outcome));
             }
             if (findings.isNo()) {
-                advise(after, goals);
+                List<GoalChange> broken =
+                        goals.stream()
+                                .filter(goal -> fails(goal) && !goal.before().equals(goal.after()))
+                                .toList();
+                advise(after, broken.isEmpty() ? goals : broken);
             }
         } else {
             Remaining.after(spec.lose(), after, policies)
@@ -104,7 +108,11 @@ record PlacementStatus(
             for (int role = 0; role < policy.roles().size(); role++) {
                 String key = policy.policy().key();
                 String name = policy.roles().get(role).role().name();
-                if (goals.stream().anyMatch(goal -> fails(goal, key, name))) {
+                if (goals.stream()
+                        .anyMatch(goal ->
+                                goal.policy().equals(key)
+                                        && goal.role().equals(name)
+                                        && fails(goal))) {
                     Advice.of(after, policy, role, situation.now(), budget)
                             .best()
                             .ifPresent(best -> findings.help(best.text()));
@@ -114,9 +122,7 @@ record PlacementStatus(
         }
     }
 
-    private static boolean fails(GoalChange goal, String policy, String role) {
-        return goal.policy().equals(policy)
-                && goal.role().equals(role)
-                && goal.after().filter(outcome -> outcome.result() == FAIL).isPresent();
+    private static boolean fails(GoalChange goal) {
+        return goal.after().filter(outcome -> outcome.result() == FAIL).isPresent();
     }
 }

@@ -56,7 +56,7 @@ public final class PlacementText {
                     case KEEP -> "stays";
                     case NEW -> "new";
                     case MOVED -> "moves" + from;
-                    case NONE -> "no node: " + member.because().orElse("");
+                    case NONE -> "no node; " + member.because().orElse("");
                     case GONE -> "removed" + from;
                 };
         return List.of(member.name(), member.node().orElse("-"), where, what);

@@ -84,8 +84,10 @@ final class Placing {
         room.settle(others, nodes);
         if (!others.isEmpty()) {
             findings.assume(
-                    others.size()
-                            + " other pods of these nodes find room elsewhere before the members do.");
+                    (others.size() == 1
+                                    ? "1 other pod of these nodes finds"
+                                    : others.size() + " other pods of these nodes find")
+                            + " room elsewhere before the members do.");
         }
     }
 
@@ -172,7 +174,7 @@ final class Placing {
                                 Comparator.comparing((Refusal one) -> one.code().isEmpty())
                                         .thenComparingInt(one -> one.nodes().size()));
         String because =
-                reason.map(one -> NodeNames.of(one.nodes()) + ": " + one.message())
+                reason.map(one -> "not on " + NodeNames.of(one.nodes()) + ": " + one.message())
                         .orElse("there is no other node");
         boolean open =
                 (pod.needs().mayPreempt() && isTaken(pod, decision))
@@ -180,7 +182,7 @@ final class Placing {
                                 .anyMatch(one -> one.code().filter(OPEN::contains).isPresent());
         findings.add(
                 !open,
-                pod.key() + (open ? " may have no node: " : " has no node: ") + because,
+                pod.key() + (open ? " may have no node; " : " has no node; ") + because,
                 reason.flatMap(one -> one.fixes().stream().findFirst()));
         List<String> later =
                 nodes.stream()

@@ -142,4 +142,16 @@ final class DrainCheckTest {
 
         assertThat(drain(cluster, "d1")).isEqualTo(Eviction.Result.ALLOWED);
     }
+
+    @Test
+    void aMemberThatStopsWithoutTheNodeIsNamedBesideAYes() {
+        SmallCluster cluster =
+                two().nodes("d1").db("db-2@c1").replicated("db-0", Amount.Word.One, "d1");
+
+        DrainCheck answer = DrainCheck.ofNode(Databases.without(cluster.view()), "d1", NOW);
+
+        assertThat(answer.text())
+                .startsWith("d1 may be drained.")
+                .endsWith("volumes there: db/db-0\n");
+    }
 }

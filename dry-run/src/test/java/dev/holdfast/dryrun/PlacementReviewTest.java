@@ -69,7 +69,7 @@ final class PlacementReviewTest extends Planned {
 
         assertThat(status.summary())
                 .startsWith(
-                        "No: db/db-2 has no node: c1: the node has too little cpu left. There is 1 more reason.");
+                        "No: db/db-2 has no node; not on c1: the node has too little cpu left. There is 1 more reason.");
         assertThat(status.members().getLast().refused())
                 .filteredOn(refusal -> refusal.nodes().contains("c1"))
                 .singleElement()
@@ -216,7 +216,7 @@ final class PlacementReviewTest extends Planned {
 
         assertThat(status.members()).hasSize(5);
         assertThat(status.summary())
-                .isEqualTo("No: without zone a, some data cannot be read or written.");
+                .isEqualTo("No: in db/db, without zone a, some data cannot be read or written.");
     }
 
     @Test

@@ -76,9 +76,9 @@ record PlaceValue(boolean split, List<GoalValue> goals, boolean away)
             GoalValue here = goals.get(i);
             GoalValue there = worse.goals.get(i);
             if (here.rank() > there.rank()) {
-                return here.result == Result.HOLD
-                        ? "keeps `" + here.goal.text() + "`"
-                        : "may keep `" + here.goal.text() + "`";
+                return (here.result == Result.HOLD ? "keeps `" : "is better for `")
+                        + here.goal.text()
+                        + "`";
             }
         }
         for (int i = 0; i < goals.size(); i++) {

@@ -95,7 +95,7 @@ public record PolicyStatus(
             @Doc("Units to spare under the worst failure; negative when some are missing.")
                     Optional<Integer> margin,
             @Doc(
-                            "A smallest failure under which the goal is lost, for example `zone/a`; empty when nothing more need fail.")
+                            "A smallest failure under which the goal is lost, for example `zone/a`; empty when the goal is lost already.")
                     @Schema.Each("A value of a domain, `domain/value`.")
                     @Schema.Size(max = 64)
                     List<String> breakingFailure,

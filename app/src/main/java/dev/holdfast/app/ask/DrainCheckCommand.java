@@ -83,6 +83,15 @@ public final class DrainCheckCommand implements Callable<Integer> {
         Question.PodName pod = question.podName(name);
         Question.Cluster cluster =
                 question.judged(List.of(), Optional.of(pod.namespace()), ExitCode.CANNOT_TELL, err);
+        if (cluster.view().pod(pod.namespace(), pod.name()) == null
+                && cluster.view().nodeId(pod.name()) >= 0) {
+            throw new CommandFailed(
+                    ExitCode.DATA,
+                    "there is no pod "
+                            + pod
+                            + "; for the node, ask without a namespace: holdfast drain-check "
+                            + pod.name());
+        }
         return output.print(out, err, answer(cluster, pod));
     }
 

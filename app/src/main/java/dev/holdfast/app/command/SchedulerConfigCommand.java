@@ -85,7 +85,8 @@ public final class SchedulerConfigCommand implements Callable<Integer> {
     @Option(
             names = "--no-leader-elect",
             negatable = true,
-            description = "without a lease, for a single process")
+            description =
+                    "turn off leader election; do this only if you run one copy of this scheduler")
     private boolean noLeaderElect;
 
     @Option(

@@ -46,7 +46,7 @@ final class PlanCommandTest {
         assertThat(run.exitCode()).isEqualTo(ExitCode.NO);
         assertThat(run.out())
                 .startsWith(
-                        "No: db/store-0 has no node: a1 to a3, b1 to b3, c1 to c3: the node has too");
+                        "No: db/store-0 has no node; not on a1 to a3, b1 to b3, c1 to c3: the node has");
     }
 
     @Test

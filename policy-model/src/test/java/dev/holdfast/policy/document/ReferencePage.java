@@ -21,6 +21,20 @@ public final class ReferencePage {
                         <!-- Generated from the records in policy-model; a test rewrites it with -Dholdfast.regenerate=true. -->
 
                         `%s/%s`, namespaced, short name `dpp`. An absent field has its default; an unknown one is refused.
+
+                        This policy is for Cassandra with three copies of each row, in racks that are zones. [Policies for other databases](../how-to/databases) are ready to copy.
+
+                        ```yaml
+                        apiVersion: holdfast.dev/v1alpha1
+                        kind: DataPlacementPolicy
+                        metadata: {name: cassandra, namespace: db}
+                        spec:
+                          enforcement: Enforce
+                          selector: {matchLabels: {cassandra.datastax.com/datacenter: dc1}}
+                          roles:
+                          - replication: {by: Any, factor: 3, rack: {label: cassandra.datastax.com/rack}}
+                            survive: [{lose: {zone: 1}}, {lose: {node: 1}}]
+                        ```
                         """
                                 .formatted(DataPlacementPolicy.GROUP, DataPlacementPolicy.VERSION));
         section("spec", Shapes.of(PolicySpec.class), page);
