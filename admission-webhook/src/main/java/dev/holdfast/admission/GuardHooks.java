@@ -11,8 +11,8 @@ import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
-import dev.holdfast.view.OwnerState;
 import dev.holdfast.view.PodState;
+import dev.holdfast.view.StatefulSetState;
 import dev.holdfast.view.ViewState;
 import java.io.IOException;
 import java.time.InstantSource;
@@ -168,12 +168,16 @@ public final class GuardHooks {
 
     /** Says at once what the eviction of the members that are to stay away would hear. */
     private Answer park(AdmissionReview review, ClusterView view) throws IOException {
-        ObjectNode set = review.object();
+        ObjectNode statefulSet = review.object();
         String ordinals =
-                set.path("metadata").path("annotations").path(WellKnown.PARKED).asString("");
+                statefulSet
+                        .path("metadata")
+                        .path("annotations")
+                        .path(WellKnown.PARKED)
+                        .asString("");
         Optional<Role.Members> parked = Role.Members.of(ordinals);
         Verdict verdict = new Verdict.NotAsked();
-        if (!set.path("spec").path("podManagementPolicy").asString("").equals("Parallel")) {
+        if (!statefulSet.path("spec").path("podManagementPolicy").asString("").equals("Parallel")) {
             verdict =
                     cannotPark(
                             review.name()
@@ -198,7 +202,7 @@ public final class GuardHooks {
                 }
             }
         }
-        return answer(review, set, verdict, 403);
+        return answer(review, statefulSet, verdict, 403);
     }
 
     private static Verdict cannotPark(String why, String fix) {
@@ -207,10 +211,10 @@ public final class GuardHooks {
 
     private static List<PodState> running(
             ClusterView view, AdmissionReview review, Role.Members members) {
-        @Nullable OwnerState set = view.owner(review.namespace(), review.name());
-        return set == null
+        @Nullable StatefulSetState statefulSet = view.owner(review.namespace(), review.name());
+        return statefulSet == null
                 ? List.of()
-                : ScaleDown.leaving(view, set, 0).stream()
+                : ScaleDown.leaving(view, statefulSet, 0).stream()
                         .filter(pod -> !pod.isParked())
                         .filter(pod -> pod.ordinal().filter(members::contains).isPresent())
                         .toList();

@@ -6,9 +6,9 @@ import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
-import dev.holdfast.view.OwnerState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
+import dev.holdfast.view.StatefulSetState;
 import dev.holdfast.view.ViewState;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -99,7 +99,7 @@ public final class PodHook {
         }
         if (!policies.isEmpty() && !policies.getFirst().rolesOf(pod).isEmpty()) {
             prepared.join(policies.getFirst(), pod, member -> dataNodes(view, member));
-            if (OwnerState.parks(view, pod)) {
+            if (StatefulSetState.parks(view, pod)) {
                 prepared.park();
             }
         } else if (initializes(view, pod)) {

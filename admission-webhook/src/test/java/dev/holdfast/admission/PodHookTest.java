@@ -9,9 +9,9 @@ import dev.holdfast.policy.document.Documents;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
-import dev.holdfast.view.OwnerState;
 import dev.holdfast.view.PendingPolicy;
 import dev.holdfast.view.PodState;
+import dev.holdfast.view.StatefulSetState;
 import dev.holdfast.view.ViewState;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -76,13 +76,13 @@ final class PodHookTest {
         SmallCluster cluster = nodes().enforce(THREE);
         for (String parked : List.of("0", "1")) {
             cluster.put(
-                    new Change.OwnerPut(
-                            new OwnerState(
+                    new Change.StatefulSetPut(
+                            new StatefulSetState(
                                     "ns",
                                     "db",
                                     3,
                                     0,
-                                    PodState.pending("ns", OwnerState.POD),
+                                    PodState.pending("ns", StatefulSetState.POD),
                                     List.of(),
                                     Role.Members.of(parked))));
             Reviewed pod = db0(cluster.view());

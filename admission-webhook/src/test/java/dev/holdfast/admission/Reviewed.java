@@ -3,8 +3,8 @@ package dev.holdfast.admission;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.cluster.object.Fact;
 import dev.holdfast.cluster.object.ObjectReader;
+import dev.holdfast.cluster.object.ObservedObject;
 import dev.holdfast.cluster.storage.StorageReader;
 import dev.holdfast.policy.document.Documents;
 import dev.holdfast.view.ClusterView;
@@ -75,7 +75,7 @@ record Reviewed(Answer answer, JsonNode response, ObjectNode object) {
     }
 
     private static PodState read(Map<?, ?> pod) {
-        return ((Fact.OfPod) READER.read(pod).orElseThrow()).pod();
+        return ((ObservedObject.OfPod) READER.read(pod).orElseThrow()).pod();
     }
 
     private static final ObjectReader READER = new ObjectReader(new StorageReader(List.of()));

@@ -2,8 +2,8 @@ package dev.holdfast.benchmarks;
 
 import dev.holdfast.admission.Answer;
 import dev.holdfast.admission.PodHook;
-import dev.holdfast.cluster.object.Fact;
 import dev.holdfast.cluster.object.ObjectReader;
+import dev.holdfast.cluster.object.ObservedObject;
 import dev.holdfast.cluster.storage.StorageReader;
 import dev.holdfast.serving.Endpoint;
 import dev.holdfast.serving.Limits;
@@ -87,7 +87,7 @@ public final class AdmissionLatency {
         PodHook hook =
                 new PodHook(
                         () -> new ViewState.Ready(scene.view()),
-                        pod -> ((Fact.OfPod) reader.read(pod).orElseThrow()).pod(),
+                        pod -> ((ObservedObject.OfPod) reader.read(pod).orElseThrow()).pod(),
                         "holdfast-scheduler",
                         InstantSource.system());
         return List.of(

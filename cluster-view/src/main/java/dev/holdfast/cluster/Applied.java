@@ -1,10 +1,10 @@
 package dev.holdfast.cluster;
 
 import dev.holdfast.cluster.document.ObjectSink;
-import dev.holdfast.cluster.object.Fact;
 import dev.holdfast.cluster.object.MalformedObjectException;
 import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.cluster.object.ObjectReader;
+import dev.holdfast.cluster.object.ObservedObject;
 import dev.holdfast.cluster.storage.StorageReader;
 import dev.holdfast.policy.document.Problem;
 import dev.holdfast.view.Change;
@@ -75,15 +75,18 @@ public final class Applied implements ObjectSink {
         return placed;
     }
 
-    private static Optional<Change> change(Fact fact) {
+    private static Optional<Change> change(ObservedObject fact) {
         return switch (fact) {
-            case Fact.OfNode(var node) -> Optional.of(new Change.NodePut(node));
-            case Fact.OfPod(var pod) -> Optional.of(new Change.PodPut(pod));
-            case Fact.OfClaim(var claim) -> Optional.of(new Change.ClaimPut(claim));
-            case Fact.OfStorageClass(var it) -> Optional.of(new Change.StorageClassPut(it));
-            case Fact.OfOwner(var owner) -> Optional.of(new Change.OwnerPut(owner));
-            case Fact.OfPolicy(var policy) -> Optional.of(new Change.PolicyPut(policy));
-            case Fact.OfVolume _, Fact.OfStorage _, Fact.OfOther _ -> Optional.empty();
+            case ObservedObject.OfNode(var node) -> Optional.of(new Change.NodePut(node));
+            case ObservedObject.OfPod(var pod) -> Optional.of(new Change.PodPut(pod));
+            case ObservedObject.OfClaim(var claim) -> Optional.of(new Change.ClaimPut(claim));
+            case ObservedObject.OfStorageClass(var it) ->
+                    Optional.of(new Change.StorageClassPut(it));
+            case ObservedObject.OfStatefulSet(var owner) ->
+                    Optional.of(new Change.StatefulSetPut(owner));
+            case ObservedObject.OfPolicy(var policy) -> Optional.of(new Change.PolicyPut(policy));
+            case ObservedObject.OfVolume _, ObservedObject.OfStorage _, ObservedObject.OfOther _ ->
+                    Optional.empty();
         };
     }
 

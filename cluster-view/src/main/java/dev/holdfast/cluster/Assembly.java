@@ -1,8 +1,8 @@
 package dev.holdfast.cluster;
 
-import dev.holdfast.cluster.object.Fact;
 import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.cluster.object.ObjectReader;
+import dev.holdfast.cluster.object.ObservedObject;
 import dev.holdfast.cluster.object.StorageFact;
 import dev.holdfast.cluster.storage.CopyIndex;
 import dev.holdfast.cluster.storage.StorageProfile;
@@ -44,30 +44,30 @@ public final class Assembly {
     }
 
     /** Enters an object that was added or changed. */
-    public void put(ObjectId id, Fact fact) {
+    public void put(ObjectId id, ObservedObject fact) {
         switch (fact) {
-            case Fact.OfNode(var node) -> nodes.put(node);
-            case Fact.OfPod(var pod) -> {
+            case ObservedObject.OfNode(var node) -> nodes.put(node);
+            case ObservedObject.OfPod(var pod) -> {
                 if (!pod.equals(view.pod(pod.namespace(), pod.name()))) {
                     apply(new Change.PodPut(pod));
                 }
             }
-            case Fact.OfClaim(var claim) -> {
+            case ObservedObject.OfClaim(var claim) -> {
                 if (!claim.equals(view.claim(claim.namespace(), claim.name()))) {
                     apply(new Change.ClaimPut(claim));
                 }
             }
-            case Fact.OfStorageClass(var storageClass) -> {
+            case ObservedObject.OfStorageClass(var storageClass) -> {
                 if (!storageClass.equals(view.storageClass(storageClass.name()))) {
                     apply(new Change.StorageClassPut(storageClass));
                 }
             }
-            case Fact.OfOwner(var owner) -> {
+            case ObservedObject.OfStatefulSet(var owner) -> {
                 if (!owner.equals(view.owner(owner.namespace(), owner.name()))) {
-                    apply(new Change.OwnerPut(owner));
+                    apply(new Change.StatefulSetPut(owner));
                 }
             }
-            case Fact.OfPolicy(var policy) -> {
+            case ObservedObject.OfPolicy(var policy) -> {
                 var before = view.policy(policy.namespace(), policy.name());
                 if (before == null
                         || !policy.equals(before.policy())
@@ -75,9 +75,9 @@ public final class Assembly {
                     apply(new Change.PolicyPut(policy));
                 }
             }
-            case Fact.OfVolume(var volume) -> volumes.put(volume);
-            case Fact.OfStorage(var facts) -> put(Map.of(id, facts));
-            case Fact.OfOther _ -> {} // no rule reads it
+            case ObservedObject.OfVolume(var volume) -> volumes.put(volume);
+            case ObservedObject.OfStorage(var facts) -> put(Map.of(id, facts));
+            case ObservedObject.OfOther _ -> {} // no rule reads it
         }
     }
 
@@ -118,7 +118,7 @@ public final class Assembly {
             }
             case "StatefulSet.apps" -> {
                 if (view.owner(id.namespace(), id.name()) != null) {
-                    apply(new Change.OwnerGone(id.namespace(), id.name()));
+                    apply(new Change.StatefulSetGone(id.namespace(), id.name()));
                 }
             }
             case ObjectReader.POLICY -> {
@@ -139,7 +139,8 @@ public final class Assembly {
                 .forEach(p -> gone.add(new Change.PolicyGone(namespace, p.policy().name())));
         view.forEachPod(namespace, p -> gone.add(new Change.PodGone(namespace, p.name())));
         view.forEachClaim(namespace, c -> gone.add(new Change.ClaimGone(namespace, c.name())));
-        view.forEachOwner(namespace, o -> gone.add(new Change.OwnerGone(namespace, o.name())));
+        view.forEachStatefulSet(
+                namespace, o -> gone.add(new Change.StatefulSetGone(namespace, o.name())));
         gone.forEach(this::apply);
     }
 

@@ -2,10 +2,10 @@ package dev.holdfast.cluster;
 
 import dev.holdfast.cluster.document.ObjectSink;
 import dev.holdfast.cluster.document.Unread;
-import dev.holdfast.cluster.object.Fact;
 import dev.holdfast.cluster.object.MalformedObjectException;
 import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.cluster.object.ObjectReader;
+import dev.holdfast.cluster.object.ObservedObject;
 import dev.holdfast.cluster.storage.StorageProfile;
 import dev.holdfast.cluster.storage.StorageReader;
 import dev.holdfast.policy.DataPlacementPolicy;
@@ -65,11 +65,11 @@ final class DumpCollector implements ObjectSink {
             String namespace = id.namespace().isEmpty() ? "default" : id.namespace();
             enter(
                     new ObjectId(id.group(), id.kind(), namespace, id.name()),
-                    new Entry(new Fact.OfOther(object), version(object), file, line));
+                    new Entry(new ObservedObject.OfOther(object), version(object), file, line));
             return;
         }
         try {
-            Optional<Fact> fact = reader.read(object);
+            Optional<ObservedObject> fact = reader.read(object);
             if (fact.isPresent()) {
                 enter(id, new Entry(fact.get(), version(object), file, line));
             } else {
@@ -147,15 +147,15 @@ final class DumpCollector implements ObjectSink {
         List<DataPlacementPolicy> policies =
                 ordered.stream()
                         .map(entry -> entry.getValue().fact)
-                        .filter(Fact.OfPolicy.class::isInstance)
-                        .map(fact -> ((Fact.OfPolicy) fact).policy())
+                        .filter(ObservedObject.OfPolicy.class::isInstance)
+                        .map(fact -> ((ObservedObject.OfPolicy) fact).policy())
                         .toList();
         Assembly assembly = new Assembly(profiles, _ -> {});
         Map<ObjectId, Map<?, ?>> wanted = new TreeMap<>();
         for (Map.Entry<ObjectId, Entry> entry : ordered) {
-            Fact fact = entry.getValue().fact;
+            ObservedObject fact = entry.getValue().fact;
             assembly.put(entry.getKey(), fact);
-            if (fact instanceof Fact.OfOther(var object)) {
+            if (fact instanceof ObservedObject.OfOther(var object)) {
                 wanted.put(entry.getKey(), object);
             }
         }
@@ -181,7 +181,7 @@ final class DumpCollector implements ObjectSink {
                 newest.get());
     }
 
-    private record Entry(Fact fact, long version, String file, int line) {
+    private record Entry(ObservedObject fact, long version, String file, int line) {
         String place() {
             return file + ":" + line;
         }

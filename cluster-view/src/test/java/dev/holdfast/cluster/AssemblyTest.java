@@ -15,10 +15,10 @@ import dev.holdfast.view.Change;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.NodeState;
-import dev.holdfast.view.OwnerState;
 import dev.holdfast.view.PodNeeds;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.SchedulingConstraints;
+import dev.holdfast.view.StatefulSetState;
 import dev.holdfast.view.StorageClassState;
 import dev.holdfast.view.VolumeState.Copies;
 import dev.holdfast.view.VolumeState.Copy;
@@ -63,7 +63,7 @@ class AssemblyTest {
                   - metadata: {name: data, labels: {app: x}}
                 """);
 
-        OwnerState set = requireNonNull(assembly.view().owner("ns", "db"));
+        StatefulSetState set = requireNonNull(assembly.view().owner("ns", "db"));
         PodState pod = set.pod(1);
         assertThat(pod.name()).isEqualTo("db-1");
         assertThat(pod.labels()).isEqualTo(Map.of("app", "db", "tier", "data"));

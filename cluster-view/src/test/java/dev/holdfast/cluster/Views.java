@@ -37,7 +37,7 @@ public final class Views {
         for (String namespace : namespaces) {
             view.forEachPod(namespace, pod -> content.put("pod " + pod.key(), pod));
             view.forEachClaim(namespace, claim -> content.put("claim " + claim.key(), claim));
-            view.forEachOwner(
+            view.forEachStatefulSet(
                     namespace,
                     owner -> content.put("owner " + namespace + "/" + owner.name(), owner));
         }

@@ -2,7 +2,7 @@ package dev.holdfast.dryrun;
 
 import dev.holdfast.dryrun.PlacementReview.GoalChange;
 import dev.holdfast.dryrun.PlacementReview.Outcome;
-import dev.holdfast.dryrun.preset.EmptySets;
+import dev.holdfast.dryrun.preset.EmptyStatefulSets;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.policy.Replication;
 import dev.holdfast.status.Survival;
@@ -79,7 +79,7 @@ final class Goals {
             for (int role = 0; role < policy.roles().size(); role++) {
                 RoleMembers members = policy.roles().get(role);
                 if (policies.contains(policy.policy().key())
-                        && EmptySets.isInUse(view, policy, role)) {
+                        && EmptyStatefulSets.isInUse(view, policy, role)) {
                     for (GoalReport goal : Survival.goals(view, policy, role)) {
                         outcomes.put(
                                 new Key(

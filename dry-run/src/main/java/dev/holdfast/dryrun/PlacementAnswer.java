@@ -5,7 +5,7 @@ import dev.holdfast.dryrun.PlacementReview.Move;
 import dev.holdfast.dryrun.PlacementReview.Result;
 import dev.holdfast.dryrun.PlacementReview.Spec;
 import dev.holdfast.dryrun.preset.Databases;
-import dev.holdfast.dryrun.preset.EmptySets;
+import dev.holdfast.dryrun.preset.EmptyStatefulSets;
 import dev.holdfast.dryrun.whatif.WhatIf;
 import dev.holdfast.eviction.Eviction;
 import dev.holdfast.eviction.ScaleDown;
@@ -14,9 +14,9 @@ import dev.holdfast.reason.Reason;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
-import dev.holdfast.view.OwnerState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
+import dev.holdfast.view.StatefulSetState;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -76,30 +76,38 @@ final class PlacementAnswer {
     /** With the pods that the StatefulSets are to have. */
     private ClusterView scaled(ClusterView view, Scope scope) {
         ClusterView scaled = view;
-        for (OwnerState set : scope.sets()) {
-            List<PodState> leaving = ScaleDown.leaving(scaled, set, set.replicas());
+        for (StatefulSetState statefulSet : scope.statefulSets()) {
+            List<PodState> leaving = ScaleDown.leaving(scaled, statefulSet, statefulSet.replicas());
             if (!leaving.isEmpty()) {
                 leaving.sort(IN_TURN);
                 leaving.forEach(pod -> members.put(pod.key(), gone(pod)));
                 ClusterView judged = situation.databases(view).view();
                 refuse(
                         "fewer replicas",
-                        ScaleDown.of(judged, set, set.replicas(), leaving, situation.now()));
+                        ScaleDown.of(
+                                judged,
+                                statefulSet,
+                                statefulSet.replicas(),
+                                leaving,
+                                situation.now()));
             }
-            scaled = WhatIf.scaled(restarted(scaled, set), set, set.replicas());
+            scaled =
+                    WhatIf.scaled(
+                            restarted(scaled, statefulSet), statefulSet, statefulSet.replicas());
         }
         return scaled;
     }
 
     /** A new template makes every pod anew, and it has to find a node by it. */
-    private ClusterView restarted(ClusterView view, OwnerState set) {
-        @Nullable OwnerState now = situation.view().owner(set.namespace(), set.name());
-        if (now == null || now.template().equals(set.template())) {
+    private ClusterView restarted(ClusterView view, StatefulSetState statefulSet) {
+        @Nullable StatefulSetState now =
+                situation.view().owner(statefulSet.namespace(), statefulSet.name());
+        if (now == null || now.template().equals(statefulSet.template())) {
             return view;
         }
         ClusterView restarted = view;
-        for (int i = 0; i < set.replicas(); i++) {
-            PodState pod = set.pod(i);
+        for (int i = 0; i < statefulSet.replicas(); i++) {
+            PodState pod = statefulSet.pod(i);
             if (view.pod(pod.namespace(), pod.name()) != null) {
                 restarted = restarted.apply(new Change.PodPut(pod));
             }
@@ -137,10 +145,10 @@ final class PlacementAnswer {
         Set<String> open = new TreeSet<>();
         List<PodState> pods = new ArrayList<>();
         view.forEachPod(pods::add);
-        for (OwnerState set : EmptySets.of(view)) {
-            pods.add(set.pod(0));
+        for (StatefulSetState statefulSet : EmptyStatefulSets.of(view)) {
+            pods.add(statefulSet.pod(0));
             if (!scope.lost().isEmpty()) {
-                doubt(databases, scope, set.pod(0));
+                doubt(databases, scope, statefulSet.pod(0));
             }
         }
         for (PodState pod : pods) {
@@ -159,7 +167,7 @@ final class PlacementAnswer {
                 }
             }
         }
-        if (!scope.sets().isEmpty() && pods.stream().noneMatch(scope::has)) {
+        if (!scope.statefulSets().isEmpty() && pods.stream().noneMatch(scope::has)) {
             findings.add(
                     false,
                     scope.who() + " has no member to judge with 0 replicas",

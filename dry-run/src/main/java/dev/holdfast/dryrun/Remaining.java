@@ -1,6 +1,6 @@
 package dev.holdfast.dryrun;
 
-import dev.holdfast.dryrun.preset.EmptySets;
+import dev.holdfast.dryrun.preset.EmptyStatefulSets;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.policy.Goal;
@@ -61,7 +61,10 @@ enum Remaining {
             if (policies.contains(policy.policy().key())) {
                 left.put(
                         policy.policy().key(),
-                        after.of(asked, policy, role -> EmptySets.isInUse(asked, policy, role)));
+                        after.of(
+                                asked,
+                                policy,
+                                role -> EmptyStatefulSets.isInUse(asked, policy, role)));
             }
         }
         return left;

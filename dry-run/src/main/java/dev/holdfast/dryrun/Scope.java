@@ -8,8 +8,8 @@ import dev.holdfast.policy.document.Problem;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
-import dev.holdfast.view.OwnerState;
 import dev.holdfast.view.PodState;
+import dev.holdfast.view.StatefulSetState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,12 +20,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a {@link PlacementReview} is about.
  *
- * @param sets the StatefulSets, with the replicas that they are to have
+ * @param statefulSets the StatefulSets, with the replicas that they are to have
  * @param owners what controls the pods, {@code namespace/name}; empty: all databases are asked
  *     about
  */
 record Scope(
-        List<OwnerState> sets, Set<String> owners, List<NodeState> drained, List<NodeState> lost) {
+        List<StatefulSetState> statefulSets,
+        Set<String> owners,
+        List<NodeState> drained,
+        List<NodeState> lost) {
     private static final int NAMED = 10;
 
     /**
@@ -41,14 +44,15 @@ record Scope(
             List<Change> applied,
             Spec spec,
             List<Problem> problems) {
-        List<OwnerState> sets = new ArrayList<>();
+        List<StatefulSetState> statefulSets = new ArrayList<>();
         Set<String> owners = new TreeSet<>();
         if (spec.subject().isPresent()) {
             Subject subject = spec.subject().get();
             owners.add(subject.toString());
-            @Nullable OwnerState set = view.owner(subject.namespace(), subject.name());
-            if (set != null) {
-                sets.add(set);
+            @Nullable StatefulSetState statefulSet =
+                    view.owner(subject.namespace(), subject.name());
+            if (statefulSet != null) {
+                statefulSets.add(statefulSet);
             } else if (!hasPods(view, subject)) {
                 problems.add(
                         new Problem(
@@ -59,14 +63,14 @@ record Scope(
             }
         } else {
             for (Change change : applied) {
-                if (change instanceof Change.OwnerPut(OwnerState set)) {
-                    sets.add(set);
-                    owners.add(set.key());
+                if (change instanceof Change.StatefulSetPut(StatefulSetState statefulSet)) {
+                    statefulSets.add(statefulSet);
+                    owners.add(statefulSet.key());
                 }
             }
         }
-        List<OwnerState> wanted = scaled(sets, spec.replicas(), problems);
-        long pods = wanted.stream().mapToLong(OwnerState::replicas).sum();
+        List<StatefulSetState> wanted = scaled(statefulSets, spec.replicas(), problems);
+        long pods = wanted.stream().mapToLong(StatefulSetState::replicas).sum();
         if (pods > PlacementReview.MOST_PODS) {
             problems.add(
                     new Problem(
@@ -92,14 +96,18 @@ record Scope(
         return pod.namespace() + "/" + pod.owner().map(PodState.Owner::name).orElse("");
     }
 
-    private static List<OwnerState> scaled(
-            List<OwnerState> sets, Optional<Integer> replicas, List<Problem> problems) {
-        if (replicas.isPresent() && sets.size() != 1 && problems.isEmpty()) {
+    private static List<StatefulSetState> scaled(
+            List<StatefulSetState> statefulSets,
+            Optional<Integer> replicas,
+            List<Problem> problems) {
+        if (replicas.isPresent() && statefulSets.size() != 1 && problems.isEmpty()) {
             problems.add(new Problem("spec.replicas", "needs one StatefulSet as the subject"));
         }
         return replicas.isEmpty()
-                ? sets
-                : sets.stream().map(set -> set.withReplicas(replicas.get())).toList();
+                ? statefulSets
+                : statefulSets.stream()
+                        .map(statefulSet -> statefulSet.withReplicas(replicas.get()))
+                        .toList();
     }
 
     private static List<NodeState> lost(

@@ -1,6 +1,6 @@
 package dev.holdfast.dryrun;
 
-import dev.holdfast.dryrun.preset.EmptySets;
+import dev.holdfast.dryrun.preset.EmptyStatefulSets;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.policy.check.Finding;
@@ -58,7 +58,7 @@ final class SelectedPods {
         }
         boolean awaited =
                 IntStream.range(0, members.roles().size())
-                        .anyMatch(role -> EmptySets.isInUse(view, members, role));
+                        .anyMatch(role -> EmptyStatefulSets.isInUse(view, members, role));
         String hint =
                 elsewhere.isEmpty()
                         ? "pods there have " + String.join(", ", mostLikely(labels))

@@ -15,9 +15,9 @@ import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.NodeState;
-import dev.holdfast.view.OwnerState;
 import dev.holdfast.view.PodNeeds;
 import dev.holdfast.view.PodState;
+import dev.holdfast.view.StatefulSetState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -233,16 +233,18 @@ final class PlacementReviewTest extends Planned {
     void volumeThatIsMadeBeforeThePodHasANodeLeavesItOpen() {
         cluster.storageClass("early", true, "a", "b", "c");
         PodState template =
-                PodState.pending("db", OwnerState.POD)
+                PodState.pending("db", StatefulSetState.POD)
                         .with(pod -> {
                             pod.labels = DB;
                             pod.claims =
-                                    List.of(new PodState.Mount("data", "data-" + OwnerState.POD));
+                                    List.of(
+                                            new PodState.Mount(
+                                                    "data", "data-" + StatefulSetState.POD));
                         });
         ClaimState claim =
                 new ClaimState(
                         "db",
-                        "data-" + OwnerState.POD,
+                        "data-" + StatefulSetState.POD,
                         DB,
                         Optional.empty(),
                         Optional.of("early"),
@@ -251,8 +253,8 @@ final class PlacementReviewTest extends Planned {
         Status status =
                 answer(
                         NOTHING,
-                        new Change.OwnerPut(
-                                new OwnerState(
+                        new Change.StatefulSetPut(
+                                new StatefulSetState(
                                         "db",
                                         "db",
                                         3,

@@ -13,9 +13,9 @@ import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.NodeState;
-import dev.holdfast.view.OwnerState;
 import dev.holdfast.view.PodNeeds;
 import dev.holdfast.view.PodState;
+import dev.holdfast.view.StatefulSetState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -74,13 +74,14 @@ abstract class Planned {
 
     static Change set(String name, Map<String, String> labels, int replicas, PodNeeds needs) {
         PodState template =
-                PodState.pending("db", OwnerState.POD)
+                PodState.pending("db", StatefulSetState.POD)
                         .with(pod -> {
                             pod.labels = labels;
                             pod.needs = needs;
                         });
-        return new Change.OwnerPut(
-                new OwnerState("db", name, replicas, 0, template, List.of(), Optional.empty()));
+        return new Change.StatefulSetPut(
+                new StatefulSetState(
+                        "db", name, replicas, 0, template, List.of(), Optional.empty()));
     }
 
     static Spec spec(Optional<Integer> replicas, List<String> drain, List<String> lose) {

@@ -10,9 +10,9 @@ import dev.holdfast.status.Survival.GoalReport;
 import dev.holdfast.status.Survival.RoleReport;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
-import dev.holdfast.view.OwnerState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
+import dev.holdfast.view.StatefulSetState;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -32,14 +32,15 @@ public final class ScaleDown {
     private ScaleDown() {}
 
     /** The pods that a StatefulSet loses with so many replicas, in no order. */
-    public static List<PodState> leaving(ClusterView view, OwnerState set, int replicas) {
-        PodState.Owner owner = new PodState.Owner("StatefulSet", set.name());
+    public static List<PodState> leaving(
+            ClusterView view, StatefulSetState statefulSet, int replicas) {
+        PodState.Owner owner = new PodState.Owner("StatefulSet", statefulSet.name());
         List<PodState> leaving = new ArrayList<>();
         view.forEachPod(
-                set.namespace(),
+                statefulSet.namespace(),
                 pod -> {
                     if (pod.owner().filter(owner::equals).isPresent()
-                            && pod.ordinal().orElse(0) >= set.firstOrdinal() + replicas) {
+                            && pod.ordinal().orElse(0) >= statefulSet.firstOrdinal() + replicas) {
                         leaving.add(pod);
                     }
                 });
@@ -52,13 +53,17 @@ public final class ScaleDown {
      * @param leaving members of policies
      */
     public static Answer of(
-            ClusterView view, OwnerState set, int replicas, List<PodState> leaving, Instant now) {
-        Answer answer = judge(view, set, replicas, leaving, now);
+            ClusterView view,
+            StatefulSetState statefulSet,
+            int replicas,
+            List<PodState> leaving,
+            Instant now) {
+        Answer answer = judge(view, statefulSet, replicas, leaving, now);
         if (answer.allowed()) {
             return answer;
         }
         String fix =
-                other(view, set, now)
+                other(view, statefulSet, now)
                         .map(other -> "StatefulSet " + other + " can lose a replica instead")
                         .orElse(
                                 "keep more replicas, or take away one at a time after its data was moved to others");
@@ -70,28 +75,31 @@ public final class ScaleDown {
     }
 
     /** Another StatefulSet of the same policy whose last member may go. */
-    private static Optional<String> other(ClusterView view, OwnerState set, Instant now) {
-        List<OwnerState> others = new ArrayList<>();
-        view.forEachOwner(
-                set.namespace(),
+    private static Optional<String> other(
+            ClusterView view, StatefulSetState statefulSet, Instant now) {
+        List<StatefulSetState> others = new ArrayList<>();
+        view.forEachStatefulSet(
+                statefulSet.namespace(),
                 owner -> {
-                    if (!owner.name().equals(set.name()) && haveOnePolicy(view, set, owner)) {
+                    if (!owner.name().equals(statefulSet.name())
+                            && haveOnePolicy(view, statefulSet, owner)) {
                         others.add(owner);
                     }
                 });
         return others.stream()
-                .sorted(Comparator.comparing(OwnerState::name))
+                .sorted(Comparator.comparing(StatefulSetState::name))
                 .limit(MOST_OTHERS)
                 .filter(other -> {
                     List<PodState> last = leaving(view, other, other.replicas() - 1);
                     return !last.isEmpty()
                             && judge(view, other, other.replicas() - 1, last, now).allowed();
                 })
-                .map(OwnerState::name)
+                .map(StatefulSetState::name)
                 .findFirst();
     }
 
-    private static boolean haveOnePolicy(ClusterView view, OwnerState one, OwnerState other) {
+    private static boolean haveOnePolicy(
+            ClusterView view, StatefulSetState one, StatefulSetState other) {
         return view.policies(one.namespace()).stream()
                 .map(policy -> policy.policy().spec().selector())
                 .anyMatch(selector ->
@@ -100,7 +108,11 @@ public final class ScaleDown {
     }
 
     private static Answer judge(
-            ClusterView view, OwnerState set, int replicas, List<PodState> leaving, Instant now) {
+            ClusterView view,
+            StatefulSetState statefulSet,
+            int replicas,
+            List<PodState> leaving,
+            Instant now) {
         Answer atOnce = Eviction.together(view, leaving, now, GroupEviction.Back.NEVER);
         if (!atOnce.allowed()) {
             return atOnce;
@@ -110,15 +122,16 @@ public final class ScaleDown {
         for (String warning : atOnce.warnings()) {
             findings.refused(ReasonCode.SCALE_DOWN, warning + ", which it never will");
         }
-        ClusterView after = without(view, set, replicas, leaving);
+        ClusterView after = without(view, statefulSet, replicas, leaving);
         // One that is down for a moment is no reason why the others should do without it.
         ClusterView before = view;
         for (PodState pod : leaving) {
             PodState up = pod.node().map(pod::runningOn).orElse(pod);
             before = before.apply(new Change.PodPut(up.with(fields -> fields.terminating = false)));
         }
-        for (PolicyMembers policy : before.policies(set.namespace())) {
-            @Nullable PolicyMembers then = after.policy(set.namespace(), policy.policy().name());
+        for (PolicyMembers policy : before.policies(statefulSet.namespace())) {
+            @Nullable PolicyMembers then =
+                    after.policy(statefulSet.namespace(), policy.policy().name());
             for (int role = 0; then != null && role < policy.roles().size(); role++) {
                 int index = role;
                 if (leaving.stream().anyMatch(pod -> policy.rolesOf(pod).contains(index))) {
@@ -135,8 +148,9 @@ public final class ScaleDown {
 
     /** The cluster after these pods are gone for good, with their claims. */
     public static ClusterView without(
-            ClusterView view, OwnerState set, int replicas, List<PodState> leaving) {
-        ClusterView after = view.apply(new Change.OwnerPut(set.withReplicas(replicas)));
+            ClusterView view, StatefulSetState statefulSet, int replicas, List<PodState> leaving) {
+        ClusterView after =
+                view.apply(new Change.StatefulSetPut(statefulSet.withReplicas(replicas)));
         for (PodState pod : leaving) {
             after = after.apply(new Change.PodGone(pod.namespace(), pod.name()));
             for (PodState.Mount mount : pod.claims()) {

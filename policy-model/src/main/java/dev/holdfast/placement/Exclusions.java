@@ -1,6 +1,6 @@
 package dev.holdfast.placement;
 
-import dev.holdfast.quorum.Restarts;
+import dev.holdfast.quorum.Failover;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.replica.Nodes;
 import dev.holdfast.view.ClusterView;
@@ -110,7 +110,7 @@ final class Exclusions {
             return number(reason);
         }
         for (RoleValue value : roles) {
-            for (Restarts.Cap cap : value.role().caps()) {
+            for (Failover.Cap cap : value.role().caps()) {
                 if (value.inSameValue(cap.domain(), node) >= cap.max()) {
                     return number(ReasonCode.SPREAD);
                 }

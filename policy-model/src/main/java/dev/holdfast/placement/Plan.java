@@ -16,20 +16,20 @@ import org.jspecify.annotations.Nullable;
  * all nodes, with those before it counted as placed.
  */
 public final class Plan {
-    private final Room room;
+    private final FreeResources room;
     private final Map<String, String> nodes = new LinkedHashMap<>();
     private ClusterView view;
 
     private final Instant now;
 
-    private Plan(ClusterView view, Room room, Instant now) {
+    private Plan(ClusterView view, FreeResources room, Instant now) {
         this.view = view;
         this.room = room;
         this.now = now;
     }
 
     /** What the rules do not know about nodes: what pods ask for, and what is left of it. */
-    public interface Room {
+    public interface FreeResources {
         /** Whether the pod could start on the node now, without anybody being preempted for it. */
         boolean fits(PodState pod, NodeState node);
 
@@ -53,7 +53,7 @@ public final class Plan {
             ClusterView view,
             List<PodState> pods,
             Map<String, String> kept,
-            Room room,
+            FreeResources room,
             Instant now) {
         Plan plan = new Plan(withoutNominations(view, pods), room, now);
         for (PodState pod : pods) {

@@ -35,7 +35,7 @@ final class PolicyPlacement {
     private final VolumeRules volumes;
     private final Exclusions exclusions;
 
-    private final AlikeNodes alike;
+    private final InterchangeableNodes alike;
 
     private final Kind[] kinds;
 
@@ -89,7 +89,7 @@ final class PolicyPlacement {
         RoleContext first = roles.getFirst().role();
         this.volumes = new VolumeRules(first, pod, lost);
         this.exclusions = new Exclusions(view, roles, nodes, lost, volumes, pod);
-        this.alike = new AlikeNodes(classes, roles, pod);
+        this.alike = new InterchangeableNodes(classes, roles, pod);
         this.exceptions = exclusions.exceptions();
         alike.occupied().forEach(exceptions::set);
         this.kinds = new Kind[alike.count()];

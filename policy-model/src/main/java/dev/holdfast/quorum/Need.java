@@ -17,7 +17,7 @@ public record Need(int[] sites, int count) {
         return new Need(new int[] {site}, 1);
     }
 
-    boolean met(Lost lost) {
+    boolean met(Outage lost) {
         int left = 0;
         for (int site : sites) {
             if (!lost.has(site) && ++left == count) {
@@ -27,7 +27,7 @@ public record Need(int[] sites, int count) {
         return count == 0;
     }
 
-    static boolean allMet(Need[] needs, Lost lost) {
+    static boolean allMet(Need[] needs, Outage lost) {
         for (Need need : needs) {
             if (!need.met(lost)) {
                 return false;

@@ -23,7 +23,7 @@ public final class ReplicaGroup {
     private final int external;
     private final int absent;
     private final QuorumNeeds needs;
-    private final Restarts restarts;
+    private final Failover restarts;
     private final Assume assume;
     private final boolean alike;
     private final List<WorstFailure> found = new ArrayList<>();
@@ -44,7 +44,7 @@ public final class ReplicaGroup {
             int external,
             int absent,
             QuorumNeeds needs,
-            List<Restarts.Cap> caps,
+            List<Failover.Cap> caps,
             Assume assume) {
         this.sites = sites;
         this.units = units.toArray(Unit[]::new);
@@ -53,7 +53,7 @@ public final class ReplicaGroup {
         this.absent = absent;
         this.needs = needs;
         // At best a member that is up may be down, and leave its place to one that counts more.
-        this.restarts = new Restarts(sites, assume == Assume.BEST ? List.of() : caps);
+        this.restarts = new Failover(sites, assume == Assume.BEST ? List.of() : caps);
         this.assume = assume;
         this.dependents = new @Nullable Dependents[2 * sites.domains()];
         boolean same = true;
@@ -143,7 +143,7 @@ public final class ReplicaGroup {
                 for (Spare spare : spares) {
                     WorstFailure worst = worst(lose, spare.measure, question.failover);
                     if (worst.least() > spare.units) {
-                        Lost lost = worst.lost();
+                        Outage lost = worst.lost();
                         return Optional.of(
                                 new Breaking(lost.losses(), lostOperations(lost, question)));
                     }
@@ -168,7 +168,7 @@ public final class ReplicaGroup {
         return all;
     }
 
-    private List<Operation> lostOperations(Lost lost, Question question) {
+    private List<Operation> lostOperations(Outage lost, Question question) {
         List<Operation> operations = new ArrayList<>();
         for (Operation operation : question.keep) {
             for (Spare spare : spares(List.of(operation))) {
@@ -234,12 +234,12 @@ public final class ReplicaGroup {
     }
 
     /** The loss of the worst choice of members. */
-    int loss(Lost lost, Measure measure, boolean failover) {
+    int loss(Outage lost, Measure measure, boolean failover) {
         return choice.worst(down(lost, measure, failover));
     }
 
     /** How many units are down, by rack. */
-    private int[] down(Lost lost, Measure measure, boolean failover) {
+    private int[] down(Outage lost, Measure measure, boolean failover) {
         work += units.length;
         int[] down = new int[choice.racks() + 1];
         boolean joint = isJoint(measure, failover);
@@ -258,7 +258,7 @@ public final class ReplicaGroup {
         return failover && measure != Measure.COPIES && restarts.limited();
     }
 
-    private static boolean isThere(Unit unit, Lost lost, Measure measure, boolean failover) {
+    private static boolean isThere(Unit unit, Outage lost, Measure measure, boolean failover) {
         return measure == Measure.COPIES
                 ? unit.lives(lost)
                 : unit.isUp(lost) || (failover && unit.canRestart(lost));
@@ -268,7 +268,7 @@ public final class ReplicaGroup {
     record Harm(int value, int units) {}
 
     /** The loss with one more value of a domain lost. Not where it {@link #isJoint}. */
-    List<Harm> losses(Lost lost, int domain, Measure measure, boolean failover) {
+    List<Harm> losses(Outage lost, int domain, Measure measure, boolean failover) {
         return byValue(
                 domain,
                 measure,
@@ -339,20 +339,20 @@ public final class ReplicaGroup {
 
     /** Whether every member is up. */
     public boolean allServe() {
-        Lost nothing = Lost.of(sites);
+        Outage nothing = Outage.of(sites);
         return Arrays.stream(units).allMatch(unit -> unit.isUp(nothing));
     }
 
     /** Whether every member can run elsewhere when the sites where they run are lost. */
     public boolean allRestart() {
         int node = sites.domains() - 1;
-        Lost lost = Lost.of(sites).with(node, Sites.ANY);
+        Outage lost = Outage.of(sites).with(node, Sites.ANY);
         for (Unit unit : units) {
             if (unit.runsAt() >= 0) {
                 lost = lost.with(node, sites.valueOf(node, unit.runsAt()));
             }
         }
-        Lost all = lost;
+        Outage all = lost;
         return Arrays.stream(units).allMatch(unit -> unit.canRestart(all));
     }
 
@@ -378,7 +378,7 @@ public final class ReplicaGroup {
     public double[] exposure() {
         if (choice.size() < Choice.ANY_NUMBER) {
             int spare = spares(List.of(Operation.Read, Operation.Write)).getFirst().units;
-            return Shares.of(choice, down(Lost.of(sites), Measure.VOTES, false), spare);
+            return Shares.of(choice, down(Outage.of(sites), Measure.VOTES, false), spare);
         }
         int margin = margin(Question.now(sites.domains(), Operation.Read, Operation.Write));
         return new double[] {margin < 0 ? 1 : 0, margin == 0 ? 1 : 0, margin > 0 ? 1 : 0};

@@ -32,16 +32,16 @@ public record Unit(
         return new Unit(votes, data, rack, site, new int[0], there, there);
     }
 
-    boolean isUp(Lost lost) {
+    boolean isUp(Outage lost) {
         return runsAt >= 0 && !lost.has(runsAt) && Need.allMet(serving, lost);
     }
 
     /** Whether it can restart on some site that is left. */
-    boolean canRestart(Lost lost) {
+    boolean canRestart(Outage lost) {
         return new Need(mayRunAt, 1).met(lost) && Need.allMet(serving, lost);
     }
 
-    boolean lives(Lost lost) {
+    boolean lives(Outage lost) {
         return Need.allMet(living, lost);
     }
 

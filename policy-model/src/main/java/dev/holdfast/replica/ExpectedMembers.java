@@ -4,10 +4,10 @@ import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.policy.Replication;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
-import dev.holdfast.view.OwnerState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.RoleMembers;
+import dev.holdfast.view.StatefulSetState;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -50,7 +50,7 @@ public final class ExpectedMembers {
         }
         ExpectedMembers expected = new ExpectedMembers(policy, role);
         String namespace = policy.policy().namespace();
-        view.forEachOwner(namespace, expected::addReplicas);
+        view.forEachStatefulSet(namespace, expected::addReplicas);
         List<ClaimState> idle = new ArrayList<>();
         view.forEachIdleClaim(namespace, idle::add);
         idle.removeIf(claim -> !policy.policy().spec().selector().matches(claim.labels()));
@@ -62,7 +62,7 @@ public final class ExpectedMembers {
         return expected.missing.values();
     }
 
-    private void addReplicas(OwnerState owner) {
+    private void addReplicas(StatefulSetState owner) {
         if (!policy.policy().spec().selector().matches(owner.templateLabels())) {
             return;
         }

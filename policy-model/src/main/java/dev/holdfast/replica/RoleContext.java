@@ -4,8 +4,8 @@ import dev.holdfast.policy.Domain;
 import dev.holdfast.policy.Goal;
 import dev.holdfast.policy.Role;
 import dev.holdfast.policy.Spread;
+import dev.holdfast.quorum.Failover;
 import dev.holdfast.quorum.ReplicaGroup;
-import dev.holdfast.quorum.Restarts;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
@@ -39,7 +39,7 @@ public final class RoleContext {
     private final IntPredicate alive;
     private final boolean placing;
     private final int mostNodesLost;
-    private final List<Restarts.Cap> caps = new ArrayList<>();
+    private final List<Failover.Cap> caps = new ArrayList<>();
     private final boolean failover;
     private final Map<Object, Reach> reached = new HashMap<>();
     private final IdentityHashMap<Goal, ReplicaGroup.Question> questions = new IdentityHashMap<>(4);
@@ -60,7 +60,7 @@ public final class RoleContext {
         for (Spread spread : role().spread()) {
             int domain = domain(spread.domain()).orElse(-1);
             if (spread.mode() == Spread.Mode.Required && domain >= 0) {
-                caps.add(new Restarts.Cap(domain, spread.max()));
+                caps.add(new Failover.Cap(domain, spread.max()));
                 // Restarted members fill nodes where only so many may be on one.
                 fill |= domain == topology.labelled();
             }
@@ -125,7 +125,7 @@ public final class RoleContext {
     /**
      * The Required spreads: the index of a domain, and how many members one of its values holds.
      */
-    public List<Restarts.Cap> caps() {
+    public List<Failover.Cap> caps() {
         return caps;
     }
 

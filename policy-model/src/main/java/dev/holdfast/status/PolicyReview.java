@@ -133,7 +133,7 @@ public final class PolicyReview {
         for (int i = 0; i < policy.roles().size(); i++) {
             Set<Owner> found = new TreeSet<>(comparing(Owner::kind).thenComparing(Owner::name));
             Role role = policy.roles().get(i).role();
-            view.forEachOwner(
+            view.forEachStatefulSet(
                     policy.policy().namespace(),
                     owner -> {
                         if (selects(policy, role, owner.templateLabels())) {

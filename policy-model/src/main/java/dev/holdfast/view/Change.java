@@ -35,10 +35,10 @@ public sealed interface Change {
     record StorageClassGone(String name) implements Change {}
 
     /** A StatefulSet was added or changed. */
-    record OwnerPut(OwnerState owner) implements Change {}
+    record StatefulSetPut(StatefulSetState owner) implements Change {}
 
     /** A StatefulSet is gone. */
-    record OwnerGone(String namespace, String name) implements Change {}
+    record StatefulSetGone(String namespace, String name) implements Change {}
 
     /** A policy was added or changed; it is not pending any more. */
     record PolicyPut(DataPlacementPolicy policy) implements Change {}

@@ -118,7 +118,7 @@ public final class ClusterView {
     }
 
     /** A StatefulSet, or null. */
-    public @Nullable OwnerState owner(String namespace, String name) {
+    public @Nullable StatefulSetState owner(String namespace, String name) {
         return parts.owners.get(namespace, name);
     }
 
@@ -144,12 +144,12 @@ public final class ClusterView {
     }
 
     /** Every StatefulSet of a namespace, in no order. */
-    public void forEachOwner(String namespace, Consumer<OwnerState> consumer) {
+    public void forEachStatefulSet(String namespace, Consumer<StatefulSetState> consumer) {
         parts.owners.valuesOf(namespace).forEach(consumer);
     }
 
     /** Every StatefulSet of every namespace, in no order. */
-    public void forEachOwner(Consumer<OwnerState> consumer) {
+    public void forEachStatefulSet(Consumer<StatefulSetState> consumer) {
         parts.owners.forEach(consumer);
     }
 

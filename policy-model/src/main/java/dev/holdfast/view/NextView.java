@@ -10,7 +10,7 @@ final class NextView {
     Grouped<ClaimState> claims = Grouped.empty();
     PersistentMap<String, VolumeState> volumes = PersistentMap.empty();
     PersistentMap<String, StorageClassState> storageClasses = PersistentMap.empty();
-    Grouped<OwnerState> owners = Grouped.empty();
+    Grouped<StatefulSetState> owners = Grouped.empty();
     Grouped<PolicyMembers> policies = Grouped.empty();
     Grouped<PendingPolicy> pending = Grouped.empty();
 
@@ -54,9 +54,9 @@ final class NextView {
                     storageClasses = storageClasses.with(it.name(), it);
             case Change.StorageClassGone(String name) ->
                     storageClasses = storageClasses.without(name);
-            case Change.OwnerPut(OwnerState owner) ->
+            case Change.StatefulSetPut(StatefulSetState owner) ->
                     owners = owners.with(owner.namespace(), owner.name(), owner);
-            case Change.OwnerGone(String namespace, String name) ->
+            case Change.StatefulSetGone(String namespace, String name) ->
                     owners = owners.without(namespace, name);
             case Change.PolicyPut(DataPlacementPolicy policy) -> put(policy);
             case Change.PolicyPending(PendingPolicy policy) ->

@@ -8,8 +8,8 @@ import dev.holdfast.policy.Amount;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.ClusterView;
-import dev.holdfast.view.OwnerState;
 import dev.holdfast.view.PodState;
+import dev.holdfast.view.StatefulSetState;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -29,7 +29,7 @@ class ScaleDownTest {
 
     private static List<String> refusal(SmallCluster cluster, int replicas) {
         ClusterView view = cluster.view();
-        OwnerState set = requireNonNull(view.owner("ns", "db"));
+        StatefulSetState set = requireNonNull(view.owner("ns", "db"));
         return ScaleDown.of(view, set, replicas, ScaleDown.leaving(view, set, replicas), NOW)
                 .reasons()
                 .stream()
@@ -101,7 +101,7 @@ class ScaleDownTest {
                                             Optional.of(new PodState.Owner("StatefulSet", set)));
         }
         ClusterView view = racks.view();
-        OwnerState set = requireNonNull(view.owner("ns", "db"));
+        StatefulSetState set = requireNonNull(view.owner("ns", "db"));
 
         assertThat(ScaleDown.of(view, set, 0, ScaleDown.leaving(view, set, 0), NOW).reasons())
                 .isNotEmpty()

@@ -7,9 +7,9 @@ import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.NodeState;
-import dev.holdfast.view.OwnerState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.SchedulingConstraints;
+import dev.holdfast.view.StatefulSetState;
 import dev.holdfast.view.VolumeState;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +40,7 @@ final class CaseCluster {
                 case "Pod" -> changes.add(new Change.PodPut(pod(object)));
                 case "PersistentVolumeClaim" -> changes.add(new Change.ClaimPut(claim(object)));
                 case "PersistentVolume" -> changes.add(new Change.VolumePut(volume(object)));
-                case "StatefulSet" -> changes.add(new Change.OwnerPut(owner(object)));
+                case "StatefulSet" -> changes.add(new Change.StatefulSetPut(owner(object)));
                 case "Volume", "Replica" -> {
                     // Longhorn's: read with the PersistentVolume that they belong to.
                 }
@@ -150,7 +150,7 @@ final class CaseCluster {
                 false);
     }
 
-    private static OwnerState owner(Tree owner) {
+    private static StatefulSetState owner(Tree owner) {
         return SmallCluster.statefulSet(
                 namespace(owner),
                 name(owner),

@@ -22,7 +22,7 @@ class PlanTest {
                     .db("db-0", "db-1", "db-2");
 
     /** One pod fits on each node; more is left on nodes whose names end in 2. */
-    private static final class OneEach implements Plan.Room {
+    private static final class OneEach implements Plan.FreeResources {
         private final Set<String> full = new HashSet<>();
 
         OneEach(String... full) {
@@ -45,7 +45,7 @@ class PlanTest {
         }
     }
 
-    private Map<String, String> plan(Map<String, String> kept, Plan.Room room) {
+    private Map<String, String> plan(Map<String, String> kept, Plan.FreeResources room) {
         List<PodState> pods = Stream.of("db-0", "db-1", "db-2").map(cluster::pod).toList();
         return Plan.of(cluster.view(), pods, kept, room, NOW);
     }

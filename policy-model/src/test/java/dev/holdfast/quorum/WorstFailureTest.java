@@ -75,7 +75,7 @@ class WorstFailureTest {
         }
 
         /** What is left for an operation, less what it needs, in the choice that has least. */
-        int margin(Lost lost, Operation operation, boolean failover) {
+        int margin(Outage lost, Operation operation, boolean failover) {
             int[] racks = units.stream().mapToInt(Unit::rack).toArray();
             List<Integer> choices =
                     any
@@ -87,7 +87,7 @@ class WorstFailureTest {
                     .orElseThrow();
         }
 
-        private int margin(int set, Lost lost, Operation operation, boolean failover) {
+        private int margin(int set, Outage lost, Operation operation, boolean failover) {
             int votes = 0;
             int data = 0;
             int living = 0;
@@ -126,8 +126,8 @@ class WorstFailureTest {
             return least;
         }
 
-        private Lost lost(int[] lose, int zones, int nodes) {
-            Lost lost = Lost.of(sites, lose);
+        private Outage lost(int[] lose, int zones, int nodes) {
+            Outage lost = Outage.of(sites, lose);
             for (int zone = 0; zone < ZONES; zone++) {
                 lost = (zones >> zone & 1) == 1 ? lost.with(0, zone) : lost;
             }

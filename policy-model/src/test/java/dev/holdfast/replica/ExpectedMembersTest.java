@@ -35,7 +35,9 @@ class ExpectedMembersTest {
                         .nodes("a1")
                         .enforce(ANY)
                         .db("db-3@a1")
-                        .put(new Change.OwnerPut(SmallCluster.statefulSet("ns", "db", 3, 2, DB)))
+                        .put(
+                                new Change.StatefulSetPut(
+                                        SmallCluster.statefulSet("ns", "db", 3, 2, DB)))
                         .owner("other", 2, Map.of("app", "other"));
 
         assertThat(names(cluster)).containsExactly("db-2", "db-4");

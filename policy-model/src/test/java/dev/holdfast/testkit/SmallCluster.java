@@ -12,9 +12,9 @@ import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.NodeState;
-import dev.holdfast.view.OwnerState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
+import dev.holdfast.view.StatefulSetState;
 import dev.holdfast.view.StorageClassState;
 import dev.holdfast.view.VolumeState;
 import java.util.ArrayList;
@@ -216,25 +216,25 @@ public final class SmallCluster {
     }
 
     /** A StatefulSet of which nothing but the labels of its pods is known. */
-    public static OwnerState statefulSet(
+    public static StatefulSetState statefulSet(
             String namespace,
             String name,
             int replicas,
             int firstOrdinal,
             Map<String, String> labels) {
-        return new OwnerState(
+        return new StatefulSetState(
                 namespace,
                 name,
                 replicas,
                 firstOrdinal,
-                PodState.pending(namespace, OwnerState.POD).with(pod -> pod.labels = labels),
+                PodState.pending(namespace, StatefulSetState.POD).with(pod -> pod.labels = labels),
                 List.of(),
                 Optional.empty());
     }
 
     /** A StatefulSet. */
     public SmallCluster owner(String name, int replicas, Map<String, String> labels) {
-        return put(new Change.OwnerPut(statefulSet(namespace, name, replicas, 0, labels)));
+        return put(new Change.StatefulSetPut(statefulSet(namespace, name, replicas, 0, labels)));
     }
 
     /** The policy {@code p} that enforces one role for the members of {@link #db}. */

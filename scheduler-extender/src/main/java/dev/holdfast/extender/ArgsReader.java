@@ -14,7 +14,7 @@ final class ArgsReader {
     private final NodeTable table;
     private final PodMemory pods;
     private @Nullable PodState pod;
-    private @Nullable Offered offered;
+    private @Nullable CandidateNodes offered;
 
     private ArgsReader(byte[] body, NodeTable table, PodMemory pods) {
         this.cursor = new Cursor(body);
@@ -94,7 +94,7 @@ final class ArgsReader {
         }
         try (JsonParser parser = Json.parser(cursor.body(), start)) {
             parser.nextToken();
-            PodState read = new PodReader(parser, start, "Pod").read();
+            PodState read = new RequestPodReader(parser, start, "Pod").read();
             cursor.moveTo(start + (int) parser.currentLocation().getByteOffset());
             pods.keep(cursor.body(), start, cursor.at(), read);
             return read;

@@ -140,7 +140,7 @@ final class FilterAnswer {
      * Asks about every node, and counts bytes, so that the answer is written into its own array.
      */
     private void judge() {
-        Offered offered = args.nodes();
+        CandidateNodes offered = args.nodes();
         decision.verdicts(offered.known(), verdicts);
         for (int i = 0; i < verdicts.length; i++) {
             int id = offered.known(i);
@@ -180,7 +180,7 @@ final class FilterAnswer {
     }
 
     private void writeAllowed(Bytes out) {
-        Offered offered = args.nodes();
+        CandidateNodes offered = args.nodes();
         for (int i = 0; i < verdicts.length; i++) {
             if (verdicts[i] == PlacementDecision.ALLOWED) {
                 table.appendElement(out, offered.known(i));
@@ -197,7 +197,7 @@ final class FilterAnswer {
         for (int verdict = 1; verdict < nodes.length; verdict++) {
             length += nodes[verdict] * texts[verdict].length;
         }
-        Offered offered = args.nodes();
+        CandidateNodes offered = args.nodes();
         Bytes out = new Bytes(1 + Math.max(1, length)).append('{');
         for (int i = 0; i < verdicts.length; i++) {
             if (verdicts[i] != PlacementDecision.ALLOWED) {

@@ -31,8 +31,8 @@ final class NamesReader {
     }
 
     /** Reads the array that comes next. */
-    Offered read() throws BadRequest {
-        Offered offered = new Offered(cursor.body(), table.bound());
+    CandidateNodes read() throws BadRequest {
+        CandidateNodes offered = new CandidateNodes(cursor.body(), table.bound());
         if (cursor.peek() != '[') {
             throw new BadRequest(Kind.WRONG_TYPE, PATH, cursor.at(), "an array of names expected");
         }
@@ -54,7 +54,7 @@ final class NamesReader {
     }
 
     /** Reads one name, or as many as stand in the order just so. */
-    private void readNames(Offered offered) throws BadRequest {
+    private void readNames(CandidateNodes offered) throws BadRequest {
         if (cursor.peek() != '"') {
             throw new BadRequest(
                     Kind.WRONG_TYPE,
@@ -76,7 +76,7 @@ final class NamesReader {
         place = order == null ? 0 : order.place(id) + 1;
     }
 
-    private boolean readStretch(NameOrder order, int start, Offered offered) {
+    private boolean readStretch(NameOrder order, int start, CandidateNodes offered) {
         int first = order.near(cursor.body(), start, place);
         if (first < 0) {
             return false;

@@ -55,7 +55,7 @@ final class PreemptionArgsReader {
     private boolean readField(String key) throws BadRequest {
         boolean present = in.token() != JsonToken.VALUE_NULL;
         switch (key) {
-            case "Pod" -> pod = present ? new PodReader(parser, 0, key).read() : null;
+            case "Pod" -> pod = present ? new RequestPodReader(parser, 0, key).read() : null;
             case "NodeNameToMetaVictims" -> meta = present ? readNodes(key) : null;
             case "NodeNameToVictims" -> whole = present ? readNodes(key) : null;
             default -> {

@@ -38,7 +38,7 @@ final class PrioritizeAnswer {
         if (!decision.applies()) {
             return none(Outcome.NO_POLICY, args);
         }
-        Offered nodes = args.nodes();
+        CandidateNodes nodes = args.nodes();
         byte[] scores = new byte[nodes.knownCount()];
         decision.scores(nodes.known(), scores);
         int least = nodes.unknownCount() > 0 ? 0 : MAX_SCORE;
@@ -53,7 +53,7 @@ final class PrioritizeAnswer {
         return Answer.json(Outcome.OK, answer, args.pod().key(), nodes.count());
     }
 
-    private static byte[] all(NodeTable table, Offered nodes, byte[] scores) {
+    private static byte[] all(NodeTable table, CandidateNodes nodes, byte[] scores) {
         Bytes out = new Bytes(2 + nodes.count() * USUAL_LENGTH);
         out.append('[');
         append(out, table, nodes, scores, -1, 0);
@@ -65,7 +65,7 @@ final class PrioritizeAnswer {
         return out.close(']').toArray();
     }
 
-    private static byte[] better(NodeTable table, Offered nodes, byte[] scores, int least) {
+    private static byte[] better(NodeTable table, CandidateNodes nodes, byte[] scores, int least) {
         int length = 0;
         for (int i = 0; i < scores.length; i++) {
             if (scores[i] > least) {
@@ -80,7 +80,7 @@ final class PrioritizeAnswer {
 
     /** Appends the nodes that score above a number, with what is left of it less another. */
     private static void append(
-            Bytes out, NodeTable table, Offered nodes, byte[] scores, int above, int less) {
+            Bytes out, NodeTable table, CandidateNodes nodes, byte[] scores, int above, int less) {
         for (int i = 0; i < scores.length; i++) {
             if (scores[i] > above) {
                 table.appendHost(out, nodes.known(i));

@@ -153,19 +153,22 @@ public final class Cluster {
      *
      * @return pod name to node name
      */
-    public SortedMap<String, String> awaitPlacement(StatefulSet set) {
-        return awaitPlacement(set, Await.PATIENCE);
+    public SortedMap<String, String> awaitPlacement(StatefulSet statefulSet) {
+        return awaitPlacement(statefulSet, Await.PATIENCE);
     }
 
     /** The same with another limit. */
-    public SortedMap<String, String> awaitPlacement(StatefulSet set, Duration limit) {
+    public SortedMap<String, String> awaitPlacement(StatefulSet statefulSet, Duration limit) {
         return objects.awaitPlacement(
-                set.getMetadata().getNamespace(), set.getMetadata().getName(), limit);
+                statefulSet.getMetadata().getNamespace(),
+                statefulSet.getMetadata().getName(),
+                limit);
     }
 
     /** Which pods of a StatefulSet are bound now: pod name to node name. */
-    public SortedMap<String, String> placement(StatefulSet set) {
-        return objects.placement(set.getMetadata().getNamespace(), set.getMetadata().getName());
+    public SortedMap<String, String> placement(StatefulSet statefulSet) {
+        return objects.placement(
+                statefulSet.getMetadata().getNamespace(), statefulSet.getMetadata().getName());
     }
 
     /**

@@ -160,9 +160,9 @@ final class ClusterObjects {
                 : Objects.requireNonNullElse(found.getStatus().getPhase(), "");
     }
 
-    SortedMap<String, String> placement(String namespace, String set) {
+    SortedMap<String, String> placement(String namespace, String statefulSet) {
         var placement = new TreeMap<String, String>();
-        for (Pod pod : podsOf(namespace, set)) {
+        for (Pod pod : podsOf(namespace, statefulSet)) {
             if (pod.getSpec().getNodeName() != null) {
                 placement.put(pod.getMetadata().getName(), pod.getSpec().getNodeName());
             }
@@ -170,30 +170,31 @@ final class ClusterObjects {
         return placement;
     }
 
-    SortedMap<String, String> awaitPlacement(String namespace, String set, Duration limit) {
+    SortedMap<String, String> awaitPlacement(String namespace, String statefulSet, Duration limit) {
         Await.until(
-                () -> placement(namespace, set).size() == replicas(namespace, set),
+                () -> placement(namespace, statefulSet).size() == replicas(namespace, statefulSet),
                 limit,
                 () ->
                         "all pods of "
                                 + namespace
                                 + "/"
-                                + set
+                                + statefulSet
                                 + " placed; "
-                                + reasons(namespace, set));
-        return placement(namespace, set);
+                                + reasons(namespace, statefulSet));
+        return placement(namespace, statefulSet);
     }
 
-    private int replicas(String namespace, String set) {
-        StatefulSet found = client.apps().statefulSets().inNamespace(namespace).withName(set).get();
+    private int replicas(String namespace, String statefulSet) {
+        StatefulSet found =
+                client.apps().statefulSets().inNamespace(namespace).withName(statefulSet).get();
         if (found == null) {
-            throw new ControlPlaneException("no StatefulSet " + namespace + "/" + set);
+            throw new ControlPlaneException("no StatefulSet " + namespace + "/" + statefulSet);
         }
         return found.getSpec().getReplicas();
     }
 
-    private String reasons(String namespace, String set) {
-        return podsOf(namespace, set).stream()
+    private String reasons(String namespace, String statefulSet) {
+        return podsOf(namespace, statefulSet).stream()
                 .map(pod -> pod.getMetadata().getName() + ": " + whereOrWhyNot(pod))
                 .collect(Collectors.joining("; "));
     }
@@ -208,13 +209,13 @@ final class ClusterObjects {
                         .orElse("no scheduler has looked at it");
     }
 
-    private List<Pod> podsOf(String namespace, String set) {
+    private List<Pod> podsOf(String namespace, String statefulSet) {
         return client.pods().inNamespace(namespace).list().getItems().stream()
                 .filter(pod ->
                         pod.getMetadata().getOwnerReferences().stream()
                                 .anyMatch(owner ->
                                         owner.getKind().equals("StatefulSet")
-                                                && owner.getName().equals(set)))
+                                                && owner.getName().equals(statefulSet)))
                 .toList();
     }
 

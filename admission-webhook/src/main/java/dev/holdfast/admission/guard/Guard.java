@@ -8,9 +8,9 @@ import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
-import dev.holdfast.view.OwnerState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
+import dev.holdfast.view.StatefulSetState;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -262,8 +262,8 @@ public final class Guard {
     public Verdict scaleDown(
             ClusterView view, String namespace, String name, int replicas, Instant now)
             throws IOException {
-        @Nullable OwnerState set = view.owner(namespace, name);
-        if (set == null) {
+        @Nullable StatefulSetState statefulSet = view.owner(namespace, name);
+        if (statefulSet == null) {
             return new Verdict.Refused(
                     List.of(
                             Reason.of(
@@ -272,7 +272,7 @@ public final class Guard {
                                     "try again")));
         }
         List<PodState> leaving =
-                ScaleDown.leaving(view, set, replicas).stream()
+                ScaleDown.leaving(view, statefulSet, replicas).stream()
                         .filter(pod -> isEnforced(view, pod))
                         .toList();
         if (leaving.isEmpty()) {
@@ -282,8 +282,8 @@ public final class Guard {
         for (PolicyMembers policy : enforced(view, leaving.getFirst())) {
             latest = LatestView.withMembers(latest, current, policy);
         }
-        List<PodState> all = withOthersLeaving(latest, set, leaving);
-        Eviction.Answer answer = ScaleDown.of(latest, set, replicas, all, now);
+        List<PodState> all = withOthersLeaving(latest, statefulSet, leaving);
+        Eviction.Answer answer = ScaleDown.of(latest, statefulSet, replicas, all, now);
         Verdict verdict = new Verdict.Allowed(leaving.getFirst(), "", answer.warnings());
         if (!answer.allowed()) {
             // Each of them needs an exemption.
@@ -301,13 +301,13 @@ public final class Guard {
 
     /** These and all members of the same policies that other scale-downs take, maybe slowly. */
     private static List<PodState> withOthersLeaving(
-            ClusterView view, OwnerState set, List<PodState> leaving) {
+            ClusterView view, StatefulSetState statefulSet, List<PodState> leaving) {
         List<PolicyMembers> policies = enforced(view, leaving.getFirst());
         List<PodState> all = new ArrayList<>(leaving);
-        view.forEachOwner(
-                set.namespace(),
+        view.forEachStatefulSet(
+                statefulSet.namespace(),
                 other -> {
-                    if (!other.name().equals(set.name())) {
+                    if (!other.name().equals(statefulSet.name())) {
                         ScaleDown.leaving(view, other, other.replicas()).stream()
                                 .filter(pod ->
                                         enforced(view, pod).stream().anyMatch(policies::contains))

@@ -8,9 +8,9 @@ import dev.holdfast.dryrun.Lint;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
-import dev.holdfast.view.OwnerState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
+import dev.holdfast.view.StatefulSetState;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -57,10 +57,10 @@ record LintedPolicies(
         }
         if (!files.isEmpty()) {
             Dump.Result read = checked(options.read(files, Set.of(), err));
-            List<OwnerState> sets = new ArrayList<>();
-            read.view().forEachOwner(sets::add);
-            for (OwnerState set : sets) {
-                view = view.apply(new Change.OwnerPut(set));
+            List<StatefulSetState> statefulSets = new ArrayList<>();
+            read.view().forEachStatefulSet(statefulSets::add);
+            for (StatefulSetState statefulSet : statefulSets) {
+                view = view.apply(new Change.StatefulSetPut(statefulSet));
             }
             policies.addAll(read.policies());
             unreadable.addAll(unreadable(read));

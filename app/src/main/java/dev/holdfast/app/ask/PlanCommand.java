@@ -12,7 +12,7 @@ import dev.holdfast.dryrun.PlacementText;
 import dev.holdfast.dryrun.Situation;
 import dev.holdfast.policy.document.Problem;
 import dev.holdfast.view.Change;
-import dev.holdfast.view.OwnerState;
+import dev.holdfast.view.StatefulSetState;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -135,13 +135,13 @@ public final class PlanCommand implements Callable<Integer> {
 
     /** A question about one StatefulSet needs no right to see other namespaces. */
     private static Optional<Subject> onlySet(Applied applied) {
-        List<Subject> sets = new ArrayList<>();
+        List<Subject> statefulSets = new ArrayList<>();
         for (Change change : applied.changes()) {
-            if (change instanceof Change.OwnerPut(OwnerState set)) {
-                sets.add(new Subject(set.namespace(), set.name()));
+            if (change instanceof Change.StatefulSetPut(StatefulSetState statefulSet)) {
+                statefulSets.add(new Subject(statefulSet.namespace(), statefulSet.name()));
             }
         }
-        return sets.size() == 1 ? Optional.of(sets.getFirst()) : Optional.empty();
+        return statefulSets.size() == 1 ? Optional.of(statefulSets.getFirst()) : Optional.empty();
     }
 
     private Subject subject(String argument) {

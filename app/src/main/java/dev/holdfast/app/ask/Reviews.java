@@ -17,8 +17,8 @@ import dev.holdfast.dryrun.preset.Preset;
 import dev.holdfast.policy.document.Problem;
 import dev.holdfast.serving.Reply;
 import dev.holdfast.view.Change;
-import dev.holdfast.view.OwnerState;
 import dev.holdfast.view.PodState;
+import dev.holdfast.view.StatefulSetState;
 import java.io.ByteArrayInputStream;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -93,7 +93,8 @@ public final class Reviews implements ReviewEndpoint.Questions {
         for (Change change : changes) {
             Optional<PodState> pod =
                     switch (change) {
-                        case Change.OwnerPut(OwnerState set) -> Optional.of(set.template());
+                        case Change.StatefulSetPut(StatefulSetState statefulSet) ->
+                                Optional.of(statefulSet.template());
                         case Change.PodPut(PodState put) -> Optional.of(put);
                         default -> Optional.empty();
                     };

@@ -6,8 +6,8 @@ import dev.holdfast.admission.PodHook;
 import dev.holdfast.admission.PolicyHook;
 import dev.holdfast.admission.guard.CurrentState;
 import dev.holdfast.admission.guard.Guard;
-import dev.holdfast.cluster.object.Fact;
 import dev.holdfast.cluster.object.ObjectReader;
+import dev.holdfast.cluster.object.ObservedObject;
 import dev.holdfast.cluster.storage.StorageReader;
 import dev.holdfast.serving.Endpoint;
 import dev.holdfast.serving.Endpoint.Runs;
@@ -117,7 +117,7 @@ final class AdmissionEndpoints {
 
     /** A Pod from its plain tree. */
     static PodState pod(Map<?, ?> tree) {
-        if (READER.read(tree).orElse(null) instanceof Fact.OfPod(PodState pod)) {
+        if (READER.read(tree).orElse(null) instanceof ObservedObject.OfPod(PodState pod)) {
             return pod;
         }
         throw new IllegalArgumentException("it is no Pod of v1");

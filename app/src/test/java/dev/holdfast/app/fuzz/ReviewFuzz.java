@@ -6,8 +6,8 @@ import dev.holdfast.admission.PodHook;
 import dev.holdfast.admission.PolicyHook;
 import dev.holdfast.admission.guard.CurrentState;
 import dev.holdfast.admission.guard.Guard;
-import dev.holdfast.cluster.object.Fact;
 import dev.holdfast.cluster.object.ObjectReader;
+import dev.holdfast.cluster.object.ObservedObject;
 import dev.holdfast.cluster.storage.StorageReader;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.ViewState;
@@ -40,7 +40,7 @@ public final class ReviewFuzz {
     private ReviewFuzz() {}
 
     private static PodState pod(Map<?, ?> tree) {
-        if (READER.read(tree).orElse(null) instanceof Fact.OfPod(PodState pod)) {
+        if (READER.read(tree).orElse(null) instanceof ObservedObject.OfPod(PodState pod)) {
             return pod;
         }
         throw new IllegalArgumentException("no pod");

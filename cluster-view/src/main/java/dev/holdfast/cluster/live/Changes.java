@@ -29,8 +29,8 @@ final class Changes {
             case Change.PolicyPending(var policy) -> busy.add(policy.namespace());
             case Change.PodPut(var pod) -> busy.add(pod.namespace());
             case Change.PodGone(String namespace, _) -> busy.add(namespace);
-            case Change.OwnerPut(var owner) -> busy.add(owner.namespace());
-            case Change.OwnerGone(String namespace, _) -> busy.add(namespace);
+            case Change.StatefulSetPut(var owner) -> busy.add(owner.namespace());
+            case Change.StatefulSetGone(String namespace, _) -> busy.add(namespace);
             case Change.VolumePut(var volume) -> volumes.add(volume.name());
             case Change.VolumeGone(String name) -> volumes.add(name);
         }

@@ -1,7 +1,7 @@
 package dev.holdfast.cluster.live;
 
-import dev.holdfast.cluster.object.Fact;
 import dev.holdfast.cluster.object.ObjectId;
+import dev.holdfast.cluster.object.ObservedObject;
 import dev.holdfast.cluster.object.StorageFact;
 import dev.holdfast.cluster.rest.RestSource;
 import dev.holdfast.cluster.storage.StorageProfile;
@@ -12,16 +12,16 @@ import java.util.Map;
 /** What the writer of the view is told, in the order in which each source saw it. */
 sealed interface Event {
     /** An object was added or changed. */
-    record Put(Source source, ObjectId id, Fact fact) implements Event {}
+    record Put(ResourceWatch source, ObjectId id, ObservedObject fact) implements Event {}
 
     /** An object cannot be read; what it said before stays. */
-    record Refused(Source source, ObjectId id, List<Problem> problems) implements Event {}
+    record Refused(ResourceWatch source, ObjectId id, List<Problem> problems) implements Event {}
 
     /** An object is gone. */
-    record Gone(Source source, ObjectId id) implements Event {}
+    record Gone(ResourceWatch source, ObjectId id) implements Event {}
 
     /** All objects that there are have been put. */
-    record Listed(Source source) implements Event {}
+    record Listed(ResourceWatch source) implements Event {}
 
     /** The API server serves this resource. */
     record Served(StorageProfile.Resource resource) implements Event {}

@@ -2,10 +2,10 @@ package dev.holdfast.cluster.live;
 
 import dev.holdfast.cluster.Dump;
 import dev.holdfast.cluster.document.ObjectSink;
-import dev.holdfast.cluster.object.Fact;
 import dev.holdfast.cluster.object.MalformedObjectException;
 import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.cluster.object.ObjectReader;
+import dev.holdfast.cluster.object.ObservedObject;
 import dev.holdfast.cluster.storage.StorageProfile;
 import dev.holdfast.cluster.storage.StorageProfile.Resource;
 import dev.holdfast.cluster.storage.StorageReader;
@@ -196,7 +196,8 @@ public record Listing(Dump.Result read, Map<String, String> refused) {
         /** Only the objects of storage systems that are in use are asked for. */
         private void storage(Map<String, Object> object) {
             try {
-                if (reader.read(object).orElseThrow() instanceof Fact.OfVolume(var volume)) {
+                if (reader.read(object).orElseThrow()
+                        instanceof ObservedObject.OfVolume(var volume)) {
                     profiles.stream()
                             .filter(profile -> profile.speaksFor(volume))
                             .forEach(used::add);

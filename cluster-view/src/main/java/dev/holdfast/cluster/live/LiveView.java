@@ -39,7 +39,7 @@ public final class LiveView implements AutoCloseable {
     private static final Duration END = Duration.ofSeconds(5);
 
     private final LiveOptions options;
-    private final Writer writer;
+    private final ViewUpdater writer;
     private final Thread thread;
     private final KubernetesClient impatient;
     private final ScheduledExecutorService prober = executor("holdfast-view-probe");
@@ -56,7 +56,7 @@ public final class LiveView implements AutoCloseable {
     private LiveView(KubernetesClient client, LiveOptions options, ViewListener listener) {
         this.impatient = ClusterClient.impatient(client);
         this.options = options;
-        this.writer = new Writer(client, options, listener);
+        this.writer = new ViewUpdater(client, options, listener);
         this.thread = Thread.ofPlatform().name("holdfast-view").daemon().unstarted(writer);
     }
 
@@ -176,7 +176,7 @@ public final class LiveView implements AutoCloseable {
                 }
             }
             writer.tell(new Event.Looked(unknown));
-            writer.sources().forEach(source -> source.ask(impatient, Source.LAST_ATTEMPT));
+            writer.sources().forEach(source -> source.ask(impatient, ResourceWatch.LAST_ATTEMPT));
         } catch (RuntimeException e) {
             LOG.atWarn().setCause(e).log("look for storage systems failed");
         } finally {
@@ -190,7 +190,7 @@ public final class LiveView implements AutoCloseable {
      * of objects that the backup does not have.
      */
     private void lookAtRevision() {
-        for (Source source : writer.sources()) {
+        for (ResourceWatch source : writer.sources()) {
             revision = Math.max(revision, source.revision());
         }
         long now;
@@ -214,7 +214,7 @@ public final class LiveView implements AutoCloseable {
             startsOver = true;
             restores.incrementAndGet();
             try {
-                writer.sources().forEach(Source::startOver);
+                writer.sources().forEach(ResourceWatch::startOver);
             } finally {
                 startsOver = false;
             }

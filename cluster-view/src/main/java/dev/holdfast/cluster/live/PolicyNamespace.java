@@ -1,7 +1,7 @@
 package dev.holdfast.cluster.live;
 
-import dev.holdfast.cluster.object.Fact;
 import dev.holdfast.cluster.object.ObjectId;
+import dev.holdfast.cluster.object.ObservedObject;
 import dev.holdfast.policy.DataPlacementPolicy;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,16 +15,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class PolicyNamespace {
     private final TreeMap<ObjectId, DataPlacementPolicy> policies = new TreeMap<>();
-    private final List<Source> sources = new ArrayList<>();
+    private final List<ResourceWatch> sources = new ArrayList<>();
     private boolean spoke;
 
     /** Adds a source. */
-    void add(Source source) {
+    void add(ResourceWatch source) {
         sources.add(source);
     }
 
     /** Whether it reads this source. */
-    boolean reads(Source source) {
+    boolean reads(ResourceWatch source) {
         return sources.contains(source);
     }
 
@@ -41,8 +41,8 @@ final class PolicyNamespace {
     }
 
     /** A source that is not listed yet, null when all are. */
-    @Nullable Source unlisted() {
-        for (Source source : sources) {
+    @Nullable ResourceWatch unlisted() {
+        for (ResourceWatch source : sources) {
             if (!source.isListed()) {
                 return source;
             }
@@ -56,16 +56,16 @@ final class PolicyNamespace {
     }
 
     /** Every policy, as when it arrived; from now on they speak. */
-    void speak(BiConsumer<ObjectId, Fact> consumer) {
+    void speak(BiConsumer<ObjectId, ObservedObject> consumer) {
         spoke = true;
-        policies.forEach((id, policy) -> consumer.accept(id, new Fact.OfPolicy(policy)));
+        policies.forEach((id, policy) -> consumer.accept(id, new ObservedObject.OfPolicy(policy)));
     }
 
-    List<Source> sources() {
+    List<ResourceWatch> sources() {
         return List.copyOf(sources);
     }
 
     void stop() {
-        sources.forEach(Source::stop);
+        sources.forEach(ResourceWatch::stop);
     }
 }

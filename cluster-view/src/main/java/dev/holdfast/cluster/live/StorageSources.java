@@ -21,7 +21,7 @@ final class StorageSources {
     private static final Logger LOG = LoggerFactory.getLogger(StorageSources.class);
 
     private final LiveOptions options;
-    private final Map<Resource, Source> sources = new HashMap<>();
+    private final Map<Resource, ResourceWatch> sources = new HashMap<>();
     private final Map<String, Trust> said = new HashMap<>();
     private volatile Map<Resource, Unknown> unknown = Map.of();
     private boolean looked;
@@ -39,7 +39,7 @@ final class StorageSources {
     private record Unknown(String cause, long since, boolean once) {}
 
     /** The API server serves a resource: it is watched from now on. */
-    void served(Resource resource, Function<Resource, Source> start) {
+    void served(Resource resource, Function<Resource, ResourceWatch> start) {
         sources.computeIfAbsent(resource, start);
     }
 
@@ -63,11 +63,11 @@ final class StorageSources {
         looked = true;
     }
 
-    Collection<Source> sources() {
+    Collection<ResourceWatch> sources() {
         return sources.values();
     }
 
-    boolean contains(Source source) {
+    boolean contains(ResourceWatch source) {
         return sources.containsValue(source);
     }
 
@@ -131,7 +131,7 @@ final class StorageSources {
                     who = unsure;
                 }
             }
-            @Nullable Source source = sources.get(resource);
+            @Nullable ResourceWatch source = sources.get(resource);
             if (source == null) {
                 continue;
             }
@@ -150,7 +150,7 @@ final class StorageSources {
         return silence.compareTo(options.staleAfter()) > 0 ? new Trust.Stale() : new Trust.Fresh();
     }
 
-    private static String cause(Source source) {
+    private static String cause(ResourceWatch source) {
         @Nullable String problem = source.problem();
         return problem == null ? "" : ": " + problem;
     }

@@ -73,7 +73,7 @@ Pod.status containerStatuses hostIPs initContainerStatuses podIPs
      * @throws MalformedObjectException when a field that is read has a wrong type, a policy does
      *     not decode, or a reader fails in a way that nobody thought of
      */
-    public Optional<Fact> read(Map<?, ?> object) {
+    public Optional<ObservedObject> read(Map<?, ?> object) {
         try {
             return fact(object);
         } catch (MalformedObjectException e) {
@@ -88,22 +88,25 @@ Pod.status containerStatuses hostIPs initContainerStatuses podIPs
         }
     }
 
-    private Optional<Fact> fact(Map<?, ?> object) {
+    private Optional<ObservedObject> fact(Map<?, ?> object) {
         ObjectId id = ObjectId.of(object);
         Field root = Field.root(object);
         return switch (id.type()) {
-            case "Node" -> Optional.of(new Fact.OfNode(NodeReader.read(root)));
-            case "Pod" -> Optional.of(new Fact.OfPod(PodReader.read(root)));
-            case "PersistentVolumeClaim" -> Optional.of(new Fact.OfClaim(ClaimReader.read(root)));
-            case "PersistentVolume" -> Optional.of(new Fact.OfVolume(VolumeReader.read(root)));
+            case "Node" -> Optional.of(new ObservedObject.OfNode(NodeReader.read(root)));
+            case "Pod" -> Optional.of(new ObservedObject.OfPod(PodReader.read(root)));
+            case "PersistentVolumeClaim" ->
+                    Optional.of(new ObservedObject.OfClaim(ClaimReader.read(root)));
+            case "PersistentVolume" ->
+                    Optional.of(new ObservedObject.OfVolume(VolumeReader.read(root)));
             case "StorageClass.storage.k8s.io" ->
-                    Optional.of(new Fact.OfStorageClass(StorageClassReader.read(root)));
-            case "StatefulSet.apps" -> Optional.of(new Fact.OfOwner(OwnerReader.read(root)));
-            case POLICY -> Optional.of(new Fact.OfPolicy(policy(object)));
+                    Optional.of(new ObservedObject.OfStorageClass(StorageClassReader.read(root)));
+            case "StatefulSet.apps" ->
+                    Optional.of(new ObservedObject.OfStatefulSet(StatefulSetReader.read(root)));
+            case POLICY -> Optional.of(new ObservedObject.OfPolicy(policy(object)));
             default -> {
                 refuseMisspelledPolicy(id);
                 yield storage.reads(id)
-                        ? Optional.of(new Fact.OfStorage(storage.read(id, object)))
+                        ? Optional.of(new ObservedObject.OfStorage(storage.read(id, object)))
                         : Optional.empty();
             }
         };

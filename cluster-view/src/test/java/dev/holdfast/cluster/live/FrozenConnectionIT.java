@@ -44,8 +44,8 @@ final class FrozenConnectionIT {
                 ClusterClient.of(
                         new ConfigBuilder().withMasterUrl(url).build(), Duration.ofSeconds(1))) {
             ObjectReader reader = new ObjectReader(new StorageReader(List.of()));
-            Source source =
-                    new Source(client, Kinds.POD, "team", Optional.empty(), reader, _ -> {});
+            ResourceWatch source =
+                    new ResourceWatch(client, Kinds.POD, "team", Optional.empty(), reader, _ -> {});
             source.start();
 
             if (moment == Moment.BEFORE_THE_WATCH_IS_ACCEPTED) {

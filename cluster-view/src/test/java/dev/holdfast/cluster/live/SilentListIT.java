@@ -25,8 +25,8 @@ final class SilentListIT {
                                         .withMasterUrl("http://127.0.0.1:" + silent.getLocalPort())
                                         .build())) {
             ObjectReader reader = new ObjectReader(new StorageReader(List.of()));
-            Source source =
-                    new Source(client, Kinds.POD, "team", Optional.empty(), reader, _ -> {});
+            ResourceWatch source =
+                    new ResourceWatch(client, Kinds.POD, "team", Optional.empty(), reader, _ -> {});
             source.start();
             assertThat(source.isListing()).isTrue();
 

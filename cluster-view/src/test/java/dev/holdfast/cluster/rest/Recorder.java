@@ -3,8 +3,8 @@ package dev.holdfast.cluster.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.cluster.Assembly;
-import dev.holdfast.cluster.object.Fact;
 import dev.holdfast.cluster.object.ObjectId;
+import dev.holdfast.cluster.object.ObservedObject;
 import dev.holdfast.cluster.object.PersistentVolume;
 import dev.holdfast.cluster.object.StorageFact;
 import dev.holdfast.cluster.storage.StorageProfile;
@@ -32,7 +32,7 @@ final class Recorder implements RestSource.Listener {
         for (String handle : handles) {
             assembly.put(
                     new ObjectId("", "PersistentVolume", "", handle),
-                    new Fact.OfVolume(
+                    new ObservedObject.OfVolume(
                             new PersistentVolume(
                                     handle, driver, handle, "", new NodeAffinity(List.of()))));
         }

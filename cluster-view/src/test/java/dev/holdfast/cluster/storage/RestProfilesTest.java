@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.cluster.Assembly;
 import dev.holdfast.cluster.document.Documents;
-import dev.holdfast.cluster.object.Fact;
 import dev.holdfast.cluster.object.ObjectId;
+import dev.holdfast.cluster.object.ObservedObject;
 import dev.holdfast.cluster.object.PersistentVolume;
 import dev.holdfast.policy.Amount;
 import dev.holdfast.view.ClusterView;
@@ -153,13 +153,14 @@ final class RestProfilesTest {
         Assembly assembly = new Assembly(List.of(profile), _ -> {});
         for (int i = 1; i <= 5; i++) {
             NodeState node = NodeState.ready("n" + i, Map.of());
-            assembly.put(new ObjectId("", "Node", "", "n" + i), new Fact.OfNode(node));
+            assembly.put(new ObjectId("", "Node", "", "n" + i), new ObservedObject.OfNode(node));
         }
         assembly.put(
                 new ObjectId("", "PersistentVolume", "", "pv"),
-                new Fact.OfVolume(new PersistentVolume("pv", driver, handle, "", affinity)));
+                new ObservedObject.OfVolume(
+                        new PersistentVolume("pv", driver, handle, "", affinity)));
         RestReader.read(profile, answers(profile))
-                .forEach((id, facts) -> assembly.put(id, new Fact.OfStorage(facts)));
+                .forEach((id, facts) -> assembly.put(id, new ObservedObject.OfStorage(facts)));
         return assembly.view();
     }
 

@@ -76,9 +76,13 @@ final class MemberPods implements Members.Writes {
     public void replace(PodState pod) {
         try {
             @Nullable Pod read = read(pod);
-            String set = pod.owner().map(PodState.Owner::name).orElse("");
+            String statefulSet = pod.owner().map(PodState.Owner::name).orElse("");
             @Nullable StatefulSet owner =
-                    client.apps().statefulSets().inNamespace(pod.namespace()).withName(set).get();
+                    client.apps()
+                            .statefulSets()
+                            .inNamespace(pod.namespace())
+                            .withName(statefulSet)
+                            .get();
             if (read == null
                     || owner == null
                     || read.getSpec().getNodeName() != null

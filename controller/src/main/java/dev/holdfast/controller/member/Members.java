@@ -5,8 +5,8 @@ import dev.holdfast.controller.LeaderTask;
 import dev.holdfast.eviction.Eviction;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.view.ClusterView;
-import dev.holdfast.view.OwnerState;
 import dev.holdfast.view.PodState;
+import dev.holdfast.view.StatefulSetState;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -147,7 +147,7 @@ public final class Members implements LeaderTask {
                         // The write may fail.
                         namespaces.add(Set.of(namespace));
                     } else if (wanted.isPresent()
-                            && OwnerState.parks(view, pod) != pod.isParked()) {
+                            && StatefulSetState.parks(view, pod) != pod.isParked()) {
                         if (pod.isParked()) {
                             due.add(() -> pods.unpark(pod));
                         } else if (hooked.test(namespace + "/" + wanted.get())

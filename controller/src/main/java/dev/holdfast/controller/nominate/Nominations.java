@@ -34,7 +34,7 @@ public final class Nominations implements LeaderTask {
     /** For so long our own write may take to come back through the watch. */
     private static final Duration ECHO = Duration.ofSeconds(5);
 
-    private final Rooms rooms;
+    private final NodeResources rooms;
     private final Writes writes;
     private final Duration limit;
     private final LongSupplier nanos;
@@ -77,7 +77,7 @@ public final class Nominations implements LeaderTask {
     }
 
     Nominations(
-            Rooms rooms,
+            NodeResources rooms,
             Writes writes,
             Duration limit,
             LongSupplier nanos,
@@ -118,7 +118,7 @@ public final class Nominations implements LeaderTask {
                         return leads.getAsBoolean() && pods.spend(pod, version);
                     }
                 };
-        Rooms rooms = new Rooms();
+        NodeResources rooms = new NodeResources();
         return new Nominations(
                 rooms,
                 writes,

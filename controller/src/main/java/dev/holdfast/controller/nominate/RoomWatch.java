@@ -11,17 +11,17 @@ import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import java.util.function.LongSupplier;
 
 /**
- * Keeps {@link Rooms} by a watch of every pod of the cluster that has not finished. That costs some
- * hundred bytes for each, which is why only who nominates does it.
+ * Keeps {@link NodeResources} by a watch of every pod of the cluster that has not finished. That
+ * costs some hundred bytes for each, which is why only who nominates does it.
  */
 final class RoomWatch implements AutoCloseable {
     private final KubernetesClient client;
-    private final Rooms rooms;
+    private final NodeResources rooms;
     private final LongSupplier restores;
     private volatile long restored;
     private SharedIndexInformer<GenericKubernetesResource> informer;
 
-    private RoomWatch(KubernetesClient client, Rooms rooms, LongSupplier restores) {
+    private RoomWatch(KubernetesClient client, NodeResources rooms, LongSupplier restores) {
         this.client = client;
         this.rooms = rooms;
         this.restores = restores;
@@ -34,7 +34,7 @@ final class RoomWatch implements AutoCloseable {
      *
      * @param restores how many times etcd was restored from a backup
      */
-    static RoomWatch start(KubernetesClient client, Rooms rooms, LongSupplier restores) {
+    static RoomWatch start(KubernetesClient client, NodeResources rooms, LongSupplier restores) {
         return new RoomWatch(client, rooms, restores);
     }
 

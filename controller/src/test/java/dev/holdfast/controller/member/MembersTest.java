@@ -9,9 +9,9 @@ import dev.holdfast.policy.WellKnown;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeAffinity;
-import dev.holdfast.view.OwnerState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.SchedulingConstraints;
+import dev.holdfast.view.StatefulSetState;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -135,13 +135,13 @@ final class MembersTest {
             view = put(view, "db-" + i, Optional.of("n-a"), labels);
         }
         return view.apply(
-                new Change.OwnerPut(
-                        new OwnerState(
+                new Change.StatefulSetPut(
+                        new StatefulSetState(
                                 "db",
                                 "db",
                                 3,
                                 0,
-                                PodState.pending("db", OwnerState.POD),
+                                PodState.pending("db", StatefulSetState.POD),
                                 List.of(),
                                 Role.Members.of(ordinals))));
     }

@@ -30,7 +30,7 @@ class NominationsTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final KubernetesSerialization SERIALIZATION = new KubernetesSerialization();
 
-    private final Rooms rooms = new Rooms();
+    private final NodeResources rooms = new NodeResources();
     private final Map<String, Pod> server = new HashMap<>();
     private final Set<String> spent = new HashSet<>();
     private long now = Duration.ofHours(1).toNanos();

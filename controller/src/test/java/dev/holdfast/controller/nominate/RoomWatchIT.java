@@ -75,7 +75,7 @@ final class RoomWatchIT {
     @Test
     void podsAreListedAnewAfterEtcdWasRestored() {
         AtomicLong restores = new AtomicLong();
-        Rooms rooms = new Rooms();
+        NodeResources rooms = new NodeResources();
         try (KubernetesClient client =
                         new KubernetesClientBuilder()
                                 .withConfig(

@@ -9,8 +9,8 @@ import dev.holdfast.policy.Role;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
-import dev.holdfast.view.OwnerState;
 import dev.holdfast.view.PodState;
+import dev.holdfast.view.StatefulSetState;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,8 +31,8 @@ final class NewMembers {
 
     /** One more member, or two, of each StatefulSet. */
     Stream<Option> of(Trial trial, int goal) {
-        List<OwnerState> owners = new ArrayList<>();
-        trial.view().forEachOwner(trial.policy().policy().namespace(), owners::add);
+        List<StatefulSetState> owners = new ArrayList<>();
+        trial.view().forEachStatefulSet(trial.policy().policy().namespace(), owners::add);
         String group = trial.goals().get(goal).group();
         return owners.stream()
                 .flatMap(owner ->
@@ -40,7 +40,7 @@ final class NewMembers {
                                 .flatMap(count -> grown(trial, group, owner, count).stream()));
     }
 
-    private Optional<Option> grown(Trial trial, String group, OwnerState owner, int count) {
+    private Optional<Option> grown(Trial trial, String group, StatefulSetState owner, int count) {
         List<Step> steps = new ArrayList<>();
         List<Change> changes = new ArrayList<>();
         ClusterView view = trial.view();
@@ -64,7 +64,7 @@ final class NewMembers {
             String zone = Places.zone(trial.policy().policy().spec().domains(), node.get());
             steps.add(new Step(Action.AddMember, pod.name(), "", node.get().name(), zone));
         }
-        changes.add(new Change.OwnerPut(owner.withReplicas(owner.replicas() + count)));
+        changes.add(new Change.StatefulSetPut(owner.withReplicas(owner.replicas() + count)));
         return raised(trial, group, count, steps, changes);
     }
 

@@ -8,9 +8,9 @@ import dev.holdfast.status.Survival.GoalReport;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
-import dev.holdfast.view.OwnerState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
+import dev.holdfast.view.StatefulSetState;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -122,7 +122,7 @@ public record Removal(
         } else if (!node.schedulable()) {
             because.add("its node is cordoned");
         }
-        @Nullable OwnerState owner =
+        @Nullable StatefulSetState owner =
                 pod.owner().map(each -> view.owner(pod.namespace(), each.name())).orElse(null);
         if (owner != null
                 && pod.ordinal()
@@ -139,8 +139,8 @@ public record Removal(
         ExpectedMembers.of(now.view(), now.policy(), now.roleIndex())
                 .forEach(missing -> changes.add(new Change.PodPut(missing)));
         pod.owner()
-                .ifPresent(
-                        owner -> changes.add(new Change.OwnerGone(pod.namespace(), owner.name())));
+                .ifPresent(owner ->
+                        changes.add(new Change.StatefulSetGone(pod.namespace(), owner.name())));
         pod.claims()
                 .forEach(
                         mount -> changes.add(new Change.ClaimGone(pod.namespace(), mount.claim())));

@@ -8,10 +8,10 @@ import dev.holdfast.status.Survival;
 import dev.holdfast.status.Survival.GoalReport;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
-import dev.holdfast.view.OwnerState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.RoleMembers;
+import dev.holdfast.view.StatefulSetState;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -96,12 +96,15 @@ record Trial(
 
     /** A missing member comes back with the volumes that it left, and only where they are. */
     private PodState withClaims(PodState missing) {
-        @Nullable OwnerState set =
+        @Nullable StatefulSetState statefulSet =
                 view.owner(
                         missing.namespace(), missing.owner().map(PodState.Owner::name).orElse(""));
         List<PodState.Mount> mounts = new ArrayList<>();
-        if (set != null) {
-            mounts.addAll(set.pod(missing.ordinal().orElse(0) - set.firstOrdinal()).claims());
+        if (statefulSet != null) {
+            mounts.addAll(
+                    statefulSet
+                            .pod(missing.ordinal().orElse(0) - statefulSet.firstOrdinal())
+                            .claims());
             mounts.removeIf(mount -> view.claim(missing.namespace(), mount.claim()) == null);
         } else {
             // Its claims are named as those of the others, or it is known by the name of one.

@@ -69,7 +69,7 @@ public record Databases(ClusterView view, Map<String, Known> known, List<String>
     public static Databases of(ClusterView view, List<Preset> presets, Resources resources) {
         ClusterView judged = view;
         Map<String, Known> known = new TreeMap<>();
-        ClusterView filled = EmptySets.filled(view);
+        ClusterView filled = EmptyStatefulSets.filled(view);
         for (Candidate candidate : candidates(filled, presets).values()) {
             Optional<Known> database = candidate.size(filled, resources);
             if (database.isPresent()) {
@@ -83,7 +83,7 @@ public record Databases(ClusterView view, Map<String, Known> known, List<String>
 
     /** The kinds of resources that say more about the databases that no policy covers. */
     public static Set<Preset.Resource> resources(ClusterView view, List<Preset> presets) {
-        return candidates(EmptySets.filled(view), presets).values().stream()
+        return candidates(EmptyStatefulSets.filled(view), presets).values().stream()
                 .flatMap(candidate -> candidate.preset().resource().stream())
                 .collect(Collectors.toSet());
     }

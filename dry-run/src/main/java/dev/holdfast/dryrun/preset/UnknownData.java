@@ -28,7 +28,7 @@ final class UnknownData {
             }
         });
         List<PodState> pods = Databases.open(view);
-        EmptySets.of(view).forEach(set -> pods.add(set.pod(0)));
+        EmptyStatefulSets.of(view).forEach(statefulSet -> pods.add(statefulSet.pod(0)));
         Set<String> names = new TreeSet<>();
         for (PodState pod : pods) {
             if (Databases.isOpen(view, pod) && mayKeepData(pod, usedOn)) {

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * takes pods, its taints, the affinity of the pod and of its volumes, required podAntiAffinity, and
  * what is left of its resources. For one thread.
  */
-public final class NodeRoom implements Plan.Room {
+public final class NodeRoom implements Plan.FreeResources {
     private final Map<String, Map<String, Long>> used = new HashMap<>();
     private final Neighbours neighbours = new Neighbours();
     private final ClusterView view;

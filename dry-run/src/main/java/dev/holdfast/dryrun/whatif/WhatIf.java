@@ -7,8 +7,8 @@ import dev.holdfast.view.Change;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
-import dev.holdfast.view.OwnerState;
 import dev.holdfast.view.PodState;
+import dev.holdfast.view.StatefulSetState;
 import dev.holdfast.view.StorageClassState;
 import dev.holdfast.view.Topology;
 import java.util.ArrayList;
@@ -146,13 +146,17 @@ public final class WhatIf {
      * With another number of replicas of a StatefulSet: new pods wait for a node, with their
      * claims; those beyond the number are gone with theirs.
      */
-    public static ClusterView scaled(ClusterView view, OwnerState set, int replicas) {
+    public static ClusterView scaled(ClusterView view, StatefulSetState statefulSet, int replicas) {
         ClusterView after =
-                ScaleDown.without(view, set, replicas, ScaleDown.leaving(view, set, replicas));
+                ScaleDown.without(
+                        view,
+                        statefulSet,
+                        replicas,
+                        ScaleDown.leaving(view, statefulSet, replicas));
         for (int i = 0; i < replicas; i++) {
-            PodState pod = set.pod(i);
+            PodState pod = statefulSet.pod(i);
             if (view.pod(pod.namespace(), pod.name()) == null) {
-                for (Change change : made(after, set, pod)) {
+                for (Change change : made(after, statefulSet, pod)) {
                     after = after.apply(change);
                 }
             }
@@ -161,9 +165,9 @@ public final class WhatIf {
     }
 
     /** What a StatefulSet makes with a new pod: claims that are not there yet, and the pod. */
-    public static List<Change> made(ClusterView view, OwnerState set, PodState pod) {
+    public static List<Change> made(ClusterView view, StatefulSetState statefulSet, PodState pod) {
         List<Change> changes = new ArrayList<>();
-        for (ClaimState claim : set.claimsOf(pod)) {
+        for (ClaimState claim : statefulSet.claimsOf(pod)) {
             if (view.claim(claim.namespace(), claim.name()) == null) {
                 changes.add(new Change.ClaimPut(withClass(view, claim)));
             }

@@ -282,7 +282,10 @@ final class DatabasesTest {
                 .endsWith(
                         "You could not list kafkas.kafka.strimzi.io, which have the real settings.");
         assertThat(requireNonNull(databases.known().get("db/kafka-bus")).basis("controllers"))
-                .isEqualTo(new Basis("", "A majority of the controllers elects the leader."));
+                .isEqualTo(
+                        new Basis(
+                                "",
+                                "A majority of the controllers elects the leader. A node whose pod is gone is known by its claim."));
     }
 
     @Test

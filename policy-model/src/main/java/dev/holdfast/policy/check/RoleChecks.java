@@ -12,7 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** What a role says about its members, sets and quorum must fit together. */
+/** What a role says about its members, replica groups and quorum must fit together. */
 final class RoleChecks {
     private RoleChecks() {}
 

@@ -7,7 +7,7 @@ import java.util.Optional;
  * The nodes of one request, each once: those that the view knows, and where in the body the names
  * of the others stand. Filled by {@link NamesReader}, then only read.
  */
-final class Offered {
+final class CandidateNodes {
     private static final int FEW = 16;
 
     private final byte[] body;
@@ -19,7 +19,7 @@ final class Offered {
     private int from;
     private int to;
 
-    Offered(byte[] body, int bound) {
+    CandidateNodes(byte[] body, int bound) {
         this.body = body;
         this.known = new long[(bound + 63) / 64];
     }

@@ -7,17 +7,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Values of domains that are lost, and with them every site that is in one of them. */
-final class Lost {
+final class Outage {
     private final Sites sites;
     private final int domain;
     private final int value;
 
     /** What was lost before this value; null when nothing is lost at all. */
-    private final @Nullable Lost before;
+    private final @Nullable Outage before;
 
     private @Nullable BitSet all;
 
-    private Lost(Sites sites, int domain, int value, @Nullable Lost before) {
+    private Outage(Sites sites, int domain, int value, @Nullable Outage before) {
         this.sites = sites;
         this.domain = domain;
         this.value = value;
@@ -25,16 +25,16 @@ final class Lost {
     }
 
     /** No value yet, but the sites that are lost with any value of the domains that lose some. */
-    static Lost of(Sites sites, int... lose) {
-        Lost lost = new Lost(sites, 0, Sites.ANY, null);
+    static Outage of(Sites sites, int... lose) {
+        Outage lost = new Outage(sites, 0, Sites.ANY, null);
         for (int domain = 0; sites.hasAny() && domain < lose.length; domain++) {
             lost = lose[domain] > 0 ? lost.with(domain, Sites.ANY) : lost;
         }
         return lost;
     }
 
-    Lost with(int domain, int value) {
-        return new Lost(sites, domain, value, this);
+    Outage with(int domain, int value) {
+        return new Outage(sites, domain, value, this);
     }
 
     boolean has(int site) {

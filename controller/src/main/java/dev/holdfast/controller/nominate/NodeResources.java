@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * How much room the nodes have: what is allocatable less what all pods of the cluster, bound or
  * expected, ask for. Safe for concurrent use.
  */
-final class Rooms {
+final class NodeResources {
     private final Map<String, SeenPod> pods = new HashMap<>();
     private final Map<String, Map<String, Long>> used = new HashMap<>();
     private boolean listed;
@@ -36,7 +36,8 @@ final class Rooms {
      * @param planned the uids of the pods to be planned: what they hold is free
      * @param barred node names by uid that are not to be tried again
      */
-    synchronized Plan.Room room(Collection<String> planned, Map<String, Set<String>> barred) {
+    synchronized Plan.FreeResources room(
+            Collection<String> planned, Map<String, Set<String>> barred) {
         Map<String, Map<String, Long>> taken = new HashMap<>();
         for (String uid : planned) {
             @Nullable SeenPod pod = pods.get(uid);
@@ -114,7 +115,7 @@ final class Rooms {
     }
 
     /** The room while one plan is made: what it gives out is counted here only. */
-    private final class Snapshot implements Plan.Room {
+    private final class Snapshot implements Plan.FreeResources {
         private final Map<String, SeenPod> planned;
         private final Map<String, Map<String, Long>> taken;
         private final Map<String, Set<String>> barred;

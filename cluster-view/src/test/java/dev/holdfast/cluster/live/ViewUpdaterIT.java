@@ -2,9 +2,9 @@ package dev.holdfast.cluster.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.cluster.object.Fact;
 import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.cluster.object.ObjectReader;
+import dev.holdfast.cluster.object.ObservedObject;
 import dev.holdfast.cluster.storage.StorageReader;
 import dev.holdfast.view.NodeState;
 import io.fabric8.kubernetes.client.ConfigBuilder;
@@ -17,7 +17,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
-final class WriterIT {
+final class ViewUpdaterIT {
     private static void await(BooleanSupplier condition) {
         long end = System.nanoTime() + Duration.ofSeconds(30).toNanos();
         while (!condition.getAsBoolean()) {
@@ -30,9 +30,9 @@ final class WriterIT {
     void objectThatCannotBeTakenInIsSetAsideAndTheViewGoesOn() throws InterruptedException {
         try (KubernetesClient client =
                 ClusterClient.of(new ConfigBuilder().withMasterUrl("http://127.0.0.1:1").build())) {
-            Writer writer = new Writer(client, LiveOptions.defaults(), ViewListener.NONE);
-            Source source =
-                    new Source(
+            ViewUpdater writer = new ViewUpdater(client, LiveOptions.defaults(), ViewListener.NONE);
+            ResourceWatch source =
+                    new ResourceWatch(
                             client,
                             Kinds.EVERYWHERE.getFirst(),
                             "",
@@ -47,7 +47,7 @@ final class WriterIT {
                     new Event.Put(
                             source,
                             new ObjectId("", "Node", "", "good"),
-                            new Fact.OfNode(NodeState.ready("good", Map.of()))));
+                            new ObservedObject.OfNode(NodeState.ready("good", Map.of()))));
             await(() -> writer.view().nodeId("good") >= 0);
             assertThat(writer.refused()).containsOnlyKeys(broken);
 
@@ -60,7 +60,7 @@ final class WriterIT {
 
     /** What no reader makes, and so what nobody expects. */
     @SuppressWarnings("NullAway")
-    private static Fact nothing() {
-        return new Fact.OfNode(null);
+    private static ObservedObject nothing() {
+        return new ObservedObject.OfNode(null);
     }
 }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param claims the claims that are made for each pod, named in the same way
  * @param parked the members that are to stay away
  */
-public record OwnerState(
+public record StatefulSetState(
         String namespace,
         String name,
         int replicas,
@@ -27,7 +27,7 @@ public record OwnerState(
     /** Stands for the name of a pod; no name has this character. */
     public static final String POD = "*";
 
-    public OwnerState {
+    public StatefulSetState {
         claims = List.copyOf(claims);
     }
 
@@ -36,7 +36,7 @@ public record OwnerState(
         if (pod.ordinal().isEmpty()) {
             return false;
         }
-        @Nullable OwnerState owner =
+        @Nullable StatefulSetState owner =
                 view.owner(pod.namespace(), pod.owner().map(PodState.Owner::name).orElse(""));
         return owner != null
                 && owner.parked
@@ -55,8 +55,8 @@ public record OwnerState(
     }
 
     /** This StatefulSet with another number of pods. */
-    public OwnerState withReplicas(int count) {
-        return new OwnerState(namespace, name, count, firstOrdinal, template, claims, parked);
+    public StatefulSetState withReplicas(int count) {
+        return new StatefulSetState(namespace, name, count, firstOrdinal, template, claims, parked);
     }
 
     /**

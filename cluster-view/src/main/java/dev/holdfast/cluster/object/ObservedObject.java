@@ -3,42 +3,42 @@ package dev.holdfast.cluster.object;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.NodeState;
-import dev.holdfast.view.OwnerState;
 import dev.holdfast.view.PodState;
+import dev.holdfast.view.StatefulSetState;
 import dev.holdfast.view.StorageClassState;
 import java.util.List;
 import java.util.Map;
 
 /** What one object says that rules may want to know. */
-public sealed interface Fact {
+public sealed interface ObservedObject {
     /** A core/v1 Node. */
-    record OfNode(NodeState node) implements Fact {}
+    record OfNode(NodeState node) implements ObservedObject {}
 
     /** A core/v1 Pod. */
-    record OfPod(PodState pod) implements Fact {}
+    record OfPod(PodState pod) implements ObservedObject {}
 
     /** A core/v1 PersistentVolumeClaim. */
-    record OfClaim(ClaimState claim) implements Fact {}
+    record OfClaim(ClaimState claim) implements ObservedObject {}
 
     /** A core/v1 PersistentVolume. */
-    record OfVolume(PersistentVolume volume) implements Fact {}
+    record OfVolume(PersistentVolume volume) implements ObservedObject {}
 
     /** A storage.k8s.io/v1 StorageClass. */
-    record OfStorageClass(StorageClassState storageClass) implements Fact {}
+    record OfStorageClass(StorageClassState storageClass) implements ObservedObject {}
 
     /** An apps/v1 StatefulSet. */
-    record OfOwner(OwnerState owner) implements Fact {}
+    record OfStatefulSet(StatefulSetState owner) implements ObservedObject {}
 
     /** A policy. */
-    record OfPolicy(DataPlacementPolicy policy) implements Fact {}
+    record OfPolicy(DataPlacementPolicy policy) implements ObservedObject {}
 
     /** An object of a storage system, which may say several things. */
-    record OfStorage(List<StorageFact> facts) implements Fact {
+    record OfStorage(List<StorageFact> facts) implements ObservedObject {
         public OfStorage {
             facts = List.copyOf(facts);
         }
     }
 
     /** An object that nothing is read of here, and that somebody wants as it is. */
-    record OfOther(Map<?, ?> object) implements Fact {}
+    record OfOther(Map<?, ?> object) implements ObservedObject {}
 }

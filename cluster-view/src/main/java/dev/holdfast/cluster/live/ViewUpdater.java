@@ -1,9 +1,9 @@
 package dev.holdfast.cluster.live;
 
 import dev.holdfast.cluster.Assembly;
-import dev.holdfast.cluster.object.Fact;
 import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.cluster.object.ObjectReader;
+import dev.holdfast.cluster.object.ObservedObject;
 import dev.holdfast.cluster.object.StorageFact;
 import dev.holdfast.cluster.rest.RestEndpoint;
 import dev.holdfast.cluster.rest.RestSource;
@@ -31,8 +31,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The one thread that changes the view; it alone touches what is not volatile here. */
-final class Writer implements Runnable {
-    private static final Logger LOG = LoggerFactory.getLogger(Writer.class);
+final class ViewUpdater implements Runnable {
+    private static final Logger LOG = LoggerFactory.getLogger(ViewUpdater.class);
     private static final int BATCH = 4096;
     private static final long TICK_MILLIS = 500;
 
@@ -43,13 +43,13 @@ final class Writer implements Runnable {
     private final Changes changes = new Changes();
     private final Assembly assembly;
     private final StorageReader storage;
-    private final List<Source> everywhere = new ArrayList<>();
+    private final List<ResourceWatch> everywhere = new ArrayList<>();
     private final StorageSources copies;
     private final FirstLists lists = new FirstLists();
     private final Map<String, PolicyNamespace> namespaces = new TreeMap<>();
     private final Map<ObjectId, List<Problem>> refused = new ConcurrentSkipListMap<>();
     private volatile ClusterView view = ClusterView.EMPTY;
-    private volatile List<Source> sources = List.of();
+    private volatile List<ResourceWatch> sources = List.of();
     private volatile List<RestSource> rest = List.of();
     private volatile @Nullable String missing = "nothing is listed yet";
     private volatile long answered = System.nanoTime();
@@ -59,7 +59,7 @@ final class Writer implements Runnable {
     private boolean looked;
     private long lookedAt = System.nanoTime();
 
-    Writer(KubernetesClient client, LiveOptions options, ViewListener listener) {
+    ViewUpdater(KubernetesClient client, LiveOptions options, ViewListener listener) {
         this.client = client;
         this.options = options;
         this.listener = listener;
@@ -81,7 +81,7 @@ final class Writer implements Runnable {
         return Map.copyOf(refused);
     }
 
-    List<Source> sources() {
+    List<ResourceWatch> sources() {
         return sources;
     }
 
@@ -164,7 +164,7 @@ final class Writer implements Runnable {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } finally {
-            sources.forEach(Source::stop);
+            sources.forEach(ResourceWatch::stop);
             rest.forEach(RestSource::close);
         }
     }
@@ -191,7 +191,7 @@ final class Writer implements Runnable {
             apply(event);
         } catch (RuntimeException e) {
             LOG.atError().setCause(e).addKeyValue("event", event).log("event not applied");
-            if (event instanceof Event.Put(Source _, ObjectId id, Fact _)) {
+            if (event instanceof Event.Put(ResourceWatch _, ObjectId id, ObservedObject _)) {
                 refuse(id, List.of(new Problem("", "Holdfast cannot take it in: " + e)));
             }
         }
@@ -199,20 +199,21 @@ final class Writer implements Runnable {
 
     private void apply(Event event) {
         switch (event) {
-            case Event.Put(Source source, ObjectId id, Fact fact) when isRead(source) -> {
+            case Event.Put(ResourceWatch source, ObjectId id, ObservedObject fact)
+                    when isRead(source) -> {
                 refused.remove(id);
                 put(id, fact);
             }
-            case Event.Refused(Source source, ObjectId id, List<Problem> problems)
+            case Event.Refused(ResourceWatch source, ObjectId id, List<Problem> problems)
                     when isRead(source) -> {
                 refuse(id, problems);
                 LOG.atWarn().addKeyValue("object", id).log("object refused: {}", problems);
             }
-            case Event.Gone(Source source, ObjectId id) when isRead(source) -> {
+            case Event.Gone(ResourceWatch source, ObjectId id) when isRead(source) -> {
                 refused.remove(id);
                 gone(id);
             }
-            case Event.Listed(Source source) when isRead(source) -> listed(source);
+            case Event.Listed(ResourceWatch source) when isRead(source) -> listed(source);
             case Event.Served(Resource resource) ->
                     copies.served(resource, r -> queued(r, "", Optional.empty()));
             case Event.Looked(Map<Resource, String> unknown) -> {
@@ -236,7 +237,7 @@ final class Writer implements Runnable {
         pend(id, Optional.empty());
     }
 
-    private boolean isRead(Source source) {
+    private boolean isRead(ResourceWatch source) {
         if (source.namespace().isEmpty()) {
             return true;
         }
@@ -244,8 +245,8 @@ final class Writer implements Runnable {
         return namespace != null && namespace.reads(source);
     }
 
-    private void put(ObjectId id, Fact fact) {
-        if (fact instanceof Fact.OfPolicy(DataPlacementPolicy policy)) {
+    private void put(ObjectId id, ObservedObject fact) {
+        if (fact instanceof ObservedObject.OfPolicy(DataPlacementPolicy policy)) {
             putPolicy(id, policy);
             return;
         }
@@ -256,7 +257,7 @@ final class Writer implements Runnable {
         PolicyNamespace namespace = namespaces.computeIfAbsent(id.namespace(), this::opened);
         namespace.put(id, policy);
         if (namespace.unlisted() == null) {
-            assembly.put(id, new Fact.OfPolicy(policy));
+            assembly.put(id, new ObservedObject.OfPolicy(policy));
         } else {
             pend(id, Optional.of(policy));
         }
@@ -290,7 +291,7 @@ final class Writer implements Runnable {
         }
     }
 
-    private void listed(Source source) {
+    private void listed(ResourceWatch source) {
         source.markListed();
         @Nullable PolicyNamespace namespace = namespaces.get(source.namespace());
         if (namespace == null) {
@@ -302,16 +303,17 @@ final class Writer implements Runnable {
     }
 
     /** The last version of a policy that can be read stands, also while a newer one cannot. */
-    private void enter(ObjectId id, Fact policy) {
+    private void enter(ObjectId id, ObservedObject policy) {
         assembly.put(id, policy);
         if (refused.containsKey(id)) {
             pend(id, Optional.empty());
         }
     }
 
-    private Source queued(Resource resource, String namespace, Optional<String> selector) {
+    private ResourceWatch queued(Resource resource, String namespace, Optional<String> selector) {
         ObjectReader reader = new ObjectReader(storage);
-        Source source = new Source(client, resource, namespace, selector, reader, this::tell);
+        ResourceWatch source =
+                new ResourceWatch(client, resource, namespace, selector, reader, this::tell);
         lists.add(source);
         return source;
     }
@@ -321,7 +323,7 @@ final class Writer implements Runnable {
                 .forEach(profile -> assembly.trust(profile, copies.trust(profile, answered)));
         rest.forEach(source -> assembly.trust(source.profile(), source.trust()));
         assembly.tick(System.nanoTime());
-        List<Source> all = new ArrayList<>(everywhere);
+        List<ResourceWatch> all = new ArrayList<>(everywhere);
         all.addAll(copies.sources());
         namespaces.values().forEach(namespace -> all.addAll(namespace.sources()));
         sources = List.copyOf(all);
@@ -345,7 +347,7 @@ final class Writer implements Runnable {
     }
 
     /** A storage system whose objects cannot be listed does not hold up the rest. */
-    private @Nullable String stillMissing(List<Source> all) {
+    private @Nullable String stillMissing(List<ResourceWatch> all) {
         if (!looked) {
             return "the API server has not answered yet which storage systems there are"
                     + because(unanswered);
@@ -355,7 +357,7 @@ final class Writer implements Runnable {
                 return source.name() + " has not answered yet";
             }
         }
-        for (Source source : all) {
+        for (ResourceWatch source : all) {
             @Nullable String problem = source.problem();
             boolean optional = problem != null && copies.contains(source);
             if (!source.isListed() && !optional) {
@@ -374,7 +376,7 @@ final class Writer implements Runnable {
         long now = System.nanoTime();
         if (now - lookedAt >= TimeUnit.MILLISECONDS.toNanos(TICK_MILLIS)) {
             lookedAt = now;
-            sources.forEach(Source::look);
+            sources.forEach(ResourceWatch::look);
             oldest = findOldest();
             sayWhetherBelieved();
         }
@@ -402,9 +404,9 @@ final class Writer implements Runnable {
         return found;
     }
 
-    private static Oldest oldest(Oldest before, List<Source> more) {
+    private static Oldest oldest(Oldest before, List<ResourceWatch> more) {
         Oldest found = before;
-        for (Source source : more) {
+        for (ResourceWatch source : more) {
             long heard = source.heard();
             found = heard < found.heard() ? new Oldest(source.place(), heard) : found;
         }

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Which members can restart elsewhere together after a failure. */
-public final class Restarts {
+public final class Failover {
     /** Tries before the best way that was found has to do. */
     private static final int BUDGET = 5_000;
 
@@ -16,7 +16,7 @@ public final class Restarts {
     /** At most so many members in one value of a domain. */
     public record Cap(int domain, int max) {}
 
-    Restarts(Sites sites, List<Cap> caps) {
+    Failover(Sites sites, List<Cap> caps) {
         this.sites = sites;
         this.caps = caps;
     }
@@ -27,7 +27,7 @@ public final class Restarts {
     }
 
     /** Whether each member restarts, so that together they have the most units. */
-    boolean[] after(Unit[] units, Lost lost, Measure measure) {
+    boolean[] after(Unit[] units, Outage lost, Measure measure) {
         boolean[] restarted = new boolean[units.length];
         List<Integer> movers = new ArrayList<>();
         List<Integer> taken = new ArrayList<>();
@@ -58,7 +58,7 @@ public final class Restarts {
 
     private final class Search {
         private final Unit[] units;
-        private final Lost lost;
+        private final Outage lost;
         private final Measure measure;
         private final List<Integer> movers;
         private final int all;
@@ -67,7 +67,7 @@ public final class Restarts {
         private int most = -1;
         private int tries;
 
-        Search(Unit[] units, Lost lost, Measure measure, List<Integer> movers) {
+        Search(Unit[] units, Outage lost, Measure measure, List<Integer> movers) {
             this.units = units;
             this.lost = lost;
             this.measure = measure;

@@ -25,7 +25,7 @@ import java.util.stream.IntStream;
  * Nodes that are worth the same to a pod: of one class, with the same of its replica groups on
  * them. Kinds are numbers; those of nodes with nothing on them are the numbers of their classes.
  */
-final class AlikeNodes {
+final class InterchangeableNodes {
     private final BitSet occupied = new BitSet();
 
     /** What is on each occupied node. */
@@ -37,7 +37,7 @@ final class AlikeNodes {
     private final int[] kinds;
     private final int count;
 
-    AlikeNodes(NodeClasses classes, List<RoleValue> roles, PodState pod) {
+    InterchangeableNodes(NodeClasses classes, List<RoleValue> roles, PodState pod) {
         for (RoleValue role : roles) {
             boolean each = tellsCopiesApart(role.role());
             for (Placed other : role.others().placed()) {

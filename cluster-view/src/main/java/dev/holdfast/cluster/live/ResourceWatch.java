@@ -1,9 +1,9 @@
 package dev.holdfast.cluster.live;
 
-import dev.holdfast.cluster.object.Fact;
 import dev.holdfast.cluster.object.MalformedObjectException;
 import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.cluster.object.ObjectReader;
+import dev.holdfast.cluster.object.ObservedObject;
 import dev.holdfast.cluster.storage.StorageProfile;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
@@ -31,8 +31,8 @@ import org.slf4j.LoggerFactory;
  * <p>What arrives, a list and a watch that stands are signs of life. An informer whose watch ended
  * tries again for ever and tells nobody when it is refused: hence {@link #look} and {@link #ask}.
  */
-final class Source implements FirstLists.Resource {
-    private static final Logger LOG = LoggerFactory.getLogger(Source.class);
+final class ResourceWatch implements FirstLists.Resource {
+    private static final Logger LOG = LoggerFactory.getLogger(ResourceWatch.class);
 
     /** A list of which nothing came for so long does not keep others from being begun. */
     private static final Duration PATIENCE = Duration.ofSeconds(5);
@@ -65,7 +65,7 @@ final class Source implements FirstLists.Resource {
     private boolean stands;
     private long standsSince;
 
-    Source(
+    ResourceWatch(
             KubernetesClient client,
             StorageProfile.Resource resource,
             String namespace,
@@ -297,10 +297,10 @@ final class Source implements FirstLists.Resource {
             heard = System.nanoTime();
             ObjectId id = id(object);
             try {
-                Optional<Fact> fact = reader.read(ObjectTree.of(resource, object));
-                fact.ifPresent(said -> writer.accept(new Event.Put(Source.this, id, said)));
+                Optional<ObservedObject> fact = reader.read(ObjectTree.of(resource, object));
+                fact.ifPresent(said -> writer.accept(new Event.Put(ResourceWatch.this, id, said)));
             } catch (MalformedObjectException e) {
-                writer.accept(new Event.Refused(Source.this, id, e.problems()));
+                writer.accept(new Event.Refused(ResourceWatch.this, id, e.problems()));
             }
         }
 
@@ -311,13 +311,13 @@ final class Source implements FirstLists.Resource {
 
         @Override
         public void onDelete(GenericKubernetesResource object, boolean stateUnknown) {
-            writer.accept(new Event.Gone(Source.this, id(object)));
+            writer.accept(new Event.Gone(ResourceWatch.this, id(object)));
         }
 
         @Override
         public void onList(String resourceVersion, boolean remainedEmpty) {
             heard = System.nanoTime();
-            writer.accept(new Event.Listed(Source.this));
+            writer.accept(new Event.Listed(ResourceWatch.this));
         }
     }
 }

@@ -3,9 +3,9 @@ package dev.holdfast.cluster.object;
 import dev.holdfast.policy.Role;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.view.ClaimState;
-import dev.holdfast.view.OwnerState;
 import dev.holdfast.view.PodNeeds;
 import dev.holdfast.view.PodState;
+import dev.holdfast.view.StatefulSetState;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -13,19 +13,19 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Reads an apps/v1 StatefulSet, with its pods and claims as its controller makes them. */
-final class OwnerReader {
-    private OwnerReader() {}
+final class StatefulSetReader {
+    private StatefulSetReader() {}
 
-    static OwnerState read(Field set) {
-        Field spec = set.at("spec");
-        String namespace = Metadata.namespace(set);
+    static StatefulSetState read(Field statefulSet) {
+        Field spec = statefulSet.at("spec");
+        String namespace = Metadata.namespace(statefulSet);
         List<ClaimState> claims = new ArrayList<>();
         List<Field> claimTemplates = spec.at("volumeClaimTemplates").items();
         PodState template =
                 PodReader.read(
                         spec.at("template"),
                         namespace,
-                        OwnerState.POD,
+                        StatefulSetState.POD,
                         claimTemplates.isEmpty() ? HostPaths.ALL : HostPaths.NONE);
         List<PodState.Mount> mounts = new ArrayList<>(template.claims());
         List<String> notModelled = new ArrayList<>(template.needs().notModelled());
@@ -35,8 +35,8 @@ final class OwnerReader {
             labels.putAll(spec.at("selector").at("matchLabels").texts());
             // A template takes the place of a volume of its name.
             mounts.removeIf(mount -> mount.volume().equals(volume));
-            mounts.add(new PodState.Mount(volume, volume + "-" + OwnerState.POD));
-            claims.add(claim(namespace, volume + "-" + OwnerState.POD, labels, claim, false));
+            mounts.add(new PodState.Mount(volume, volume + "-" + StatefulSetState.POD));
+            claims.add(claim(namespace, volume + "-" + StatefulSetState.POD, labels, claim, false));
             bindsToExistingOnly(claim.at("spec"), volume, notModelled);
         }
         for (Field volume : spec.at("template").at("spec").at("volumes").items()) {
@@ -44,13 +44,14 @@ final class OwnerReader {
             if (claim.isPresent()) {
                 String name = volume.at("name").text();
                 Map<String, String> labels = claim.at("metadata").at("labels").texts();
-                claims.add(claim(namespace, OwnerState.POD + "-" + name, labels, claim, true));
+                claims.add(
+                        claim(namespace, StatefulSetState.POD + "-" + name, labels, claim, true));
                 bindsToExistingOnly(claim.at("spec"), name, notModelled);
             }
         }
-        return new OwnerState(
+        return new StatefulSetState(
                 namespace,
-                Metadata.name(set),
+                Metadata.name(statefulSet),
                 spec.at("replicas").number(1),
                 spec.at("ordinals").at("start").number(0),
                 template.with(pod -> {
@@ -64,7 +65,7 @@ final class OwnerReader {
                                     needs.mayPreempt());
                 }),
                 claims,
-                parked(set));
+                parked(statefulSet));
     }
 
     private static ClaimState claim(
@@ -93,9 +94,10 @@ final class OwnerReader {
     }
 
     /** In order, a member that stays away would keep all that come after it away. */
-    private static Optional<Role.Members> parked(Field set) {
-        return set.at("spec").at("podManagementPolicy").text().equals("Parallel")
-                ? set.at("metadata")
+    private static Optional<Role.Members> parked(Field statefulSet) {
+        return statefulSet.at("spec").at("podManagementPolicy").text().equals("Parallel")
+                ? statefulSet
+                        .at("metadata")
                         .at("annotations")
                         .at(WellKnown.PARKED)
                         .nonEmptyText()

@@ -16,7 +16,7 @@ import tools.jackson.core.JsonToken;
  * Reads a core/v1 Pod and keeps what rules read of it; all else is checked to be JSON and skipped.
  * One reader reads one pod.
  */
-final class PodReader {
+final class RequestPodReader {
     /** Far above what any pod has; a body full of keys shall not become a map full of strings. */
     private static final int MAX_ENTRIES = 10_000;
 
@@ -42,7 +42,7 @@ final class PodReader {
      * @param start the offset in the body that the parser was made with
      * @param path what the pod is called in messages
      */
-    PodReader(JsonParser parser, int start, String path) {
+    RequestPodReader(JsonParser parser, int start, String path) {
         this.in = new ObjectReader(parser, start);
         this.constraints = new ConstraintsReader(in);
         this.path = path;
