@@ -39,7 +39,7 @@ public final class LiveView implements AutoCloseable {
     private static final Duration END = Duration.ofSeconds(5);
 
     private final LiveOptions options;
-    private final ViewUpdater writer;
+    private final ViewUpdater updater;
     private final Thread thread;
     private final KubernetesClient impatient;
     private final ScheduledExecutorService prober = executor("holdfast-view-probe");
@@ -56,8 +56,8 @@ public final class LiveView implements AutoCloseable {
     private LiveView(KubernetesClient client, LiveOptions options, ViewListener listener) {
         this.impatient = ClusterClient.impatient(client);
         this.options = options;
-        this.writer = new ViewUpdater(client, options, listener);
-        this.thread = Thread.ofPlatform().name("holdfast-view").daemon().unstarted(writer);
+        this.updater = new ViewUpdater(client, options, listener);
+        this.thread = Thread.ofPlatform().name("holdfast-view").daemon().unstarted(updater);
     }
 
     private static ScheduledExecutorService executor(String name) {
@@ -78,7 +78,7 @@ public final class LiveView implements AutoCloseable {
 
     /** The newest view; empty until {@link #notReady} is. */
     public ClusterView view() {
-        return writer.view();
+        return updater.view();
     }
 
     /**
@@ -88,7 +88,7 @@ public final class LiveView implements AutoCloseable {
     public Optional<String> notReady() {
         return startsOver
                 ? Optional.of("etcd was restored, and everything is listed anew")
-                : Optional.ofNullable(writer.missing());
+                : Optional.ofNullable(updater.missing());
     }
 
     /**
@@ -98,7 +98,7 @@ public final class LiveView implements AutoCloseable {
      * nothing is wrong.
      */
     public Duration silence() {
-        return writer.silence();
+        return updater.health().silence();
     }
 
     /**
@@ -106,14 +106,14 @@ public final class LiveView implements AutoCloseable {
      * empty while {@link #silence} is below the limit.
      */
     public Optional<String> tooOld() {
-        return Optional.ofNullable(writer.tooOld());
+        return Optional.ofNullable(updater.health().tooOld());
     }
 
     /**
      * Whether the policies of {@link #view} are to be believed, also if it is too old otherwise.
      */
     public boolean knowsPolicies() {
-        return writer.knowsPolicies();
+        return updater.health().knowsPolicies(updater.sources());
     }
 
     /**
@@ -126,22 +126,22 @@ public final class LiveView implements AutoCloseable {
 
     /** How each watched resource and each REST server is. */
     public List<SourceState> sources() {
-        long answered = writer.answered();
-        List<SourceState> states = new ArrayList<>(writer.copies().unknown());
-        writer.sources().forEach(source -> states.add(source.state(answered)));
-        writer.restSources().forEach(source -> states.add(SourceState.of(source)));
+        long answered = updater.health().answered();
+        List<SourceState> states = new ArrayList<>(updater.copies().unknown());
+        updater.sources().forEach(source -> states.add(source.state(answered)));
+        updater.restSources().forEach(source -> states.add(SourceState.of(source)));
         return states;
     }
 
     /** The objects that cannot be read, policies above all, with all that is wrong with them. */
     public Map<ObjectId, List<Problem>> refused() {
-        return writer.refused();
+        return updater.refused();
     }
 
     private void probe() {
         try {
             impatient.getKubernetesVersion();
-            writer.answeredNow();
+            updater.health().answeredNow();
             if (unreachable != null) {
                 unreachable = null;
                 LOG.atInfo().log("the API server answers");
@@ -151,7 +151,7 @@ public final class LiveView implements AutoCloseable {
             }
         } catch (KubernetesClientException e) {
             String cause = Causes.of(e);
-            writer.unanswered(cause);
+            updater.health().unanswered(cause);
             if (!cause.equals(unreachable)) {
                 unreachable = cause;
                 LOG.atWarn()
@@ -175,8 +175,8 @@ public final class LiveView implements AutoCloseable {
                     look(resource, unknown);
                 }
             }
-            writer.tell(new Event.Looked(unknown));
-            writer.sources().forEach(source -> source.ask(impatient, ResourceWatch.LAST_ATTEMPT));
+            updater.tell(new Event.Looked(unknown));
+            updater.sources().forEach(source -> source.ask(impatient, ResourceWatch.LAST_ATTEMPT));
         } catch (RuntimeException e) {
             LOG.atWarn().setCause(e).log("look for storage systems failed");
         } finally {
@@ -190,7 +190,7 @@ public final class LiveView implements AutoCloseable {
      * of objects that the backup does not have.
      */
     private void lookAtRevision() {
-        for (ResourceWatch source : writer.sources()) {
+        for (ResourceWatch source : updater.sources()) {
             revision = Math.max(revision, source.revision());
         }
         long now;
@@ -214,7 +214,7 @@ public final class LiveView implements AutoCloseable {
             startsOver = true;
             restores.incrementAndGet();
             try {
-                writer.sources().forEach(ResourceWatch::startOver);
+                updater.sources().forEach(ResourceWatch::startOver);
             } finally {
                 startsOver = false;
             }
@@ -227,7 +227,7 @@ public final class LiveView implements AutoCloseable {
         try {
             if (!served.contains(resource) && impatient.supports(version, resource.kind())) {
                 served.add(resource);
-                writer.tell(new Event.Served(resource));
+                updater.tell(new Event.Served(resource));
             }
         } catch (KubernetesClientException e) {
             unknown.put(resource, Causes.of(e));
@@ -242,7 +242,7 @@ public final class LiveView implements AutoCloseable {
         thread.interrupt();
         try {
             if (!thread.join(END)) {
-                LOG.atWarn().log("the writer of the view did not end");
+                LOG.atWarn().log("the updater of the view did not end");
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * One watched resource. Objects are read where they arrive, so that only what rules read waits for
- * the writer. An informer lists again after a 410 Gone and after lost connections, and then tells
+ * the updater. An informer lists again after a 410 Gone and after lost connections, and then tells
  * of the objects that went meanwhile.
  *
  * <p>What arrives, a list and a watch that stands are signs of life. An informer whose watch ended
@@ -50,7 +50,7 @@ final class ResourceWatch implements FirstLists.Resource {
     private final String namespace;
     private final Optional<String> selector;
     private final ObjectReader reader;
-    private final Consumer<Event> writer;
+    private final Consumer<Event> updater;
     private final KubernetesClient client;
     private final ReducedStore store = ReducedStore.ofVersions();
     private volatile SharedIndexInformer<GenericKubernetesResource> informer;
@@ -71,12 +71,12 @@ final class ResourceWatch implements FirstLists.Resource {
             String namespace,
             Optional<String> selector,
             ObjectReader reader,
-            Consumer<Event> writer) {
+            Consumer<Event> updater) {
         this.resource = resource;
         this.namespace = namespace;
         this.selector = selector;
         this.reader = reader;
-        this.writer = writer;
+        this.updater = updater;
         this.client = client;
         this.informer = informer();
     }
@@ -167,7 +167,7 @@ final class ResourceWatch implements FirstLists.Resource {
         return stopped;
     }
 
-    /** The writer has put everything of the first list. */
+    /** The updater has put everything of the first list. */
     void markListed() {
         listed = true;
     }
@@ -298,9 +298,9 @@ final class ResourceWatch implements FirstLists.Resource {
             ObjectId id = id(object);
             try {
                 Optional<ObservedObject> fact = reader.read(ObjectTree.of(resource, object));
-                fact.ifPresent(said -> writer.accept(new Event.Put(ResourceWatch.this, id, said)));
+                fact.ifPresent(said -> updater.accept(new Event.Put(ResourceWatch.this, id, said)));
             } catch (MalformedObjectException e) {
-                writer.accept(new Event.Refused(ResourceWatch.this, id, e.problems()));
+                updater.accept(new Event.Refused(ResourceWatch.this, id, e.problems()));
             }
         }
 
@@ -311,13 +311,13 @@ final class ResourceWatch implements FirstLists.Resource {
 
         @Override
         public void onDelete(GenericKubernetesResource object, boolean stateUnknown) {
-            writer.accept(new Event.Gone(ResourceWatch.this, id(object)));
+            updater.accept(new Event.Gone(ResourceWatch.this, id(object)));
         }
 
         @Override
         public void onList(String resourceVersion, boolean remainedEmpty) {
             heard = System.nanoTime();
-            writer.accept(new Event.Listed(ResourceWatch.this));
+            updater.accept(new Event.Listed(ResourceWatch.this));
         }
     }
 }

@@ -14,11 +14,9 @@ import dev.holdfast.policy.document.Problem;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PendingPolicy;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
@@ -45,6 +43,7 @@ final class ViewUpdater implements Runnable {
     private final StorageReader storage;
     private final List<ResourceWatch> everywhere = new ArrayList<>();
     private final StorageSources copies;
+    private final WatchHealth health;
     private final FirstLists lists = new FirstLists();
     private final Map<String, PolicyNamespace> namespaces = new TreeMap<>();
     private final Map<ObjectId, List<Problem>> refused = new ConcurrentSkipListMap<>();
@@ -52,10 +51,6 @@ final class ViewUpdater implements Runnable {
     private volatile List<ResourceWatch> sources = List.of();
     private volatile List<RestSource> rest = List.of();
     private volatile @Nullable String missing = "nothing is listed yet";
-    private volatile long answered = System.nanoTime();
-    private volatile @Nullable String unanswered;
-    private volatile Oldest oldest = new Oldest("", System.nanoTime());
-    private @Nullable String disbelief;
     private boolean looked;
     private long lookedAt = System.nanoTime();
 
@@ -66,6 +61,7 @@ final class ViewUpdater implements Runnable {
         this.assembly = new Assembly(options.speakers(), changes::add);
         this.storage = new StorageReader(options.profiles());
         this.copies = new StorageSources(options);
+        this.health = new WatchHealth(options.lostAfter());
     }
 
     ClusterView view() {
@@ -93,51 +89,8 @@ final class ViewUpdater implements Runnable {
         return copies;
     }
 
-    /** The source that every rule needs and that is silent for the longest time. */
-    private record Oldest(String place, long heard) {}
-
-    /** {@link System#nanoTime} of the API server's last answer. */
-    long answered() {
-        return answered;
-    }
-
-    /** The API server answered. */
-    void answeredNow() {
-        answered = System.nanoTime();
-        unanswered = null;
-    }
-
-    /** The API server did not answer. */
-    void unanswered(String cause) {
-        unanswered = cause;
-    }
-
-    /** How long the API server, or a resource that every rule needs, was not heard. */
-    Duration silence() {
-        return since(Math.min(answered, oldest.heard()));
-    }
-
-    /** Why the view is not to be believed any more; null while it is. */
-    @Nullable String tooOld() {
-        if (since(answered).compareTo(options.lostAfter()) > 0) {
-            return "the API server does not answer";
-        }
-        Oldest now = oldest;
-        return since(now.heard()).compareTo(options.lostAfter()) > 0
-                ? now.place() + " cannot be watched"
-                : null;
-    }
-
-    /** Whether changes of policies were heard of until a moment ago. */
-    boolean knowsPolicies() {
-        return sources.stream()
-                .filter(source -> source.resource().equals(Kinds.POLICY))
-                .mapToLong(source -> Math.min(source.heard(), answered))
-                .anyMatch(heard -> since(heard).compareTo(options.lostAfter()) <= 0);
-    }
-
-    private static Duration since(long nanos) {
-        return Duration.ofNanos(System.nanoTime() - nanos);
+    WatchHealth health() {
+        return health;
     }
 
     void tell(Event event) {
@@ -320,7 +273,8 @@ final class ViewUpdater implements Runnable {
 
     private void publish() {
         options.profiles()
-                .forEach(profile -> assembly.trust(profile, copies.trust(profile, answered)));
+                .forEach(profile ->
+                        assembly.trust(profile, copies.trust(profile, health.answered())));
         rest.forEach(source -> assembly.trust(source.profile(), source.trust()));
         assembly.tick(System.nanoTime());
         List<ResourceWatch> all = new ArrayList<>(everywhere);
@@ -349,8 +303,10 @@ final class ViewUpdater implements Runnable {
     /** A storage system whose objects cannot be listed does not hold up the rest. */
     private @Nullable String stillMissing(List<ResourceWatch> all) {
         if (!looked) {
-            return "the API server has not answered yet which storage systems there are"
-                    + because(unanswered);
+            @Nullable String cause = health.unanswered();
+            return cause == null
+                    ? "waiting for the API server"
+                    : "cannot reach the API server: " + cause;
         }
         for (RestSource source : rest) {
             if (!source.isAnswered() && source.problem().isEmpty()) {
@@ -377,39 +333,16 @@ final class ViewUpdater implements Runnable {
         if (now - lookedAt >= TimeUnit.MILLISECONDS.toNanos(TICK_MILLIS)) {
             lookedAt = now;
             sources.forEach(ResourceWatch::look);
-            oldest = findOldest();
-            sayWhetherBelieved();
+            health.lookAt(needed(), missing == null);
         }
     }
 
-    private void sayWhetherBelieved() {
-        @Nullable String now = missing == null ? tooOld() : null;
-        if (Objects.equals(now, disbelief)) {
-            return;
-        }
-        disbelief = now;
-        if (now == null) {
-            LOG.atInfo().log("the view is fresh again");
-        } else {
-            LOG.atWarn().log("the view is too old: {}", now);
-        }
-    }
-
-    /** A namespace counts once its policies speak: before, nobody relies on it. */
-    private Oldest findOldest() {
-        Oldest found = oldest(new Oldest("", System.nanoTime()), everywhere);
-        for (PolicyNamespace namespace : namespaces.values()) {
-            found = namespace.speaks() ? oldest(found, namespace.sources()) : found;
-        }
-        return found;
-    }
-
-    private static Oldest oldest(Oldest before, List<ResourceWatch> more) {
-        Oldest found = before;
-        for (ResourceWatch source : more) {
-            long heard = source.heard();
-            found = heard < found.heard() ? new Oldest(source.place(), heard) : found;
-        }
-        return found;
+    /** A namespace counts once its policies apply: before, nobody relies on it. */
+    private List<ResourceWatch> needed() {
+        List<ResourceWatch> needed = new ArrayList<>(everywhere);
+        namespaces.values().stream()
+                .filter(PolicyNamespace::speaks)
+                .forEach(namespace -> needed.addAll(namespace.sources()));
+        return needed;
     }
 }

@@ -224,12 +224,7 @@ class SourceTrustKT {
         proxy.cut();
         try (LiveView live = watch(Duration.ofSeconds(30), Duration.ofMinutes(5))) {
             await(
-                    () ->
-                            live.notReady()
-                                    .orElse("")
-                                    .startsWith(
-                                            "the API server has not answered yet which storage"
-                                                    + " systems there are: "),
+                    () -> live.notReady().orElse("").startsWith("cannot reach the API server: "),
                     "a cause");
         }
     }

@@ -30,7 +30,8 @@ final class ViewUpdaterIT {
     void objectThatCannotBeTakenInIsSetAsideAndTheViewGoesOn() throws InterruptedException {
         try (KubernetesClient client =
                 ClusterClient.of(new ConfigBuilder().withMasterUrl("http://127.0.0.1:1").build())) {
-            ViewUpdater writer = new ViewUpdater(client, LiveOptions.defaults(), ViewListener.NONE);
+            ViewUpdater updater =
+                    new ViewUpdater(client, LiveOptions.defaults(), ViewListener.NONE);
             ResourceWatch source =
                     new ResourceWatch(
                             client,
@@ -40,19 +41,19 @@ final class ViewUpdaterIT {
                             new ObjectReader(new StorageReader(List.of())),
                             _ -> {});
             ObjectId broken = new ObjectId("", "Node", "", "broken");
-            Thread thread = Thread.ofPlatform().start(writer);
+            Thread thread = Thread.ofPlatform().start(updater);
 
-            writer.tell(new Event.Put(source, broken, nothing()));
-            writer.tell(
+            updater.tell(new Event.Put(source, broken, nothing()));
+            updater.tell(
                     new Event.Put(
                             source,
                             new ObjectId("", "Node", "", "good"),
                             new ObservedObject.OfNode(NodeState.ready("good", Map.of()))));
-            await(() -> writer.view().nodeId("good") >= 0);
-            assertThat(writer.refused()).containsOnlyKeys(broken);
+            await(() -> updater.view().nodeId("good") >= 0);
+            assertThat(updater.refused()).containsOnlyKeys(broken);
 
-            writer.tell(new Event.Gone(source, broken));
-            await(() -> writer.refused().isEmpty());
+            updater.tell(new Event.Gone(source, broken));
+            await(() -> updater.refused().isEmpty());
             thread.interrupt();
             thread.join();
         }
