@@ -87,7 +87,7 @@ final class RecordedConversationsTest {
                 FailurePolicy.Fail);
     }
 
-    private static JsonNode ask(Extender extender, String verb, String request) {
+    private static String ask(Extender extender, String verb, String request) {
         byte[] body = request.getBytes(StandardCharsets.UTF_8);
         Answer answer =
                 switch (verb) {
@@ -97,14 +97,14 @@ final class RecordedConversationsTest {
                     default -> throw new IllegalArgumentException("no verb of ours: " + verb);
                 };
         assertThat(answer.status()).isEqualTo(200);
-        return Verdicts.of(new String(answer.body(), StandardCharsets.UTF_8));
+        return new String(answer.body(), StandardCharsets.UTF_8);
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("conversations")
-    void isAnsweredAsItWasThen(Conversation then) throws Exception {
+    void isAnsweredByteForByteAsItWasThen(Conversation then) throws Exception {
         assertThat(ask(extender(then.state()), then.verb(), then.request()))
-                .isEqualTo(Verdicts.of(then.answer()));
+                .isEqualTo(then.answer().stripTrailing());
     }
 
     static List<Conversation> filters() throws IOException {
@@ -131,7 +131,7 @@ final class RecordedConversationsTest {
         for (JsonNode name : JSON.readTree(then.request()).get("NodeNames")) {
             ObjectNode alone = (ObjectNode) JSON.readTree(then.request());
             alone.putArray("NodeNames").add(name);
-            JsonNode said = ask(extender, "filter", alone.toString());
+            JsonNode said = JSON.readTree(ask(extender, "filter", alone.toString()));
 
             assertThat(said.at("/FailedAndUnresolvableNodes/" + name.asString()))
                     .isEqualTo(answer.at("/FailedAndUnresolvableNodes/" + name.asString()));
@@ -161,7 +161,7 @@ final class RecordedConversationsTest {
 
         for (Conversation then : asked) {
             assertThat(ask(extender, then.verb(), then.request()))
-                    .isEqualTo(Verdicts.of(then.answer()));
+                    .isEqualTo(then.answer().stripTrailing());
         }
     }
 }
