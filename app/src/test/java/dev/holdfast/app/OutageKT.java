@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.app.exit.CommandFailed;
 import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.ControlPlane;
-import dev.holdfast.harness.LocalVolume;
 import dev.holdfast.harness.NodeSpec;
 import dev.holdfast.harness.Scheduler;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -146,32 +145,35 @@ class OutageKT {
                 Instant.parse(pod.getMetadata().getCreationTimestamp()), Instant.now());
     }
 
+    /** No volume holds the member, and other zones have free nodes. */
     @Test
-    void whileANodeRebootsNobodyMovesAndItsMemberComesBackToIt() {
+    void whileANodeRebootsNobodyMovesAndItsMemberComesBackToIt() throws IOException {
         String namespace = namespace(3, "Unlimited");
-        cluster.addStorageClass("disk");
-        Map<String, String> disks =
-                Map.of("db-0", a.getFirst(), "db-1", b.getFirst(), "db-2", b.getLast());
-        disks.forEach((member, node) ->
-                cluster.addVolume(
-                        LocalVolume.on(node, "disk-" + member, "disk", "1Gi")
-                                .boundTo(namespace, "data-" + member)));
-        StatefulSet set =
-                scene.grown(members(namespace, 1).claiming("data", "disk", "1Gi"), namespace, 3);
-        assertThat(cluster.awaitPlacement(set)).isEqualTo(disks);
-        Set<String> before = uids(namespace);
         String rebooting = b.getLast();
+        kubectl("label node", "a", "reboot=yes");
+        kubectl("label node", "c", "reboot=yes");
+        cluster.kubectl("label", "node", rebooting, "reboot=yes").orThrow();
+        StatefulSet set =
+                scene.grown(members(namespace, 1).selectingNodes("reboot", "yes"), namespace, 3);
+        Map<String, String> placed = cluster.awaitPlacement(set);
+        String member =
+                placed.keySet().stream()
+                        .filter(pod -> rebooting.equals(placed.get(pod)))
+                        .findFirst()
+                        .orElseThrow();
+        Set<String> before = uids(namespace);
 
         cluster.failNode(rebooting);
-        delete(namespace, "db-2");
-        cluster.healNode(rebooting);
-        cluster.await(
-                () -> pods(namespace).size() == 3 && !uids(namespace).equals(before),
-                "db-2 made anew");
+        try {
+            cluster.kubectl("delete", "pod", member, "-n", namespace, "--force").orThrow();
+            scene.awaitMessage(namespace, member, "4 HF1007: ");
+            assertThat(cluster.placement(set)).doesNotContainKey(member);
+        } finally {
+            cluster.healNode(rebooting);
+        }
 
-        assertThat(cluster.awaitPlacement(set)).isEqualTo(disks);
+        assertThat(cluster.awaitPlacement(set)).isEqualTo(placed);
         assertThat(uids(namespace)).filteredOn(before::contains).hasSize(2);
-        assertThat(scene.messages(namespace, "db-2")).doesNotContain("HF");
     }
 
     /** A volume that every zone can attach, as of a storage system in the network. */
