@@ -102,8 +102,8 @@ final class Exclusions {
         return ofClass[some];
     }
 
-    /** What of the policy excludes a node and all that are alike. */
-    byte ofAlike(int node) {
+    /** What excludes a node and all that are alike; members that wait may keep their room. */
+    byte ofAlike(int node, boolean keepRoom) {
         @Nullable NodeState state = view.node(node);
         @Nullable ReasonCode reason = state == null ? null : volumes.refusal(node, state);
         if (reason != null) {
@@ -111,7 +111,7 @@ final class Exclusions {
         }
         for (RoleValue value : roles) {
             for (Failover.Cap cap : value.role().caps()) {
-                if (value.inSameValue(cap.domain(), node) >= cap.max()) {
+                if (value.inSameValue(cap.domain(), node, keepRoom) >= cap.max()) {
                     return number(ReasonCode.SPREAD);
                 }
             }

@@ -43,7 +43,7 @@ final class InterchangeableNodes {
             for (Placed other : role.others().placed()) {
                 List<DataVolume> data = DataVolume.allOf(role.role().view(), other.pod());
                 if (other.spot() instanceof Spot.OnNode(int node)) {
-                    add(node, Occupant.of(role.role(), other.pod(), data));
+                    add(node, Occupant.of(role.role(), other, data));
                 }
                 addCopies(role.role(), other.pod(), data, each);
             }
@@ -128,8 +128,10 @@ final class InterchangeableNodes {
             Optional<String> rack,
             boolean local,
             boolean terminating,
+            boolean waits,
             SchedulingConstraints constraints) {
-        static Occupant of(RoleContext role, PodState member, List<DataVolume> volumes) {
+        static Occupant of(RoleContext role, Placed other, List<DataVolume> volumes) {
+            PodState member = other.pod();
             boolean local = true;
             for (DataVolume data : volumes) {
                 local &= data.volume() == null || role.view().matching(data.affinity()).length == 1;
@@ -139,9 +141,10 @@ final class InterchangeableNodes {
                     role.role().name(),
                     replication.votes(member.labels()),
                     replication.data(member.labels()),
-                    replication.rack().flatMap(Replication.Rack::label).map(member.labels()::get),
+                    replication.rackOf(member.labels()),
                     local,
                     member.terminating(),
+                    other.waits(),
                     member.constraints());
         }
     }

@@ -38,8 +38,8 @@ record OtherMembers(List<Placed> placed, List<PodState> waiting) {
         record InEmptyZone(String zone) implements Spot {}
     }
 
-    /** A member and its place. */
-    record Placed(PodState pod, Spot spot) {}
+    /** A member and its place, which it has or only waits for. */
+    record Placed(PodState pod, Spot spot, boolean waits) {}
 
     static OtherMembers of(RoleContext role, PodNodes nodes, PodState pod) {
         RoleMembers members = role.members();
@@ -57,7 +57,7 @@ record OtherMembers(List<Placed> placed, List<PodState> waiting) {
             if (spot == null) {
                 found.waiting.add(other);
             } else {
-                found.placed.add(new Placed(other, spot));
+                found.placed.add(new Placed(other, spot, node < 0));
             }
         }
         return found;
@@ -110,13 +110,11 @@ record OtherMembers(List<Placed> placed, List<PodState> waiting) {
 
     /** The members with a place that are in the same rack by their label. */
     List<Placed> rackMates(Replication replication, PodState pod) {
-        Optional<String> key = replication.rack().flatMap(Replication.Rack::label);
-        @Nullable String rack = key.map(pod.labels()::get).orElse(null);
-        if (rack == null) {
-            return List.of();
-        }
-        return placed.stream()
-                .filter(other -> rack.equals(other.pod.labels().get(key.get())))
-                .toList();
+        Optional<String> rack = replication.rackOf(pod.labels());
+        return rack.isEmpty()
+                ? List.of()
+                : placed.stream()
+                        .filter(other -> rack.equals(replication.rackOf(other.pod.labels())))
+                        .toList();
     }
 }

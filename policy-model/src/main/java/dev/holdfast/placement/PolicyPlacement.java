@@ -93,8 +93,11 @@ final class PolicyPlacement {
         this.exceptions = exclusions.exceptions();
         alike.occupied().forEach(exceptions::set);
         this.kinds = new Kind[alike.count()];
-        Arrays.setAll(kinds, _ -> new Kind());
-        findExamples();
+        findExamples(true);
+        // Members that wait for the same room of a Required spread must not keep each other out.
+        if (Arrays.stream(kinds).allMatch(kind -> kind.example < 0)) {
+            findExamples(false);
+        }
         for (Kind kind : kinds) {
             if (kind.example >= 0 && !tooMuchWork) {
                 kind.value = value(kind.example, mostWork);
@@ -107,25 +110,26 @@ final class PolicyPlacement {
     // --- nodes that are alike
 
     /** Finds a place of each kind; of a class whose nodes are all alike the first is enough. */
-    private void findExamples() {
+    private void findExamples(boolean keepRoom) {
+        Arrays.setAll(kinds, _ -> new Kind());
         @Nullable BitSet matched = exclusions.matched();
         if (matched != null) {
-            matched.stream().forEach(this::example);
+            matched.stream().forEach(node -> example(node, keepRoom));
             return;
         }
-        alike.occupied().forEach(this::example);
+        alike.occupied().forEach(node -> example(node, keepRoom));
         for (int some = 0; some < classes.count(); some++) {
             int[] nodes = exclusions.ofClass(some) == PLACE ? classes.nodes(some) : new int[0];
             for (int i = 0; i < nodes.length && kinds[some].excluded == NOT_JUDGED; i++) {
-                example(nodes[i]);
+                example(nodes[i], keepRoom);
             }
         }
     }
 
-    private void example(int node) {
+    private void example(int node, boolean keepRoom) {
         Kind kind = kind(node);
         if (kind != EXCLUDED && kind.excluded == NOT_JUDGED) {
-            kind.excluded = exclusions.ofAlike(node);
+            kind.excluded = exclusions.ofAlike(node, keepRoom);
             @Nullable NodeState state = view.node(node);
             if (kind.excluded == PLACE && state != null) {
                 kind.example = node;
@@ -204,7 +208,7 @@ final class PolicyPlacement {
             for (Spread spread : role.role().role().spread()) {
                 int domain = role.role().domain(spread.domain()).orElse(-1);
                 if (spread.mode() != Spread.Mode.Required && domain >= 0) {
-                    crowd += role.inSameValue(domain, node);
+                    crowd += role.inSameValue(domain, node, true);
                 }
             }
         }

@@ -88,12 +88,12 @@ final class RoleValue {
         return others;
     }
 
-    /** How many other members of the group are in a node's value of a domain. */
-    int inSameValue(int domain, int node) {
+    /** How many other members are in a node's value of a domain, or also wait for it. */
+    int inSameValue(int domain, int node, boolean orWait) {
         int value = value(domain, new Spot.OnNode(node));
         int count = 0;
         for (Placed other : others.placed()) {
-            count += value(domain, other.spot()) == value ? 1 : 0;
+            count += (orWait || !other.waits()) && value(domain, other.spot()) == value ? 1 : 0;
         }
         return count;
     }

@@ -94,6 +94,11 @@ public record Replication(
         return matches(witness, member) ? 0 : unitsPerMember;
     }
 
+    /** The rack of a member with these labels, if one of them names it. */
+    public Optional<String> rackOf(Map<String, String> member) {
+        return rack.flatMap(Rack::label).map(member::get);
+    }
+
     private static boolean matches(Optional<LabelSelector> selector, Map<String, String> labels) {
         return selector.isPresent() && selector.get().matches(labels);
     }

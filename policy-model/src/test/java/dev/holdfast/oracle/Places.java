@@ -64,12 +64,18 @@ final class Places {
      *     can use at the moment is a place
      */
     List<String> possible(boolean waited) {
+        return possible(waited, !possible(false, true).isEmpty());
+    }
+
+    /** Members that wait keep their room in a Required spread, unless that leaves the pod none. */
+    private List<String> possible(boolean waited, boolean keepRoom) {
         List<String> possible = new ArrayList<>();
         for (Node node : now.nodes().values()) {
             if (mayUse(pod, node)
                     && node.values().size() == now.domains().size()
                     && (!waited || (node.ready() && node.schedulable()))
-                    && roles.stream().allMatch(role -> keepsRules(role, with(node), node))) {
+                    && roles.stream()
+                            .allMatch(role -> keepsRules(role, with(node), node, keepRoom))) {
                 possible.add(node.name());
             }
         }
@@ -269,7 +275,7 @@ final class Places {
     }
 
     /** Required data locality and Required spread. */
-    private boolean keepsRules(Role role, Cluster state, Node node) {
+    private boolean keepsRules(Role role, Cluster state, Node node, boolean keepRoom) {
         Member there = state.member(pod.name());
         if (role.localityRequired && !isLocal(there, node)) {
             return false;
@@ -279,6 +285,7 @@ final class Places {
                 for (Map.Entry<String, Integer> most : role.spread.entrySet()) {
                     String value = node.in(most.getKey());
                     if (group.stream()
+                                    .filter(one -> keepRoom || one.equals(there) || isBound(one))
                                     .filter(one -> state.valueOf(one, most.getKey()).equals(value))
                                     .count()
                             > most.getValue()) {
@@ -288,6 +295,11 @@ final class Places {
             }
         }
         return true;
+    }
+
+    private boolean isBound(Member member) {
+        Node node = now.nodes().get(now.member(member.name()).node());
+        return node != null && !node.lost();
     }
 
     private static List<Member> placed(Role role, Cluster state) {

@@ -15,6 +15,7 @@ import dev.holdfast.view.SchedulingConstraints;
 import dev.holdfast.view.VolumeState;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Where a member may run, in situations that users of databases on Kubernetes reported. */
@@ -254,5 +255,23 @@ class PlacementTest {
 
         assertThat(place(cluster, "web").applies()).isTrue();
         assertThat(place(cluster, "web").enforced()).isFalse();
+    }
+
+    @Test
+    void membersThatWaitForTheLastRoomOfASpreadDoNotKeepEachOtherOut() {
+        SmallCluster cluster =
+                new SmallCluster()
+                        .nodes("a1", "b1", "c1")
+                        .enforce(
+                                "replication: {factor: 4}, spread: [{domain: zone, max: 1, mode: Required}]")
+                        .db("db-0@a1", "db-1", "db-2", "db-3")
+                        .zonal("db-1", "b")
+                        .zonal("db-2", "b");
+
+        assertThat(allowed(cluster, "db-1")).containsExactly("b1");
+        assertThat(allowed(cluster, "db-2")).containsExactly("b1");
+        assertThat(allowed(cluster, "db-3")).containsExactly("c1");
+        cluster.change("db-1", pod -> pod.node = Optional.of("b1"));
+        assertThat(allowed(cluster, "db-2")).isEmpty();
     }
 }
