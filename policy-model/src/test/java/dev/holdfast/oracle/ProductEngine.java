@@ -83,6 +83,12 @@ final class ProductEngine implements Engine {
         return allowed;
     }
 
+    /** How good a node is for a pending pod; higher is better. */
+    static int score(World world, String pod, String node) {
+        ClusterView view = view(world);
+        return Placement.decide(view, pod(view, world, pod), SOON).score(view.nodeId(node));
+    }
+
     /** The extender asks about all nodes at once, which takes another way through the engine. */
     private static void checkAllAtOnce(ClusterView view, PlacementDecision decision) {
         int[] nodes = IntStream.range(0, view.nodeBound()).toArray();

@@ -12,13 +12,37 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What happens to databases over days: every step asks the engine, and the end is good. */
 class StoriesTest {
+
+    /** By story: in how many worlds it was told, and how often it came to an assertion. */
+    private static final Map<String, int[]> COUNTS = new TreeMap<>();
+
+    private int[] count = {};
+
+    @BeforeEach
+    void countTheWorld(TestInfo test) {
+        count =
+                COUNTS.computeIfAbsent(
+                        test.getTestMethod().orElseThrow().getName(), _ -> new int[2]);
+        count[0]++;
+    }
+
+    /** A story asserts only where goals held before, which random worlds might never do. */
+    @AfterAll
+    static void noStoryIsEmpty() {
+        COUNTS.forEach((story, count) ->
+                assertThat(count[1]).as(story).isGreaterThanOrEqualTo(count[0] / 10));
+    }
 
     static LongStream seeds() {
         return RandomWorlds.seeds(1);
@@ -39,11 +63,12 @@ class StoriesTest {
         return changed;
     }
 
-    private static void noGoalIsWorse(World now, World before) {
+    private void noGoalIsWorse(World now, World before) {
         List<Engine.GoalAnswer> goals = Engine.UNDER_TEST.goals(now);
         List<Engine.GoalAnswer> were = Engine.UNDER_TEST.goals(before);
         for (int i = 0; i < goals.size(); i++) {
             if (were.get(i).result() == Engine.Result.HOLD) {
+                count[1]++;
                 assertThat(goals.get(i).result())
                         .as("%s%nbefore %s%nnow %s", goals.get(i), before, now)
                         .isEqualTo(Engine.Result.HOLD);
@@ -132,7 +157,13 @@ class StoriesTest {
                             .findFirst()
                             .orElseThrow();
             Role.Goal goal = role.goals.get(answer.goal());
-            if (goal.failover() && answer.result() == Engine.Result.HOLD) {
+            // A member whose copies are all lost would move to another rack, and so into groups
+            // whose data it never had.
+            boolean changesRack =
+                    !role.rackDomain.isEmpty()
+                            && role.rackLabel.isEmpty()
+                            && !before.all("Replica").isEmpty();
+            if (goal.failover() && !changesRack && answer.result() == Engine.Result.HOLD) {
                 List<Failure> failures = new ArrayList<>(Failure.exactly(cluster, goal.lose()));
                 Failure failure = failures.get(dice.nextInt(failures.size()));
                 World after = before;
@@ -140,6 +171,7 @@ class StoriesTest {
                     after = after.removeNode(node);
                 }
                 after = PlacingPropertiesTest.placed(after, dice);
+                count[1]++;
                 assertThat(new ReferenceModel(after).works(role.name, goal))
                         .as("%s%nafter %s%n%s", answer, failure, after)
                         .isTrue();
@@ -151,9 +183,9 @@ class StoriesTest {
      * From one member to nine on nine nodes in three zones, wherever an even spread would hold.
      * Racks are pinned to zones, as operators do: else two may begin in one zone and fill it.
      *
-     * <p>Of the allowed nodes each member gets one with the fewest members, as scores prefer. A
-     * random one may crowd a node as long as the goals hold, and local volumes keep the crowd
-     * there.
+     * <p>Of the allowed nodes each member gets one with the best score, and of those the emptiest,
+     * as kube-scheduler prefers. A random one may crowd a node as long as the goals hold, and local
+     * volumes keep the crowd there.
      */
     @ParameterizedTest(name = "world {0}")
     @MethodSource("seeds")
@@ -168,6 +200,7 @@ class StoriesTest {
             even = even.add(pod).bind(name, "n" + member);
             boolean whole = member + 1 >= role.factor && grown.pending().isEmpty();
             if (whole && new ReferenceModel(even).allHold()) {
+                count[1]++;
                 assertThat(PlacingPropertiesTest.allHold(grown))
                         .as("%d members%n%s", member + 1, grown)
                         .isTrue();
@@ -176,14 +209,17 @@ class StoriesTest {
     }
 
     private static World spread(World world, String pod) {
+        Comparator<String> score =
+                Comparator.comparingInt(node -> ProductEngine.score(world, pod, node));
         return Engine.UNDER_TEST.allowedNodes(world, pod, false).stream()
-                .min(
-                        Comparator.comparingLong(node ->
-                                world.all("Pod").stream()
-                                        .filter(one ->
-                                                one.at("spec", "nodeName").text("").equals(node))
-                                        .count()))
+                .max(score.thenComparingLong(node -> -podsOn(world, node)))
                 .map(node -> world.bind(pod, node))
                 .orElse(world);
+    }
+
+    private static long podsOn(World world, String node) {
+        return world.all("Pod").stream()
+                .filter(pod -> pod.at("spec", "nodeName").text("").equals(node))
+                .count();
     }
 }
