@@ -14,7 +14,6 @@ import dev.holdfast.view.PodState;
 import dev.holdfast.view.ViewState;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,8 +54,7 @@ final class EvictionHookTest {
 
         @Override
         public List<PodState> selected(DataPlacementPolicy policy) {
-            List<PodState> pods = new ArrayList<>();
-            view.forEachPod(policy.namespace(), pods::add);
+            List<PodState> pods = view.pods(policy.namespace());
             return pods;
         }
 

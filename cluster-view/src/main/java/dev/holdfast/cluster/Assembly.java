@@ -137,10 +137,10 @@ public final class Assembly {
         List<Change> gone = new ArrayList<>();
         view.policies(namespace)
                 .forEach(p -> gone.add(new Change.PolicyGone(namespace, p.policy().name())));
-        view.forEachPod(namespace, p -> gone.add(new Change.PodGone(namespace, p.name())));
-        view.forEachClaim(namespace, c -> gone.add(new Change.ClaimGone(namespace, c.name())));
-        view.forEachStatefulSet(
-                namespace, o -> gone.add(new Change.StatefulSetGone(namespace, o.name())));
+        view.pods(namespace).forEach(p -> gone.add(new Change.PodGone(namespace, p.name())));
+        view.claims(namespace).forEach(c -> gone.add(new Change.ClaimGone(namespace, c.name())));
+        view.statefulSets(namespace)
+                .forEach(o -> gone.add(new Change.StatefulSetGone(namespace, o.name())));
         gone.forEach(this::apply);
     }
 

@@ -3,7 +3,6 @@ package dev.holdfast.cluster;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -35,11 +34,11 @@ public final class Views {
             }
         }
         for (String namespace : namespaces) {
-            view.forEachPod(namespace, pod -> content.put("pod " + pod.key(), pod));
-            view.forEachClaim(namespace, claim -> content.put("claim " + claim.key(), claim));
-            view.forEachStatefulSet(
-                    namespace,
-                    owner -> content.put("owner " + namespace + "/" + owner.name(), owner));
+            view.pods(namespace).forEach(pod -> content.put("pod " + pod.key(), pod));
+            view.claims(namespace).forEach(claim -> content.put("claim " + claim.key(), claim));
+            view.statefulSets(namespace)
+                    .forEach(
+                            owner -> content.put("owner " + namespace + "/" + owner.name(), owner));
         }
         for (String volume : volumes) {
             content.put("volume " + volume, String.valueOf(view.volume(volume)));
@@ -62,8 +61,7 @@ public final class Views {
     }
 
     static List<PodState> pods(ClusterView view, String namespace) {
-        List<PodState> pods = new ArrayList<>();
-        view.forEachPod(namespace, pods::add);
+        List<PodState> pods = view.pods(namespace);
         return pods;
     }
 }

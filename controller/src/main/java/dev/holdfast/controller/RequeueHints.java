@@ -35,9 +35,8 @@ final class RequeueHints {
         List<PodState> found = new ArrayList<>();
         for (String namespace : namespaces) {
             if (!now.policies(namespace).isEmpty() || !before.policies(namespace).isEmpty()) {
-                now.forEachPod(
-                        namespace,
-                        pod -> {
+                now.pods(namespace)
+                        .forEach(pod -> {
                             if (pod.isPending()
                                     && (storage || changed(before, now, pod))
                                     && gains(before, now, pod, time)) {
@@ -58,9 +57,8 @@ final class RequeueHints {
     static List<PodState> refused(ClusterView now, String namespace) {
         List<PodState> found = new ArrayList<>();
         if (!now.policies(namespace).isEmpty()) {
-            now.forEachPod(
-                    namespace,
-                    pod -> {
+            now.pods(namespace)
+                    .forEach(pod -> {
                         if (pod.refused() && pod.isPending()) {
                             found.add(pod);
                         }

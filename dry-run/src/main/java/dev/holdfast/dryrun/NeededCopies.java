@@ -86,8 +86,7 @@ final class NeededCopies {
     }
 
     private boolean isReady(String name) {
-        int id = view.nodeId(name);
-        @Nullable NodeState node = id < 0 ? null : view.node(id);
+        @Nullable NodeState node = view.node(name);
         return node != null && node.ready();
     }
 

@@ -87,9 +87,8 @@ record PlacementStatus(
     /** The members of a policy that a failover cannot count on. */
     private Set<String> stuck(ClusterView view, String policy) {
         Set<String> stuck = new TreeSet<>();
-        view.forEachPod(
-                policy.substring(0, policy.indexOf('/')),
-                pod -> {
+        view.pods(policy.substring(0, policy.indexOf('/')))
+                .forEach(pod -> {
                     @Nullable Member member = members.get(pod.key());
                     if ((pod.isPending() || (member != null && member.change() == Move.NONE))
                             && PlacementAnswer.isMember(view, Set.of(policy), pod)) {

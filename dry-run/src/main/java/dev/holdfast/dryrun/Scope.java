@@ -87,8 +87,8 @@ record Scope(
 
     private static boolean hasPods(ClusterView view, Subject subject) {
         boolean[] found = {false};
-        view.forEachPod(
-                subject.namespace(), pod -> found[0] |= ownerOf(pod).equals(subject.toString()));
+        view.pods(subject.namespace())
+                .forEach(pod -> found[0] |= ownerOf(pod).equals(subject.toString()));
         return found[0];
     }
 

@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -98,15 +99,13 @@ public final class Eviction {
 
     /** Whether the enforced policies let kube-scheduler preempt these pods together. */
     public static boolean mayPreempt(ClusterView view, Collection<PodState> victims, Instant now) {
-        List<PodState> members =
-                victims.stream()
-                        .filter(pod ->
-                                view.policiesOf(pod).stream()
-                                        .anyMatch(policy ->
-                                                policy.isEnforced()
-                                                        && !policy.rolesOf(pod).isEmpty()))
-                        .toList();
+        List<PodState> members = victims.stream().filter(pod -> isEnforced(view, pod)).toList();
         return members.isEmpty() || together(view, members, now).allowed();
+    }
+
+    private static boolean isEnforced(ClusterView view, PodState pod) {
+        return view.policiesOf(pod).stream()
+                .anyMatch(policy -> policy.isEnforced() && !policy.rolesOf(pod).isEmpty());
     }
 
     /**
@@ -135,29 +134,23 @@ public final class Eviction {
 
     /** What was found over all groups. */
     static final class Findings {
-        private final List<Reason> reasons = new ArrayList<>();
-        private final List<String> warnings = new ArrayList<>();
+        private final Set<Reason> reasons = new LinkedHashSet<>();
+        private final Set<String> warnings = new LinkedHashSet<>();
         private boolean refused;
 
         void refused(ReasonCode code, String message, String... fixes) {
             refused = true;
-            add(Reason.of(code, message, fixes));
+            reasons.add(Reason.of(code, message, fixes));
         }
 
         void unknown(String message) {
-            add(Reason.of(ReasonCode.EVICTION_UNKNOWN, message, "make it known, then ask again"));
-        }
-
-        private void add(Reason reason) {
-            if (!reasons.contains(reason)) {
-                reasons.add(reason);
-            }
+            reasons.add(
+                    Reason.of(
+                            ReasonCode.EVICTION_UNKNOWN, message, "make it known, then ask again"));
         }
 
         void warn(String warning) {
-            if (!warnings.contains(warning)) {
-                warnings.add(warning);
-            }
+            warnings.add(warning);
         }
 
         /**
@@ -166,16 +159,12 @@ public final class Eviction {
         Answer answer(String notCovered) {
             Result found =
                     refused ? Result.REFUSED : reasons.isEmpty() ? Result.ALLOWED : Result.UNKNOWN;
-            if (notCovered.isEmpty()) {
-                return new Answer(found, reasons, warnings);
+            if (!notCovered.isEmpty()) {
+                String fix = "check the policy's selector and its namespace";
+                reasons.add(Reason.of(ReasonCode.NO_POLICY, notCovered, fix));
+                found = found == Result.ALLOWED ? Result.NO_POLICY : found;
             }
-            add(
-                    Reason.of(
-                            ReasonCode.NO_POLICY,
-                            notCovered,
-                            "check the policy's selector and its namespace"));
-            return new Answer(
-                    found == Result.ALLOWED ? Result.NO_POLICY : found, reasons, warnings);
+            return new Answer(found, List.copyOf(reasons), List.copyOf(warnings));
         }
     }
 }

@@ -14,7 +14,6 @@ import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.StatefulSetState;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -35,16 +34,10 @@ public final class ScaleDown {
     public static List<PodState> leaving(
             ClusterView view, StatefulSetState statefulSet, int replicas) {
         PodState.Owner owner = new PodState.Owner("StatefulSet", statefulSet.name());
-        List<PodState> leaving = new ArrayList<>();
-        view.forEachPod(
-                statefulSet.namespace(),
-                pod -> {
-                    if (pod.owner().filter(owner::equals).isPresent()
-                            && pod.ordinal().orElse(0) >= statefulSet.firstOrdinal() + replicas) {
-                        leaving.add(pod);
-                    }
-                });
-        return leaving;
+        return view.pods(statefulSet.namespace()).stream()
+                .filter(pod -> pod.owner().filter(owner::equals).isPresent())
+                .filter(pod -> pod.ordinal().orElse(0) >= statefulSet.firstOrdinal() + replicas)
+                .toList();
     }
 
     /**
@@ -77,16 +70,9 @@ public final class ScaleDown {
     /** Another StatefulSet of the same policy whose last member may go. */
     private static Optional<String> other(
             ClusterView view, StatefulSetState statefulSet, Instant now) {
-        List<StatefulSetState> others = new ArrayList<>();
-        view.forEachStatefulSet(
-                statefulSet.namespace(),
-                owner -> {
-                    if (!owner.name().equals(statefulSet.name())
-                            && haveOnePolicy(view, statefulSet, owner)) {
-                        others.add(owner);
-                    }
-                });
-        return others.stream()
+        return view.statefulSets(statefulSet.namespace()).stream()
+                .filter(other -> !other.name().equals(statefulSet.name()))
+                .filter(other -> haveOnePolicy(view, statefulSet, other))
                 .sorted(Comparator.comparing(StatefulSetState::name))
                 .limit(MOST_OTHERS)
                 .filter(other -> {

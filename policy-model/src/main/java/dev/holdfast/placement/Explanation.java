@@ -64,7 +64,7 @@ final class Explanation {
     private static List<String> better(
             ClusterView view, PolicyPlacement policy, int id, ReasonCode code) {
         int best = policy.bestNode();
-        @Nullable NodeState there = best < 0 ? null : view.node(best);
+        @Nullable NodeState there = view.node(best);
         @Nullable PlaceValue value = best < 0 ? null : policy.valueOf(best);
         @Nullable PlaceValue here = policy.valueOf(id);
         if (there == null || value == null || here == null) {

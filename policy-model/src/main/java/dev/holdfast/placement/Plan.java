@@ -82,10 +82,9 @@ public final class Plan {
     }
 
     private void keep(PodState pod, String held) {
-        int id = view.nodeId(held);
-        @Nullable NodeState node = id < 0 ? null : view.node(id);
+        @Nullable NodeState node = view.node(held);
         PlacementDecision decision = Placement.decide(view, pod, now);
-        if (node != null && decision.applies() && isOpen(decision, pod, id, node)) {
+        if (node != null && decision.applies() && isOpen(decision, pod, view.nodeId(held), node)) {
             place(pod, node);
         }
     }

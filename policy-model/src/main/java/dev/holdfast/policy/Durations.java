@@ -1,5 +1,7 @@
 package dev.holdfast.policy;
 
+import java.time.Duration;
+
 /** Durations as Kubernetes writes them, for example {@code 1h30m}. */
 final class Durations {
     /** What is a duration. */
@@ -9,21 +11,6 @@ final class Durations {
 
     /** A text of this {@link #PATTERN} in seconds. */
     static long seconds(String text) {
-        long seconds = 0;
-        long number = 0;
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            switch (c) {
-                case 'h' -> seconds += number * 3600;
-                case 'm' -> seconds += number * 60;
-                case 's' -> seconds += number;
-                default -> {
-                    number = number * 10 + Character.digit(c, 10);
-                    continue;
-                }
-            }
-            number = 0;
-        }
-        return seconds;
+        return text.isEmpty() ? 0 : Duration.parse("PT" + text).toSeconds();
     }
 }

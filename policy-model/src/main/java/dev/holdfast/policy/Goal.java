@@ -48,11 +48,7 @@ public record Goal(
     /** For people, for example {@code lose 1 zone and 1 node}. */
     public String text() {
         return lose.entrySet().stream()
-                .map(entry ->
-                        entry.getValue()
-                                + " "
-                                + entry.getKey()
-                                + (entry.getValue() == 1 ? "" : "s"))
+                .map(one -> one.getValue() + " " + one.getKey() + (one.getValue() == 1 ? "" : "s"))
                 .collect(Collectors.joining(" and ", "lose ", ""));
     }
 

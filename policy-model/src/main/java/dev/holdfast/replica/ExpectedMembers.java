@@ -8,7 +8,6 @@ import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.RoleMembers;
 import dev.holdfast.view.StatefulSetState;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -50,9 +49,8 @@ public final class ExpectedMembers {
         }
         ExpectedMembers expected = new ExpectedMembers(policy, role);
         String namespace = policy.policy().namespace();
-        view.forEachStatefulSet(namespace, expected::addReplicas);
-        List<ClaimState> idle = new ArrayList<>();
-        view.forEachIdleClaim(namespace, idle::add);
+        view.statefulSets(namespace).forEach(expected::addReplicas);
+        List<ClaimState> idle = view.idleClaims(namespace);
         idle.removeIf(claim -> !policy.policy().spec().selector().matches(claim.labels()));
         if (!idle.isEmpty()) {
             Set<String> templates = expected.claimTemplates();
@@ -69,7 +67,10 @@ public final class ExpectedMembers {
         for (int i = 0; i < owner.replicas() && replicas < MOST_PODS; i++) {
             replicas++;
             String name = owner.name() + "-" + (owner.firstOrdinal() + i);
-            add(name, owner.templateLabels(), Optional.of(owner.name()));
+            add(
+                    name,
+                    owner.templateLabels(),
+                    Optional.of(new PodState.Owner("StatefulSet", owner.name())));
         }
     }
 
@@ -92,7 +93,7 @@ public final class ExpectedMembers {
         for (RoleMembers members : policy.roles()) {
             members.all().forEach((name, pod) -> pools.put(withoutNumber(name), pod));
         }
-        pools.values().removeIf(pod -> pod.ordinal().isPresent());
+        pools.values().removeIf(pod -> pod.ordinal().isPresent() || !pod.name().contains("-"));
         return pools;
     }
 
@@ -109,27 +110,29 @@ public final class ExpectedMembers {
                 pools.keySet().stream().filter(name -> stem.endsWith("-" + name)).findFirst();
         String pod =
                 pool.map(name -> name + claim.name().substring(stem.length()))
-                        .or(() ->
-                                templates.stream()
-                                        .filter(template -> claim.name().startsWith(template + "-"))
-                                        .map(template ->
-                                                claim.name().substring(template.length() + 1))
-                                        .findFirst())
-                        .orElse(claim.name());
-        // Strimzi puts the labels of roles on pods only. If its whole pool is gone, a claim may be
-        // of any role.
+                        .orElseGet(() -> withoutTemplate(claim.name(), templates));
+        // Strimzi puts the labels of roles on pods only. Without its pool, a claim may be of any
+        // role.
         RoleMembers members = policy.roles().get(role);
         Map<String, String> labels = new HashMap<>();
         pool.map(pools::get)
                 .or(() -> pools.values().stream().filter(members::matches).findFirst())
                 .ifPresent(like -> labels.putAll(like.labels()));
         labels.keySet()
-                .retainAll(members.role().selector().orElse(LabelSelector.EVERYTHING).keys());
+                .retainAll(members.role().selector().map(LabelSelector::keys).orElse(List.of()));
         labels.putAll(claim.labels());
         add(pod, labels, Optional.empty());
     }
 
-    private void add(String name, Map<String, String> labels, Optional<String> statefulSet) {
+    private static String withoutTemplate(String claim, Set<String> templates) {
+        return templates.stream()
+                .filter(template -> claim.startsWith(template + "-"))
+                .map(template -> claim.substring(template.length() + 1))
+                .findFirst()
+                .orElse(claim);
+    }
+
+    private void add(String name, Map<String, String> labels, Optional<PodState.Owner> owner) {
         if (policy.roles().get(role).all().containsKey(name)) {
             return;
         }
@@ -137,9 +140,7 @@ public final class ExpectedMembers {
                 PodState.pending(policy.policy().namespace(), name)
                         .with(fields -> {
                             fields.labels = labels;
-                            fields.owner =
-                                    statefulSet.map(
-                                            owner -> new PodState.Owner("StatefulSet", owner));
+                            fields.owner = owner;
                         });
         if (policy.rolesOf(pod).contains(role)) {
             missing.putIfAbsent(name, pod);

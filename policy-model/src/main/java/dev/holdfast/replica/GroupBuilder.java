@@ -301,7 +301,7 @@ public final class GroupBuilder {
         if (replication.sharing() != Replication.By.Any || replication.rack().isEmpty()) {
             return 0;
         }
-        Optional<String> label = replication.rack().get().label().map(pod.labels()::get);
+        Optional<String> label = replication.rackOf(pod.labels());
         if (label.isPresent()) {
             return rackNumber(label);
         }

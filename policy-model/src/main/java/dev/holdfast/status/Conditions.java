@@ -78,7 +78,7 @@ final class Conditions {
         Map<String, Set<String>> racksOf = new TreeMap<>();
         Map<String, Set<String>> valuesOf = new TreeMap<>();
         for (PodState pod : context.members().all().values()) {
-            @Nullable String name = pod.labels().get(rack.label().get());
+            @Nullable String name = context.role().replication().rackOf(pod.labels()).orElse(null);
             String value = value(domain, pod);
             if (name != null && !value.isEmpty()) {
                 racksOf.computeIfAbsent(value, _ -> new TreeSet<>()).add(name);

@@ -21,7 +21,6 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Members that cannot start on another node, because their own does not answer and nobody can tell
@@ -103,9 +102,7 @@ public record HeldMembers(List<OfNode> nodes, Map<String, List<Operation>> regai
     }
 
     private static boolean isHeld(ClusterView view, PodState pod) {
-        int id = pod.node().map(view::nodeId).orElse(-1);
-        @Nullable NodeState node = id < 0 ? null : view.node(id);
-        return node != null && node.isSilent();
+        return pod.node().map(name -> view.node(name)).filter(NodeState::isSilent).isPresent();
     }
 
     private static boolean regains(ClusterView view, PolicyMembers policy, Operation operation) {
@@ -132,12 +129,8 @@ public record HeldMembers(List<OfNode> nodes, Map<String, List<Operation>> regai
                                 pods,
                                 missing,
                                 (builder, pod) -> add(builder, context, pod, restarts));
-                worst =
-                        Result.worse(
-                                worst,
-                                group.isLargerThanDeclared()
-                                        ? Result.UNKNOWN
-                                        : group.result(question));
+                boolean larger = group.isLargerThanDeclared();
+                worst = Result.worse(worst, larger ? Result.UNKNOWN : group.result(question));
             }
             if (!context.members().ungrouped().isEmpty()) {
                 worst = Result.worse(worst, Result.UNKNOWN);
@@ -163,17 +156,12 @@ public record HeldMembers(List<OfNode> nodes, Map<String, List<Operation>> regai
     public String problem() {
         Set<String> movable = all(OfNode::movable);
         Set<String> bound = all(OfNode::bound);
-        return (nodes.size() == 1 ? "Node " : "Nodes ")
-                + names(nodes.stream().map(OfNode::node).toList())
-                + (nodes.size() == 1 ? " does" : " do")
-                + " not answer."
-                + (movable.isEmpty()
-                        ? ""
-                        : " Kubernetes does not start "
-                                + names(movable)
-                                + " on another node, since "
-                                + (movable.size() == 1 ? "it" : "they")
-                                + " may still run.")
+        String silent = nodes.size() == 1 ? "Node %s does not answer." : "Nodes %s do not answer.";
+        String held =
+                " Kubernetes does not start %s on another node, since %s may still run."
+                        .formatted(names(movable), movable.size() == 1 ? "it" : "they");
+        return silent.formatted(names(nodes.stream().map(OfNode::node).toList()))
+                + (movable.isEmpty() ? "" : held)
                 + (bound.isEmpty() ? "" : " The data of " + names(bound) + " is only there.");
     }
 
@@ -184,24 +172,17 @@ public record HeldMembers(List<OfNode> nodes, Map<String, List<Operation>> regai
 
     /** What that brings back. */
     public String effect() {
-        String again =
-                new TreeMap<>(regained)
-                        .entrySet().stream()
-                                .filter(each -> !each.getValue().isEmpty())
-                                .map(each ->
-                                        ", and all data of "
-                                                + each.getKey()
-                                                + " can be "
-                                                + each.getValue().stream()
-                                                        .map(HeldMembers::participle)
-                                                        .collect(Collectors.joining(" and "))
-                                                + " again")
-                                .collect(Collectors.joining());
-        return "Then "
-                + names(all(OfNode::movable))
-                + " may start on another node"
-                + again
-                + ". Before you use the node again, remove the taint.";
+        StringBuilder again = new StringBuilder();
+        for (var policy : new TreeMap<>(regained).entrySet()) {
+            List<String> done = policy.getValue().stream().map(HeldMembers::participle).toList();
+            if (!done.isEmpty()) {
+                String verbs = String.join(" and ", done);
+                again.append(
+                        ", and all data of %s can be %s again".formatted(policy.getKey(), verbs));
+            }
+        }
+        return "Then %s may start on another node%s. Before you use the node again, remove the taint."
+                .formatted(names(all(OfNode::movable)), again);
     }
 
     private static String participle(Operation operation) {

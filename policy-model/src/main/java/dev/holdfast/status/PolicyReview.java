@@ -17,6 +17,7 @@ import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.RoleMembers;
+import dev.holdfast.view.StatefulSetState;
 import dev.holdfast.view.Topology;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** What is wrong with the policies of a view: the validator with all that the view knows. */
 public final class PolicyReview {
@@ -116,15 +118,10 @@ public final class PolicyReview {
 
     /** The names of the pods that a policy selects, in order. */
     private Set<String> selected(PolicyMembers policy) {
-        Set<String> names = new TreeSet<>();
-        view.forEachPod(
-                policy.policy().namespace(),
-                pod -> {
-                    if (PolicyMembers.counts(pod) && policy.selects(pod)) {
-                        names.add(pod.name());
-                    }
-                });
-        return names;
+        return view.pods(policy.policy().namespace()).stream()
+                .filter(pod -> PolicyMembers.counts(pod) && policy.selects(pod))
+                .map(PodState::name)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** The controllers of each role's members: StatefulSets by their template, others by pods. */
@@ -133,13 +130,11 @@ public final class PolicyReview {
         for (int i = 0; i < policy.roles().size(); i++) {
             Set<Owner> found = new TreeSet<>(comparing(Owner::kind).thenComparing(Owner::name));
             Role role = policy.roles().get(i).role();
-            view.forEachStatefulSet(
-                    policy.policy().namespace(),
-                    owner -> {
-                        if (selects(policy, role, owner.templateLabels())) {
-                            found.add(new Owner("StatefulSet", owner.name(), owner.replicas()));
-                        }
-                    });
+            for (StatefulSetState owner : view.statefulSets(policy.policy().namespace())) {
+                if (selects(policy, role, owner.templateLabels())) {
+                    found.add(new Owner("StatefulSet", owner.name(), owner.replicas()));
+                }
+            }
             if (role.members().isPresent()) {
                 otherOwners(policy, role, found);
             }
@@ -150,15 +145,11 @@ public final class PolicyReview {
 
     /** How many pods other kinds want is not known; only ordinals ask for their kind. */
     private void otherOwners(PolicyMembers policy, Role role, Set<Owner> found) {
-        view.forEachPod(
-                policy.policy().namespace(),
-                pod -> {
-                    if (PolicyMembers.counts(pod) && selects(policy, role, pod.labels())) {
-                        pod.owner()
-                                .filter(owner -> !owner.kind().equals("StatefulSet"))
-                                .ifPresent(it -> found.add(new Owner(it.kind(), it.name(), 0)));
-                    }
-                });
+        view.pods(policy.policy().namespace()).stream()
+                .filter(pod -> PolicyMembers.counts(pod) && selects(policy, role, pod.labels()))
+                .flatMap(pod -> pod.owner().stream())
+                .filter(owner -> !owner.kind().equals("StatefulSet"))
+                .forEach(owner -> found.add(new Owner(owner.kind(), owner.name(), 0)));
     }
 
     private static boolean selects(PolicyMembers policy, Role role, Map<String, String> labels) {

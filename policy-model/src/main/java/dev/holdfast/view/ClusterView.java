@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * An immutable snapshot of a cluster. {@link #apply} makes a new one that shares all unchanged
  * parts; an event about a pod, a claim, a volume or a node's readiness costs the same in a cluster
- * of any size.
+ * of any size. The lists that it returns for a namespace belong to the caller.
  */
 public final class ClusterView {
     /** Nothing known yet. */
@@ -52,6 +52,11 @@ public final class ClusterView {
     /** The node of an id, or null when it is gone. */
     public @Nullable NodeState node(int id) {
         return parts.nodes.state(id);
+    }
+
+    /** The node of a name, or null. */
+    public @Nullable NodeState node(String name) {
+        return node(nodeId(name));
     }
 
     /**
@@ -134,18 +139,18 @@ public final class ClusterView {
     }
 
     /** Every claim of a namespace, in no order. */
-    public void forEachClaim(String namespace, Consumer<ClaimState> consumer) {
-        parts.claims.valuesOf(namespace).forEach(consumer);
+    public List<ClaimState> claims(String namespace) {
+        return parts.claims.valuesOf(namespace);
     }
 
     /** Every claim of a namespace that no pod mounts, in no order. */
-    public void forEachIdleClaim(String namespace, Consumer<ClaimState> consumer) {
-        parts.idleClaims.valuesOf(namespace).forEach(consumer);
+    public List<ClaimState> idleClaims(String namespace) {
+        return parts.idleClaims.valuesOf(namespace);
     }
 
     /** Every StatefulSet of a namespace, in no order. */
-    public void forEachStatefulSet(String namespace, Consumer<StatefulSetState> consumer) {
-        parts.owners.valuesOf(namespace).forEach(consumer);
+    public List<StatefulSetState> statefulSets(String namespace) {
+        return parts.owners.valuesOf(namespace);
     }
 
     /** Every StatefulSet of every namespace, in no order. */
@@ -154,8 +159,8 @@ public final class ClusterView {
     }
 
     /** Every pod of a namespace, in no order. */
-    public void forEachPod(String namespace, Consumer<PodState> consumer) {
-        parts.pods.valuesOf(namespace).forEach(consumer);
+    public List<PodState> pods(String namespace) {
+        return parts.pods.valuesOf(namespace);
     }
 
     /** Every pod of every namespace, in no order. */

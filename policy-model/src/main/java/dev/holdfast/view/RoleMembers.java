@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -101,15 +102,9 @@ public final class RoleMembers {
     }
 
     private static Optional<String> labelled(List<String> keys, Map<String, String> labels) {
-        List<String> values = new ArrayList<>();
-        for (String key : keys) {
-            @Nullable String value = labels.get(key);
-            if (value == null) {
-                return Optional.empty();
-            }
-            values.add(value);
-        }
-        return Optional.of(String.join("/", values));
+        return labels.keySet().containsAll(keys)
+                ? Optional.of(keys.stream().map(labels::get).collect(Collectors.joining("/")))
+                : Optional.empty();
     }
 
     private Optional<String> captured(String name) {

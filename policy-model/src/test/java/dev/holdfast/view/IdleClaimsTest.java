@@ -69,15 +69,15 @@ class IdleClaimsTest {
 
     private static Set<String> idle(ClusterView view) {
         Set<String> idle = new TreeSet<>();
-        view.forEachIdleClaim(NAMESPACE, claim -> idle.add(claim.name()));
+        view.idleClaims(NAMESPACE).forEach(claim -> idle.add(claim.name()));
         return idle;
     }
 
     private static Set<String> notMounted(ClusterView view) {
         Set<String> rest = new TreeSet<>();
-        view.forEachClaim(NAMESPACE, claim -> rest.add(claim.name()));
-        view.forEachPod(
-                NAMESPACE, pod -> pod.claims().forEach(mount -> rest.remove(mount.claim())));
+        view.claims(NAMESPACE).forEach(claim -> rest.add(claim.name()));
+        view.pods(NAMESPACE)
+                .forEach(pod -> pod.claims().forEach(mount -> rest.remove(mount.claim())));
         return rest;
     }
 }

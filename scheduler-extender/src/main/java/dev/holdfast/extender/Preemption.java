@@ -148,9 +148,8 @@ final class Preemption {
         view.forEachPolicy(members -> namespaces.add(members.policy().namespace()));
         view.forEachPending(policy -> namespaces.add(policy.namespace()));
         for (String namespace : namespaces) {
-            view.forEachPod(
-                    namespace,
-                    pod -> {
+            view.pods(namespace)
+                    .forEach(pod -> {
                         if (wanted.contains(pod.uid())) {
                             found.put(pod.uid(), pod);
                         }

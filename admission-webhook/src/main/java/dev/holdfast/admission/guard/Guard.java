@@ -304,9 +304,8 @@ public final class Guard {
             ClusterView view, StatefulSetState statefulSet, List<PodState> leaving) {
         List<PolicyMembers> policies = enforced(view, leaving.getFirst());
         List<PodState> all = new ArrayList<>(leaving);
-        view.forEachStatefulSet(
-                statefulSet.namespace(),
-                other -> {
+        view.statefulSets(statefulSet.namespace())
+                .forEach(other -> {
                     if (!other.name().equals(statefulSet.name())) {
                         ScaleDown.leaving(view, other, other.replicas()).stream()
                                 .filter(pod ->

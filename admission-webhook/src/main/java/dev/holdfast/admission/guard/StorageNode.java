@@ -60,9 +60,8 @@ record StorageNode(String name, Set<String> drivers) {
     /** The volumes of the policy's namespace that no pod mounts now: a member may be made anew. */
     private static List<VolumeState> idleVolumes(ClusterView view, PolicyMembers policy) {
         List<VolumeState> volumes = new ArrayList<>();
-        view.forEachIdleClaim(
-                policy.policy().namespace(),
-                claim -> claim.volume().map(view::volume).ifPresent(volumes::add));
+        view.idleClaims(policy.policy().namespace())
+                .forEach(claim -> claim.volume().map(view::volume).ifPresent(volumes::add));
         return volumes;
     }
 

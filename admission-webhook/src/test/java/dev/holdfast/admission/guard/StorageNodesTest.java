@@ -99,7 +99,9 @@ class StorageNodesTest {
         @Override
         public void check() {
             Set<String> served = new TreeSet<>();
-            state.view().forEachPod(SharedState.STORAGE, pod -> pod.node().ifPresent(served::add));
+            state.view()
+                    .pods(SharedState.STORAGE)
+                    .forEach(pod -> pod.node().ifPresent(served::add));
             for (String database : List.of("db", "log")) {
                 List<PodState> members =
                         Stream.of(0, 1, 2)

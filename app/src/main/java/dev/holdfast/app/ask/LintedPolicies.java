@@ -83,7 +83,7 @@ record LintedPolicies(
     /** Whether the state is a cluster, and not only other policies. */
     private static boolean hasPods(ClusterView view, List<DataPlacementPolicy> policies) {
         List<PodState> pods = new ArrayList<>();
-        policies.forEach(policy -> view.forEachPod(policy.namespace(), pods::add));
+        policies.forEach(policy -> view.pods(policy.namespace()).forEach(pods::add));
         return !pods.isEmpty();
     }
 

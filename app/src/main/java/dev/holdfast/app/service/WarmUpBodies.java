@@ -121,9 +121,8 @@ final class WarmUpBodies {
         view.forEachPolicy(policy -> namespaces.add(policy.policy().namespace()));
         List<PodState> pods = new ArrayList<>(List.of(STRANGER));
         for (String namespace : namespaces) {
-            view.forEachPod(
-                    namespace,
-                    pod -> {
+            view.pods(namespace)
+                    .forEach(pod -> {
                         if (pods.size() <= PODS && !view.policiesOf(pod).isEmpty()) {
                             pods.add(pod);
                         }

@@ -47,7 +47,7 @@ public final class PolicyFuzz {
         }
         ClusterView view = Cluster.VIEW.apply(new Change.PolicyPut(policy));
         view.policies(policy.namespace()).forEach(members -> new PolicyReview(view).of(members));
-        view.forEachPod(
-                policy.namespace(), pod -> Placement.decide(view, pod, Cluster.NOW).refusal(0));
+        view.pods(policy.namespace())
+                .forEach(pod -> Placement.decide(view, pod, Cluster.NOW).refusal(0));
     }
 }

@@ -96,13 +96,12 @@ public final class Members implements LeaderTask {
             if (change.now().policies(namespace).isEmpty()
                     && !change.before().policies(namespace).isEmpty()) {
                 change.before()
-                        .forEachPod(
-                                namespace,
-                                pod -> {
-                                    if (pod.labels().containsKey(WellKnown.POLICY)) {
-                                        due.add(() -> pods.forget(pod));
-                                    }
-                                });
+                        .pods(namespace)
+                        .forEach(pod -> {
+                            if (pod.labels().containsKey(WellKnown.POLICY)) {
+                                due.add(() -> pods.forget(pod));
+                            }
+                        });
             }
         }
     }
@@ -134,9 +133,8 @@ public final class Members implements LeaderTask {
 
     private void look(ClusterView view, String namespace) {
         List<PodState> going = new ArrayList<>();
-        view.forEachPod(
-                namespace,
-                pod -> {
+        view.pods(namespace)
+                .forEach(pod -> {
                     Optional<String> has = Optional.ofNullable(pod.labels().get(WellKnown.POLICY));
                     Optional<String> wanted = wanted(view, pod, has);
                     if (pod.terminating() || pod.finished()) {

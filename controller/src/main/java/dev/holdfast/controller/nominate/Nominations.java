@@ -186,9 +186,8 @@ public final class Nominations implements LeaderTask {
         view.forEachPolicy(members -> namespaces.add(members.policy().namespace()));
         for (String namespace : namespaces) {
             List<PolicyMembers> policies = view.policies(namespace);
-            view.forEachPod(
-                    namespace,
-                    pod -> {
+            view.pods(namespace)
+                    .forEach(pod -> {
                         @Nullable SeenPod seen = rooms.pod(pod.uid());
                         boolean member =
                                 pod.isPending()

@@ -31,8 +31,8 @@ final class NewMembers {
 
     /** One more member, or two, of each StatefulSet. */
     Stream<Option> of(Trial trial, int goal) {
-        List<StatefulSetState> owners = new ArrayList<>();
-        trial.view().forEachStatefulSet(trial.policy().policy().namespace(), owners::add);
+        List<StatefulSetState> owners =
+                trial.view().statefulSets(trial.policy().policy().namespace());
         String group = trial.goals().get(goal).group();
         return owners.stream()
                 .flatMap(owner ->

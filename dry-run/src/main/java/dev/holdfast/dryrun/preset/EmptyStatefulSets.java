@@ -4,7 +4,6 @@ import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.StatefulSetState;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -42,8 +41,7 @@ public final class EmptyStatefulSets {
         if (!policy.roles().get(role).all().isEmpty()) {
             return true;
         }
-        List<StatefulSetState> statefulSets = new ArrayList<>();
-        view.forEachStatefulSet(policy.policy().namespace(), statefulSets::add);
+        List<StatefulSetState> statefulSets = view.statefulSets(policy.policy().namespace());
         return statefulSets.stream()
                 .filter(statefulSet ->
                         policy.policy().spec().selector().matches(statefulSet.templateLabels()))

@@ -35,8 +35,7 @@ final class DomainChecks {
                 found.add(
                         PolicyCode.NODE_INNERMOST,
                         "spec.domains[" + i + "]",
-                        "node must be the last domain, since nothing lies within a node; move"
-                                + " it to the end or leave it out");
+                        "node must be the last domain, since nothing lies within a node; move it to the end or leave it out");
             }
         }
     }
@@ -66,8 +65,7 @@ final class DomainChecks {
             found.add(
                     PolicyCode.LOSES_NOTHING,
                     path,
-                    "loses nothing, so it promises nothing; name a domain, for example zone:"
-                            + " 1");
+                    "loses nothing, so it promises nothing; name a domain, for example zone: 1");
         }
         for (Map.Entry<String, Integer> loss : goal.lose().entrySet()) {
             declared(spec, loss.getKey(), path + "." + loss.getKey(), found);
@@ -87,11 +85,8 @@ final class DomainChecks {
             found.add(
                     PolicyCode.UNDECLARED_DOMAIN,
                     path,
-                    "domain "
-                            + domain
-                            + " is not declared; declared are "
-                            + String.join(", ", names)
-                            + ". Add it to spec.domains with its node label");
+                    "domain %s is not declared; declared are %s. Add it to spec.domains with its node label"
+                            .formatted(domain, String.join(", ", names)));
         }
     }
 }

@@ -41,11 +41,8 @@ final class GoalChecks {
             found.add(
                     PolicyCode.NO_SLACK,
                     "spec.roles[" + r + "].disruption.keep",
-                    "keep: Survive allows no eviction: no placement of "
-                            + role.replication().factor()
-                            + " survives an eviction and "
-                            + failure(goal)
-                            + "; use keep: Quorum or add members");
+                    "keep: Survive allows no eviction: no placement of %d survives an eviction and %s; use keep: Quorum or add members"
+                            .formatted(role.replication().factor(), failure(goal)));
         }
     }
 
@@ -83,12 +80,9 @@ final class GoalChecks {
                         && replication.rack().filter(rack -> rack.max().isEmpty()).isPresent();
         return switch (need) {
             case Amount.Units(int count) -> String.valueOf(count);
-            case Amount.Word word ->
-                    switch (word) {
-                        case Majority -> walk ? "QUORUM" : "a majority";
-                        case All -> "all";
-                        case One, Any, Auto -> "one";
-                    };
+            case Amount.Word.Majority -> walk ? "QUORUM" : "a majority";
+            case Amount.Word.All -> "all";
+            case Amount.Word _ -> "one";
         };
     }
 

@@ -27,13 +27,10 @@ final class RoleChecks {
                         path + ".name",
                         "role " + role.name() + " is there twice; rename one");
             }
+            List<ClusterFacts.Owner> owners = facts.owners().getOrDefault(role.name(), List.of());
             role.members()
-                    .ifPresent(members ->
-                            ordinals(
-                                    members.ordinals(),
-                                    facts.owners().getOrDefault(role.name(), List.of()),
-                                    path + ".members.ordinals",
-                                    found));
+                    .ifPresent(its ->
+                            ordinals(its.ordinals(), owners, path + ".members.ordinals", found));
             key(role.replication(), path + ".replication", found);
             sizes(role.replication(), path + ".replication", found);
             quorum(role, path + ".quorum", found);
@@ -67,8 +64,7 @@ final class RoleChecks {
             found.add(
                     PolicyCode.ORDINALS,
                     path,
-                    "the role's pods belong to several StatefulSets, each with these"
-                            + " ordinals; select them by a label");
+                    "the role's pods belong to several StatefulSets, each with these ordinals; select them by a label");
         }
     }
 
@@ -93,8 +89,7 @@ final class RoleChecks {
                 found.add(
                         PolicyCode.PATTERN,
                         path,
-                        "captures nothing, so all members would be one replica group; put"
-                                + " what names the group into parentheses");
+                        "captures nothing, so all members would be one replica group; put what names the group into parentheses");
             }
         } catch (PatternSyntaxException e) {
             found.add(
@@ -117,21 +112,21 @@ final class RoleChecks {
                     found.add(
                             PolicyCode.UNITS_WITH_ANY,
                             path + "." + field,
-                            field
-                                    + " does not go with by: Any, which counts members;"
-                                    + " remove it, or say by: All, Labels or Pattern"));
+                            "%s does not go with by: Any, which counts members; remove it, or say by: All, Labels or Pattern"
+                                    .formatted(field)));
         }
-        replication
-                .erasure()
-                .filter(erasure -> erasure.data() + erasure.parity() != replication.factor())
-                .ifPresent(erasure ->
-                        found.add(
-                                PolicyCode.CONTRADICTION,
-                                path + ".factor",
-                                "is %s, but erasure data + parity is %s; make them equal"
-                                        .formatted(
-                                                replication.factor(),
-                                                erasure.data() + erasure.parity())));
+        int units =
+                replication
+                        .erasure()
+                        .map(code -> code.data() + code.parity())
+                        .orElse(replication.factor());
+        if (units != replication.factor()) {
+            found.add(
+                    PolicyCode.CONTRADICTION,
+                    path + ".factor",
+                    "is %s, but erasure data + parity is %s; make them equal"
+                            .formatted(replication.factor(), units));
+        }
         if (replication.external() >= replication.factor()) {
             found.add(
                     PolicyCode.CONTRADICTION,

@@ -7,6 +7,7 @@ import dev.holdfast.policy.Role;
 import dev.holdfast.reason.PolicyCode;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Label selectors: ones that Kubernetes takes, that stay true, and that belong to one policy. */
@@ -43,13 +44,10 @@ final class SelectorChecks {
     }
 
     private static void length(DataPlacementPolicy policy, Finding.Collector found) {
-        int length =
-                Stream.concat(
-                                Stream.of(policy.spec().selector()),
-                                policy.spec().roles().stream()
-                                        .flatMap(role -> role.initializers().stream()))
-                        .mapToInt(SelectorChecks::length)
-                        .sum();
+        int length = length(policy.spec().selector());
+        for (Role role : policy.spec().roles()) {
+            length += role.initializers().map(SelectorChecks::length).orElse(0);
+        }
         if (length > LONGEST) {
             found.add(
                     PolicyCode.SELECTOR,
@@ -94,22 +92,18 @@ final class SelectorChecks {
             found.add(
                     PolicyCode.MAY_OVERLAP,
                     "spec.selector",
-                    "a pod could match this policy and %s; if one may, add a label to one"
-                                    .formatted(other.key())
-                            + " selector that tells their pods apart");
+                    "a pod could match this policy and %s; if one may, add a label to one selector that tells their pods apart"
+                            .formatted(other.key()));
         }
     }
 
     private static void role(Role role, String path, Finding.Collector found) {
-        role.selector().ifPresent(selector -> selector(selector, path + ".selector", found));
-        role.initializers()
-                .ifPresent(selector -> selector(selector, path + ".initializers", found));
+        role.selector().ifPresent(pods -> selector(pods, path + ".selector", found));
+        role.initializers().ifPresent(pods -> selector(pods, path + ".initializers", found));
         Replication replication = role.replication();
         String inner = path + ".replication";
-        replication.witness().ifPresent(selector -> selector(selector, inner + ".witness", found));
-        replication
-                .nonVoting()
-                .ifPresent(selector -> selector(selector, inner + ".nonVoting", found));
+        replication.witness().ifPresent(pods -> selector(pods, inner + ".witness", found));
+        replication.nonVoting().ifPresent(pods -> selector(pods, inner + ".nonVoting", found));
         replication
                 .rack()
                 .flatMap(Replication.Rack::label)
@@ -120,18 +114,14 @@ final class SelectorChecks {
     }
 
     private static void selector(LabelSelector selector, String path, Finding.Collector found) {
-        selector.matchLabels().keySet().stream()
-                .sorted()
-                .forEach(label -> {
-                    String at = path + ".matchLabels[\"" + label + "\"]";
-                    key(label, at, found);
-                    value(selector.matchLabels().getOrDefault(label, ""), at, found);
-                });
+        for (var label : new TreeMap<>(selector.matchLabels()).entrySet()) {
+            String at = path + ".matchLabels[\"" + label.getKey() + "\"]";
+            key(label.getKey(), at, found);
+            value(label.getValue(), at, found);
+        }
         for (int i = 0; i < selector.matchExpressions().size(); i++) {
-            requirement(
-                    selector.matchExpressions().get(i),
-                    path + ".matchExpressions[" + i + "]",
-                    found);
+            String at = path + ".matchExpressions[" + i + "]";
+            requirement(selector.matchExpressions().get(i), at, found);
         }
     }
 
@@ -158,9 +148,8 @@ final class SelectorChecks {
             found.add(
                     PolicyCode.CHANGING_LABEL,
                     path,
-                    label
-                            + " changes while pods run, for example at a failover; use a"
-                            + " label that pods are created with");
+                    "%s changes while pods run, for example at a failover; use a label that pods are created with"
+                            .formatted(label));
         }
     }
 

@@ -73,10 +73,8 @@ final class Warnings {
                 found.add(
                         PolicyCode.NO_SUCH_CLAIM,
                         path + ".volume.claims",
-                        "no pod has a volume "
-                                + claim
-                                + "; there are "
-                                + String.join(", ", new TreeSet<>(there)));
+                        "no pod has a volume %s; there are %s"
+                                .formatted(claim, String.join(", ", new TreeSet<>(there))));
             }
         }
     }
@@ -96,16 +94,13 @@ final class Warnings {
 
     /** Not said of node: copies within a zone on several nodes is what replicated volumes are. */
     private static void within(PolicySpec spec, Role role, String path, Finding.Collector found) {
-        role.volume()
-                .within()
-                .flatMap(spec::domainIndex)
-                .ifPresent(outer ->
-                        role.survive().stream()
-                                .flatMap(goal -> goal.lose().keySet().stream())
-                                .distinct()
-                                .filter(domain -> !domain.equals(Domain.NODE_NAME))
-                                .filter(domain -> spec.domainIndex(domain).orElse(0) > outer)
-                                .forEach(domain -> wide(role, domain, path, found)));
+        int outer = role.volume().within().flatMap(spec::domainIndex).orElse(Integer.MAX_VALUE);
+        role.survive().stream()
+                .flatMap(goal -> goal.lose().keySet().stream())
+                .distinct()
+                .filter(domain -> !domain.equals(Domain.NODE_NAME))
+                .filter(domain -> spec.domainIndex(domain).orElse(0) > outer)
+                .forEach(domain -> wide(role, domain, path, found));
     }
 
     private static void wide(Role role, String domain, String path, Finding.Collector found) {
