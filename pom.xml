@@ -373,6 +373,10 @@
         <version>3.6.1</version>
         <configuration>
           <argLine>${test.jvm.arguments} ${test.jvm.compilers}</argLine>
+          <environmentVariables>
+            <!-- Several control planes share the cores. With one thread each, their Go programs take a quarter less processor time. -->
+            <GOMAXPROCS>1</GOMAXPROCS>
+          </environmentVariables>
           <!-- Each class has a control plane, ports and directories of its own, and mostly waits. -->
           <forkCount>3</forkCount>
           <!-- The same on every machine, and the longest classes do not come last. -->

@@ -100,7 +100,10 @@ record Binaries(Path directory) {
 
     private static Search build(Path script) {
         try {
-            Process process = new ProcessBuilder("sh", script.toString()).start();
+            ProcessBuilder builder = new ProcessBuilder("sh", script.toString());
+            // The build sets it for the programs of a control plane, not for their compiler.
+            builder.environment().remove("GOMAXPROCS");
+            Process process = builder.start();
             process.getOutputStream().close();
             // Line by line through System.err: a test runner's own channel must not be inherited by
             // the script.
