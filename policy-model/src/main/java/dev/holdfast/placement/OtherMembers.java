@@ -69,7 +69,8 @@ record OtherMembers(List<Placed> placed, List<PodState> waiting) {
         return role.isAlive(node) ? node : -1;
     }
 
-    private static @Nullable Spot onlyPlace(
+    /** Where a pending member stands; null if it is tied to no place. */
+    static @Nullable Spot onlyPlace(
             RoleContext role, PodNodes nodes, PodState pod, Set<Integer> taken) {
         Topology topology = role.topology();
         Optional<String> emptyZone =

@@ -15,6 +15,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -34,11 +35,8 @@ final class PolicyPlacement {
     private final NodeClasses classes;
     private final VolumeRules volumes;
     private final Exclusions exclusions;
-
     private final InterchangeableNodes alike;
-
     private final Kind[] kinds;
-
     private boolean tooMuchWork;
 
     /** The nodes that may get another answer than the rest of their class. */
@@ -94,8 +92,9 @@ final class PolicyPlacement {
         alike.occupied().forEach(exceptions::set);
         this.kinds = new Kind[alike.count()];
         findExamples(true);
-        // Members that wait for the same room of a Required spread must not keep each other out.
-        if (Arrays.stream(kinds).allMatch(kind -> kind.example < 0)) {
+        // Members that are tied to the same room of a Required spread must not keep each other out.
+        if (Arrays.stream(kinds).allMatch(kind -> kind.example < 0)
+                && OtherMembers.onlyPlace(first, nodes, pod, Set.of()) != null) {
             findExamples(false);
         }
         for (Kind kind : kinds) {

@@ -64,10 +64,16 @@ final class Places {
      *     can use at the moment is a place
      */
     List<String> possible(boolean waited) {
-        return possible(waited, !possible(false, true).isEmpty());
+        return possible(
+                waited,
+                !possible(false, true).isEmpty()
+                        || !settle(pod, withZonesWithoutNodes(now)).member(pod.name()).placed());
     }
 
-    /** Members that wait keep their room in a Required spread, unless that leaves the pod none. */
+    /**
+     * Members that wait keep their room in a Required spread, unless a pod that is tied to it has
+     * none then.
+     */
     private List<String> possible(boolean waited, boolean keepRoom) {
         List<String> possible = new ArrayList<>();
         for (Node node : now.nodes().values()) {

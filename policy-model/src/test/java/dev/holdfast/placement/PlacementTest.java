@@ -274,4 +274,18 @@ class PlacementTest {
         cluster.change("db-1", pod -> pod.node = Optional.of("b1"));
         assertThat(allowed(cluster, "db-2")).isEmpty();
     }
+
+    @Test
+    void aNewMemberLeavesTheLastRoomOfASpreadToOneWithData() {
+        SmallCluster cluster =
+                new SmallCluster()
+                        .nodes("a1", "b1")
+                        .enforce(
+                                "replication: {factor: 3}, spread: [{domain: zone, max: 1, mode: Required}]")
+                        .db("db-0@a1", "db-1", "db-2")
+                        .zonal("db-1", "b");
+
+        assertThat(allowed(cluster, "db-1")).containsExactly("b1");
+        assertThat(allowed(cluster, "db-2")).isEmpty();
+    }
 }
