@@ -113,13 +113,12 @@ public final class ExpectedMembers {
                         .orElseGet(() -> withoutTemplate(claim.name(), templates));
         // Strimzi puts the labels of roles on pods only. Without its pool, a claim may be of any
         // role.
-        RoleMembers members = policy.roles().get(role);
-        Map<String, String> labels = new HashMap<>();
-        pool.map(pools::get)
-                .or(() -> pools.values().stream().filter(members::matches).findFirst())
-                .ifPresent(like -> labels.putAll(like.labels()));
-        labels.keySet()
-                .retainAll(members.role().selector().map(LabelSelector::keys).orElse(List.of()));
+        LabelSelector selector =
+                policy.roles().get(role).role().selector().orElse(LabelSelector.EVERYTHING);
+        Map<String, String> ofRole = pools.isEmpty() ? Map.of() : selector.matchLabels();
+        Map<String, String> labels =
+                new HashMap<>(pool.map(pools::get).map(PodState::labels).orElse(ofRole));
+        labels.keySet().retainAll(selector.keys());
         labels.putAll(claim.labels());
         add(pod, labels, Optional.empty());
     }

@@ -536,4 +536,20 @@ final class DatabasesTest {
                                 "brokers",
                                 List.of(brokers, brokers)));
     }
+
+    @Test
+    void aKafkaWhoseControllersAreAllGoneIsDown() {
+        SmallCluster cluster = kafka();
+        List.of("0", "1", "2")
+                .forEach(i -> cluster.put(new Change.PodGone("db", "k-controller-" + i)));
+        Map<String, String> labels =
+                Map.of("strimzi.io/cluster", "k", "strimzi.io/name", "k-kafka");
+        List.of("0", "1", "2")
+                .forEach(i -> cluster.claim("data-k-controller-" + i, labels, Optional.empty()));
+
+        ClusterView view = Databases.of(cluster.view(), Presets.builtIn(), Resources.NONE).view();
+
+        assertThat(results(view, policies(view).getFirst()))
+                .containsEntry("controllers", List.of("FAIL", "FAIL"));
+    }
 }
