@@ -4,6 +4,7 @@ import dev.holdfast.dryrun.advice.Step.Action;
 import dev.holdfast.dryrun.advice.Trial.Option;
 import dev.holdfast.dryrun.whatif.WhatIf;
 import dev.holdfast.policy.Amount;
+import dev.holdfast.policy.Goal;
 import dev.holdfast.policy.Replication;
 import dev.holdfast.policy.Role;
 import dev.holdfast.view.Change;
@@ -104,10 +105,15 @@ final class NewMembers {
 
     /**
      * Acknowledgements of a majority grow with the group, as MongoDB's {@code w: majority} does.
+     * The advice does not say so, and so no goal may gain from it.
      */
     private static int acks(Role role, int factor) {
         int acks = role.quorum().acks();
-        boolean majority = acks > 1 && acks == Amount.Word.Majority.of(role.replication().factor());
+        boolean majority =
+                acks > 1
+                        && acks == Amount.Word.Majority.of(role.replication().factor())
+                        && role.survive().stream()
+                                .noneMatch(goal -> goal.keep().contains(Goal.Operation.Acked));
         return majority ? Amount.Word.Majority.of(factor) : acks;
     }
 }

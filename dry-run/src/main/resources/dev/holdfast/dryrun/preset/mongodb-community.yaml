@@ -4,7 +4,7 @@ each: [app]
 selector:
   matchLabels: {controller: mongodb-enterprise-operator}
 roles:
-- assumed: Each StatefulSet is a replica set, with the arbiters of its name; a majority elects the primary. Beside an arbiter, writes wait for one member only. If they wait for a majority, add witness and quorum.acks.
+- assumed: Each StatefulSet is a replica set, with the arbiters of its name; a majority elects the primary. With an arbiter, writes wait for one member only. If they wait for a majority, add witness and quorum.acks.
   when: {volumes: [1, 2, 3]} # routers have none
   role:
     name: mongodb
