@@ -77,9 +77,11 @@ final class PlacementAnswer {
     private ClusterView scaled(ClusterView view, Scope scope) {
         ClusterView scaled = view;
         for (StatefulSetState statefulSet : scope.statefulSets()) {
-            List<PodState> leaving = ScaleDown.leaving(scaled, statefulSet, statefulSet.replicas());
+            List<PodState> leaving =
+                    ScaleDown.leaving(scaled, statefulSet, statefulSet.replicas()).stream()
+                            .sorted(IN_TURN)
+                            .toList();
             if (!leaving.isEmpty()) {
-                leaving.sort(IN_TURN);
                 leaving.forEach(pod -> members.put(pod.key(), gone(pod)));
                 ClusterView judged = situation.databases(view).view();
                 refuse(

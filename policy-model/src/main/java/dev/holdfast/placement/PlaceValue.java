@@ -60,11 +60,7 @@ record PlaceValue(boolean split, List<GoalValue> goals, boolean away)
 
     /** The least margin of all goals, in units. */
     int leastMargin() {
-        int least = goals.isEmpty() ? 0 : Integer.MAX_VALUE;
-        for (GoalValue goal : goals) {
-            least = Math.min(least, goal.margin);
-        }
-        return least;
+        return goals.stream().mapToInt(GoalValue::margin).min().orElse(0);
     }
 
     /** What this better place keeps that another does not, for people. */

@@ -18,9 +18,8 @@ import org.jspecify.annotations.Nullable;
 public final class Plan {
     private final FreeResources room;
     private final Map<String, String> nodes = new LinkedHashMap<>();
-    private ClusterView view;
-
     private final Instant now;
+    private ClusterView view;
 
     private Plan(ClusterView view, FreeResources room, Instant now) {
         this.view = view;

@@ -138,10 +138,9 @@ final class RoleTally {
     }
 
     private OptionalInt nodes(Operation operation) {
-        @Nullable Integer nodes = nodesToLose.get(operation);
-        return nodes == null || unknownNodes.contains(operation)
-                ? OptionalInt.empty()
-                : OptionalInt.of(nodes);
+        @Nullable Integer nodes =
+                unknownNodes.contains(operation) ? null : nodesToLose.get(operation);
+        return nodes == null ? OptionalInt.empty() : OptionalInt.of(nodes);
     }
 
     /** One goal over the groups so far. */
