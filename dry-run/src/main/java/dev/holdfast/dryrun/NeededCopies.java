@@ -5,6 +5,7 @@ import dev.holdfast.eviction.Eviction.Answer;
 import dev.holdfast.eviction.Eviction.Result;
 import dev.holdfast.policy.PolicyStatus;
 import dev.holdfast.policy.Role;
+import dev.holdfast.policy.Volume;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.replica.DataVolume;
@@ -66,7 +67,7 @@ final class NeededCopies {
             } else if (volume.copies() instanceof Listed listed) {
                 volumes.add(volume);
                 for (VolumeState.Copy copy : listed.copies()) {
-                    if (isNeeded(listed, copy.node(), DataVolume.needed(first.volume(), listed))) {
+                    if (isNeeded(first.volume(), listed, copy.node())) {
                         needing.computeIfAbsent(copy.node(), _ -> new ArrayList<>()).add(pod);
                     }
                 }
@@ -74,15 +75,16 @@ final class NeededCopies {
         }
     }
 
-    private boolean isNeeded(Listed listed, String node, int needed) {
+    private boolean isNeeded(Volume promise, Listed listed, String node) {
         List<String> votes =
                 listed.copies().stream()
-                        .filter(VolumeState.Copy::votes)
+                        .filter(copy -> DataVolume.counts(promise, listed, copy))
                         .map(VolumeState.Copy::node)
                         .toList();
         long others =
                 votes.stream().filter(on -> !on.equals(node) && isReady(on)).distinct().count();
-        return others < needed && (votes.contains(node) || listed.mayHaveCurrent(node));
+        return others < DataVolume.needed(promise, listed)
+                && (votes.contains(node) || listed.mayHaveCurrent(node));
     }
 
     private boolean isReady(String name) {

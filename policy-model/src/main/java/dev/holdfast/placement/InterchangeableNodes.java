@@ -4,6 +4,7 @@ import dev.holdfast.placement.OtherMembers.Placed;
 import dev.holdfast.placement.OtherMembers.Spot;
 import dev.holdfast.policy.Goal;
 import dev.holdfast.policy.Replication;
+import dev.holdfast.policy.Volume;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.replica.RoleContext;
 import dev.holdfast.view.NodeClasses;
@@ -105,9 +106,11 @@ final class InterchangeableNodes {
     }
 
     private static boolean canSpareOne(RoleContext role, PodState of, Listed listed) {
-        int spare = -DataVolume.needed(role.firstRole(of).volume(), listed);
+        Volume promise = role.firstRole(of).volume();
+        int spare = -DataVolume.needed(promise, listed);
         for (Copy copy : listed.copies()) {
-            if (copy.votes() && role.isAlive(role.view().nodeId(copy.node())) && ++spare > 0) {
+            boolean counts = DataVolume.counts(promise, listed, copy);
+            if (counts && role.isAlive(role.view().nodeId(copy.node())) && ++spare > 0) {
                 return true;
             }
         }

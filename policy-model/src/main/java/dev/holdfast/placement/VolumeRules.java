@@ -59,9 +59,8 @@ final class VolumeRules {
                 .filter(value -> value >= 0)
                 .forEach(value -> copies.merge(value, 1, Integer::sum));
         int most = copies.values().stream().mapToInt(Integer::intValue).max().orElse(0);
-        return copies.keySet().stream()
-                .filter(value -> copies.getOrDefault(value, 0) == most)
-                .toList();
+        copies.values().removeIf(count -> count < most);
+        return List.copyOf(copies.keySet());
     }
 
     /** Whether the storage system of a volume does not serve on the node. */
@@ -100,7 +99,7 @@ final class VolumeRules {
         if (listed.mayHaveCurrent(node.name())) {
             return ReasonCode.COPIES_UNKNOWN;
         }
-        return listed.copies().stream().anyMatch(copy -> copy.node().equals(node.name()))
+        return listed.withData().anyMatch(node.name()::equals)
                 ? ReasonCode.COPY_NOT_CURRENT
                 : ReasonCode.NO_CURRENT_COPY;
     }
@@ -110,10 +109,7 @@ final class VolumeRules {
         if (data.isEmpty() || role.dataLocality().mode() == DataLocality.Mode.Off) {
             return 1;
         }
-        double local = 0;
-        for (DataVolume each : data) {
-            local += notLocal(each, node) == null ? 1 : 0;
-        }
+        double local = data.stream().filter(each -> notLocal(each, node) == null).count();
         return local / data.size();
     }
 

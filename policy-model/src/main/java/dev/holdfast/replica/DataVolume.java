@@ -9,7 +9,8 @@ import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.StorageClassState;
 import dev.holdfast.view.VolumeState;
-import dev.holdfast.view.VolumeState.Copy.State;
+import dev.holdfast.view.VolumeState.Copies.Listed;
+import dev.holdfast.view.VolumeState.Copy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -100,28 +101,37 @@ public record DataVolume(
                     "copies of volume " + volume.name() + ": " + cause;
             case VolumeState.Copies.FromAffinity() when volume.affinity().isEmpty() ->
                     "nothing says where volume " + volume.name() + " is stored";
-            case VolumeState.Copies.FromAffinity(), VolumeState.Copies.Listed _ -> null;
+            case VolumeState.Copies.FromAffinity(), Listed _ -> null;
         };
     }
 
     /** Whether a storage system lists the copies. */
     public boolean isListed() {
-        return volume != null && volume.copies() instanceof VolumeState.Copies.Listed;
+        return volume != null && volume.copies() instanceof Listed;
     }
 
     /** The nodes of a view with the current copies that a storage system lists, by their ids. */
     public IntStream listedOn(ClusterView view) {
-        return volume != null && volume.copies() instanceof VolumeState.Copies.Listed listed
+        return volume != null && volume.copies() instanceof Listed listed
                 ? listed.current().mapToInt(view::nodeId).filter(node -> node >= 0)
                 : IntStream.empty();
     }
 
-    /** How many votes a volume needs to be attached. A tie-breaker alone is never enough. */
-    public static int needed(Volume promise, VolumeState.Copies.Listed listed) {
+    /** How many copies that {@link #counts count} a volume needs to be attached. */
+    public static int needed(Volume promise, Listed listed) {
         int wanted = promise.copies() instanceof Amount.Units(int count) ? count : listed.wanted();
-        Amount usable = promise.usable() == Amount.Word.Auto ? listed.usable() : promise.usable();
-        boolean tie = listed.copies().stream().anyMatch(copy -> copy.state() == State.TieBreaker);
-        return Math.max(tie ? 2 : 1, usable.of(Math.max(1, wanted)));
+        return Math.max(1, usable(promise, listed).of(Math.max(1, wanted)));
+    }
+
+    /** Whether a copy helps to attach its volume. A tie-breaker only completes a majority. */
+    public static boolean counts(Volume promise, Listed listed, Copy copy) {
+        return copy.state() == Copy.State.TieBreaker
+                ? usable(promise, listed) == Amount.Word.Majority && needed(promise, listed) > 1
+                : copy.state() == Copy.State.Current;
+    }
+
+    private static Amount usable(Volume promise, Listed listed) {
+        return promise.usable() == Amount.Word.Auto ? listed.usable() : promise.usable();
     }
 
     /**

@@ -13,6 +13,7 @@ import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.Topology;
 import dev.holdfast.view.VolumeState;
+import dev.holdfast.view.VolumeState.Copy;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -207,8 +209,9 @@ public final class GroupBuilder {
         if (!(volume.copies() instanceof VolumeState.Copies.Listed listed)) {
             return new Need(attachable(volume), 1);
         }
+        Predicate<Copy> breaksTie = copy -> toAttach && DataVolume.counts(promise, listed, copy);
         int needed = toAttach ? DataVolume.needed(promise, listed) : 1;
-        return new Need(copies(volume.name(), listed, toAttach), needed);
+        return new Need(copies(volume.name(), listed, breaksTie), needed);
     }
 
     /** The data is where the member is. */
@@ -228,15 +231,16 @@ public final class GroupBuilder {
         return mayBeLost ? Need.IMPOSSIBLE : Need.of(sites.anywhere());
     }
 
-    private int[] copies(String volume, VolumeState.Copies.Listed listed, boolean toAttach) {
+    private int[] copies(
+            String volume, VolumeState.Copies.Listed listed, Predicate<Copy> breaksTie) {
         int[] found = new int[listed.copies().size()];
         int count = 0;
-        for (VolumeState.Copy copy : listed.copies()) {
+        for (Copy copy : listed.copies()) {
             int node = context.view().nodeId(copy.node());
             boolean counts =
                     switch (copy.state()) {
                         case Current -> true;
-                        case TieBreaker -> toAttach;
+                        case TieBreaker -> breaksTie.test(copy);
                         case Stale, Rebuilding, Leaving -> false;
                         case Unknown -> {
                             unknown.add("copy of volume " + volume + " on node " + copy.node());

@@ -5,7 +5,6 @@ import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.VolumeState;
-import dev.holdfast.view.VolumeState.Copy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -43,11 +42,7 @@ final class LostData {
     private static List<String> nodes(VolumeState volume) {
         return switch (volume.copies()) {
             case VolumeState.Copies.Unknown _ -> List.of();
-            case VolumeState.Copies.Listed listed ->
-                    listed.copies().stream()
-                            .filter(copy -> copy.state() != Copy.State.TieBreaker)
-                            .map(Copy::node)
-                            .toList();
+            case VolumeState.Copies.Listed listed -> listed.withData().toList();
             case VolumeState.Copies.FromAffinity() -> namedNodes(volume.affinity());
         };
     }

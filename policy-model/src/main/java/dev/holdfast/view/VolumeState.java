@@ -46,6 +46,13 @@ public record VolumeState(String name, NodeAffinity affinity, Copies copies, Str
                         .map(Copy::node);
             }
 
+            /** The names of the nodes with a copy, current or not. */
+            public Stream<String> withData() {
+                return copies.stream()
+                        .filter(copy -> copy.state() != Copy.State.TieBreaker)
+                        .map(Copy::node);
+            }
+
             /** Whether a current copy is on a node. */
             public boolean hasCurrent(String node) {
                 return copies.contains(new Copy(node, Copy.State.Current));
@@ -68,11 +75,6 @@ public record VolumeState(String name, NodeAffinity affinity, Copies copies, Str
 
     /** One copy on one node. */
     public record Copy(String node, State state) {
-        /** Whether it counts towards the copies that its volume needs to be attached. */
-        public boolean votes() {
-            return state == State.Current || state == State.TieBreaker;
-        }
-
         /**
          * Only {@code Current} has the newest data, and {@code Unknown} may. A {@code TieBreaker}
          * has a vote and no data; a volume has one at most.

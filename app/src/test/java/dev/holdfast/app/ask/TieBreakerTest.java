@@ -36,7 +36,7 @@ items:
   metadata: {name: db, namespace: kube-system}
   spec:
     selector: {matchLabels: {app: db}}
-    roles: [{replication: {factor: 1}, survive: [%s]}]
+    roles: [{replication: {factor: 1}, survive: [%s], volume: {%s}}]
 """;
     private static final String NODE =
             "- {apiVersion: v1, kind: Node, metadata: {name: %s, labels: {topology.kubernetes.io/zone: %.1s}}, status: {conditions: [{type: Ready, status: \"%s\"}]}}";
@@ -47,6 +47,7 @@ items:
             "{apiVersion: holdfast.dev/v1alpha1, kind: StorageAnswer, source: linstor, request: %s, answer: [%s]}";
 
     @TempDir private Path folder;
+    private String volume = "";
 
     @ParameterizedTest(name = "copies on {0}, no disk on {1}, {2}: {3}")
     @CsvSource(
@@ -77,6 +78,15 @@ items:
     }
 
     @Test
+    void aTieBreakerIsNoCopyWhereThePolicyCountsCopies() throws IOException {
+        volume = "usable: All";
+        aTieBreakerHasAVoteAndNoData("a1 b1", "c1", "{lose: {node: 1}}", "fail");
+        volume = "usable: Any";
+        aTieBreakerHasAVoteAndNoData("a1 b1", "a2", "{lose: {zone: 1}}", "hold");
+        aTieBreakerHasAVoteAndNoData("a1 a2", "b1", "{lose: {zone: 1}}", "fail");
+    }
+
+    @Test
     void theNodeOfATieBreakerIsNeededWhileACopyIsDown() throws IOException {
         write("a1 b1", "c1", "{lose: {node: 1}}");
         assertThat(Run.of("drain-check", "c1", "--state", folder.toString()).exitCode()).isZero();
@@ -92,7 +102,7 @@ items:
                         .map(name ->
                                 NODE.formatted(name, name, name.equals("c3") ? "False" : "True"))
                         .collect(joining("\n"));
-        Files.writeString(folder.resolve("state.yaml"), STATE.formatted(nodes, goal));
+        Files.writeString(folder.resolve("state.yaml"), STATE.formatted(nodes, goal, volume));
         answer(
                 "nodes",
                 names(all)

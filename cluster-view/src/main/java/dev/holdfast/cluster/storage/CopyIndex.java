@@ -192,7 +192,7 @@ public final class CopyIndex {
         }
         return new Copies.Listed(
                 CopyStates.withOneMoreVote(merged, tieBreakers),
-                wantedCopies + 1,
+                wantedCopies,
                 rules.usable().amount(),
                 source());
     }

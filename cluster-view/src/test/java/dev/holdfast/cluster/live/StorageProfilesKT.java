@@ -136,8 +136,11 @@ class StorageProfilesKT {
                         () ->
                                 text(live.view().volume("li-0"))
                                         .equals(
-                                                "One | 2 | %s Current, %s Current"
-                                                        .formatted(nodes.get(0), nodes.get(1))),
+                                                "Majority | 2 | %s Current, %s Current, %s TieBreaker"
+                                                        .formatted(
+                                                                nodes.get(0),
+                                                                nodes.get(1),
+                                                                nodes.get(2))),
                         "the copies of LINSTOR");
                 cluster.await(
                         () -> down(live.view(), "linstor").equals(List.of(nodes.get(3))),

@@ -43,9 +43,9 @@ final class RestProfilesTest {
                 "pvc-unsure | n1 Unknown"
             })
     void linstorVolume(String handle, String copies) throws IOException {
-        int count = copies.split(",").length;
+        int count = copies.split(",").length - (copies.contains("TieBreaker") ? 1 : 0);
         // DRBD needs the majority; LINSTOR switches that off for two copies without a tie-breaker.
-        Amount usable = count == 2 ? Amount.Word.One : Amount.Word.Majority;
+        Amount usable = copies.split(",").length == 2 ? Amount.Word.One : Amount.Word.Majority;
 
         assertThat(copies("linstor", "linstor.csi.linbit.com", handle))
                 .isEqualTo(
