@@ -60,7 +60,11 @@ record PlaceValue(boolean split, List<GoalValue> goals, boolean away)
 
     /** The least margin of all goals, in units. */
     int leastMargin() {
-        return goals.stream().mapToInt(GoalValue::margin).min().orElse(0);
+        int least = goals.isEmpty() ? 0 : Integer.MAX_VALUE;
+        for (GoalValue goal : goals) {
+            least = Math.min(least, goal.margin);
+        }
+        return least;
     }
 
     /** What this better place keeps that another does not, for people. */

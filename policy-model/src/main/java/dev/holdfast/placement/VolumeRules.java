@@ -109,7 +109,10 @@ final class VolumeRules {
         if (data.isEmpty() || role.dataLocality().mode() == DataLocality.Mode.Off) {
             return 1;
         }
-        double local = data.stream().filter(each -> notLocal(each, node) == null).count();
+        double local = 0;
+        for (DataVolume each : data) {
+            local += notLocal(each, node) == null ? 1 : 0;
+        }
         return local / data.size();
     }
 

@@ -1,7 +1,5 @@
 package dev.holdfast.policy;
 
-import java.time.Duration;
-
 /** Durations as Kubernetes writes them, for example {@code 1h30m}. */
 final class Durations {
     /** What is a duration. */
@@ -9,8 +7,15 @@ final class Durations {
 
     private Durations() {}
 
-    /** A text of this {@link #PATTERN} in seconds. */
+    /** A text of this {@link #PATTERN} in seconds. Duration.parse is too slow for each member. */
     static long seconds(String text) {
-        return text.isEmpty() ? 0 : Duration.parse("PT" + text).toSeconds();
+        long seconds = 0;
+        long number = 0;
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            seconds += number * (c == 'h' ? 3600 : c == 'm' ? 60 : c == 's' ? 1 : 0);
+            number = Character.isDigit(c) ? number * 10 + Character.digit(c, 10) : 0;
+        }
+        return seconds;
     }
 }

@@ -174,19 +174,17 @@ public record HeldMembers(List<OfNode> nodes, Map<String, List<Operation>> regai
     public String effect() {
         StringBuilder again = new StringBuilder();
         for (var policy : new TreeMap<>(regained).entrySet()) {
-            List<String> done = policy.getValue().stream().map(HeldMembers::participle).toList();
-            if (!done.isEmpty()) {
-                String verbs = String.join(" and ", done);
+            String verbs =
+                    policy.getValue().stream()
+                            .map(one -> one == Operation.Read ? "read" : "written")
+                            .collect(Collectors.joining(" and "));
+            if (!verbs.isEmpty()) {
                 again.append(
-                        ", and all data of %s can be %s again".formatted(policy.getKey(), verbs));
+                        ", and all data of " + policy.getKey() + " can be " + verbs + " again");
             }
         }
         return "Then %s may start on another node%s. Before you use the node again, remove the taint."
                 .formatted(names(all(OfNode::movable)), again);
-    }
-
-    private static String participle(Operation operation) {
-        return operation == Operation.Read ? "read" : "written";
     }
 
     private Set<String> all(Function<OfNode, Set<String>> which) {

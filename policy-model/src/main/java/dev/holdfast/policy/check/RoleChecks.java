@@ -69,16 +69,11 @@ final class RoleChecks {
     }
 
     private static void key(Replication replication, String path, Finding.Collector found) {
-        boolean labels =
-                replication.sharing() == Replication.By.Labels && replication.labels().isEmpty();
-        boolean pattern =
-                replication.sharing() == Replication.By.Pattern && replication.pattern().isEmpty();
-        if (labels || pattern) {
-            String field = labels ? "labels" : "pattern";
-            found.add(
-                    PolicyCode.INCOMPLETE,
-                    path + "." + field,
-                    "by: " + replication.sharing() + " needs " + field);
+        Replication.By by = replication.sharing();
+        if (by == Replication.By.Labels && replication.labels().isEmpty()) {
+            found.add(PolicyCode.INCOMPLETE, path + ".labels", "by: Labels needs labels");
+        } else if (by == Replication.By.Pattern && replication.pattern().isEmpty()) {
+            found.add(PolicyCode.INCOMPLETE, path + ".pattern", "by: Pattern needs pattern");
         }
         replication.pattern().ifPresent(text -> pattern(text, path + ".pattern", found));
     }

@@ -2,13 +2,13 @@ package dev.holdfast.policy.check;
 
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.LabelSelector;
+import dev.holdfast.policy.LabelSelector.Operator;
 import dev.holdfast.policy.Replication;
 import dev.holdfast.policy.Role;
 import dev.holdfast.reason.PolicyCode;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /** Label selectors: ones that Kubernetes takes, that stay true, and that belong to one policy. */
 final class SelectorChecks {
@@ -129,9 +129,7 @@ final class SelectorChecks {
             LabelSelector.Requirement requirement, String path, Finding.Collector found) {
         key(requirement.key(), path + ".key", found);
         requirement.values().forEach(value -> value(value, path + ".values", found));
-        boolean takesValues =
-                Stream.of(LabelSelector.Operator.In, LabelSelector.Operator.NotIn)
-                        .anyMatch(operator -> operator == requirement.operator());
+        boolean takesValues = List.of(Operator.In, Operator.NotIn).contains(requirement.operator());
         if (takesValues == requirement.values().isEmpty()) {
             found.add(
                     PolicyCode.SELECTOR,

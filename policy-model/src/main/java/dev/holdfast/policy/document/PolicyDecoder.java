@@ -78,11 +78,11 @@ public final class PolicyDecoder {
 
     private static boolean version(@Nullable Object given, TreeReader reader) {
         if (!API_VERSION.equals(given)) {
-            reader.problem(
-                    JsonPath.ROOT.field("apiVersion"),
-                    given instanceof String other
-                            ? "\"" + other + "\" is not served; use " + API_VERSION
-                            : "is needed: " + API_VERSION);
+            String wrong =
+                    given instanceof String
+                            ? "\"" + given + "\" is not served; use "
+                            : "is needed: ";
+            reader.problem(JsonPath.ROOT.field("apiVersion"), wrong + API_VERSION);
         }
         return API_VERSION.equals(given);
     }
