@@ -1,5 +1,6 @@
 package dev.holdfast.cluster;
 
+import dev.holdfast.policy.document.Printable;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,6 +18,13 @@ import java.util.regex.Pattern;
  */
 public record Finding(String file, int line, String object, String path, String message) {
     private static final Pattern VALUE = Pattern.compile("\"[^\"]*\"|[0-9]+");
+
+    public Finding {
+        message = Printable.message(object + path, message);
+        file = Printable.escape(file);
+        object = Printable.escape(object);
+        path = Printable.escape(path);
+    }
 
     /**
      * One line for each mistake, however many objects have it: the same mistake in the same field

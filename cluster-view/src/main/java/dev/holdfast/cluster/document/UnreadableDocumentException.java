@@ -1,5 +1,6 @@
 package dev.holdfast.cluster.document;
 
+import dev.holdfast.policy.document.Printable;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
@@ -30,6 +31,6 @@ public final class UnreadableDocumentException extends IOException {
     }
 
     UnreadableDocumentException(String file, int line, String message, @Nullable Throwable cause) {
-        super(file + (line > 0 ? ":" + line : "") + ": " + message, cause);
+        super(Printable.escape(file + (line > 0 ? ":" + line : "") + ": " + message), cause);
     }
 }

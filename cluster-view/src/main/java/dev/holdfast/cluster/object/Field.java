@@ -1,5 +1,6 @@
 package dev.holdfast.cluster.object;
 
+import dev.holdfast.policy.document.Printable;
 import dev.holdfast.policy.document.Problem;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -146,8 +147,7 @@ public record Field(@Nullable Object value, @Nullable Field parent, String name)
                     case null -> "null";
                     case Map<?, ?> _ -> "an object";
                     case List<?> _ -> "a list";
-                    case String text ->
-                            "\"" + text.substring(0, Math.min(64, text.length())) + "\"";
+                    case String text -> Printable.quote(text);
                     default -> value.toString();
                 };
         return new MalformedObjectException(

@@ -1,5 +1,6 @@
 package dev.holdfast.cluster.object;
 
+import dev.holdfast.policy.document.Printable;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -55,7 +56,7 @@ final class Metadata {
         } catch (DateTimeException _) {
             throw new MalformedObjectException(
                     time.path(),
-                    "must be a time such as 2026-01-31T12:00:00Z, not \"" + text.get() + "\"");
+                    "must be a time such as 2026-01-31T12:00:00Z, not " + Printable.quote(text.get()));
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.holdfast.policy.check;
 
+import dev.holdfast.policy.document.Printable;
 import dev.holdfast.reason.PolicyCode;
 import dev.holdfast.reason.Severity;
 
@@ -11,6 +12,11 @@ import dev.holdfast.reason.Severity;
  * @param message what is wrong, why, and what to do
  */
 public record Finding(String code, Severity severity, String path, String message) {
+    public Finding {
+        message = Printable.message(path, message);
+        path = Printable.escape(path);
+    }
+
     /** A document that cannot be read as a policy. */
     public static Finding unreadable(String path, String message) {
         return of(PolicyCode.UNREADABLE, path, message);

@@ -279,7 +279,7 @@ final class TreeReader {
         return switch (given) {
             case Map<?, ?> _ -> "an object";
             case List<?> _ -> "a list";
-            case String text -> "\"" + (text.length() > 64 ? text.substring(0, 64) : text) + "\"";
+            case String text -> Printable.quote(text);
             default -> String.valueOf(given);
         };
     }
