@@ -84,7 +84,7 @@ public final class Dump {
     public static Result read(List<Path> filesOrDirectories, Options options)
             throws UnreadableDocumentException {
         DumpCollector collector = new DumpCollector(options.profiles(), options.others());
-        try (OtherThread ahead = new OtherThread(collector)) {
+        try (BackgroundSink ahead = new BackgroundSink(collector)) {
             feed(filesOrDirectories, options.maxBytes(), ahead);
         }
         return collector.result();

@@ -3,8 +3,8 @@ package dev.holdfast.app.ask;
 import dev.holdfast.app.exit.CommandFailed;
 import dev.holdfast.app.exit.ExitCode;
 import dev.holdfast.cluster.live.Listing;
+import dev.holdfast.cluster.object.ApiResource;
 import dev.holdfast.cluster.object.ObjectId;
-import dev.holdfast.cluster.storage.StorageProfile;
 import dev.holdfast.cluster.storage.ValuePath;
 import dev.holdfast.dryrun.preset.Databases;
 import dev.holdfast.dryrun.preset.Preset;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param found those that there are
  * @param failed kinds that could not be listed
  */
-record OperatorResources(Map<ObjectId, Map<?, ?>> found, Set<StorageProfile.Resource> failed)
+record OperatorResources(Map<ObjectId, Map<?, ?>> found, Set<ApiResource> failed)
         implements Resources {
     /** Lists the kinds that say more about databases which no policy covers. */
     static Resources list(
@@ -70,8 +70,8 @@ record OperatorResources(Map<ObjectId, Map<?, ?>> found, Set<StorageProfile.Reso
         }
     }
 
-    private static StorageProfile.Resource kind(Preset.Resource its) {
-        return new StorageProfile.Resource(its.group(), "", its.plural(), its.kind(), true);
+    private static ApiResource kind(Preset.Resource its) {
+        return new ApiResource(its.group(), "", its.plural(), its.kind(), true);
     }
 
     @Override

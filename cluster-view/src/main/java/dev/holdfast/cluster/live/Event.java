@@ -1,10 +1,10 @@
 package dev.holdfast.cluster.live;
 
+import dev.holdfast.cluster.object.ApiResource;
 import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.cluster.object.ObservedObject;
 import dev.holdfast.cluster.object.StorageFact;
 import dev.holdfast.cluster.rest.RestSource;
-import dev.holdfast.cluster.storage.StorageProfile;
 import dev.holdfast.policy.document.Problem;
 import java.util.List;
 import java.util.Map;
@@ -24,14 +24,14 @@ sealed interface Event {
     record Listed(ResourceWatch source) implements Event {}
 
     /** The API server serves this resource. */
-    record Served(StorageProfile.Resource resource) implements Event {}
+    record Served(ApiResource resource) implements Event {}
 
     /**
      * Every resource of the profiles has been looked for.
      *
      * @param unknown those of which it cannot be said whether they are served, with the causes
      */
-    record Looked(Map<StorageProfile.Resource, String> unknown) implements Event {
+    record Looked(Map<ApiResource, String> unknown) implements Event {
         public Looked {
             unknown = Map.copyOf(unknown);
         }

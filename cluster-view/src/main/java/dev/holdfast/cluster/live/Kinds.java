@@ -1,6 +1,6 @@
 package dev.holdfast.cluster.live;
 
-import dev.holdfast.cluster.storage.StorageProfile.Resource;
+import dev.holdfast.cluster.object.ApiResource;
 import dev.holdfast.policy.DataPlacementPolicy;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import java.util.List;
@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 /** What is watched besides the objects of storage systems. */
 public final class Kinds {
     /** Policies. */
-    public static final Resource POLICY =
-            new Resource(
+    public static final ApiResource POLICY =
+            new ApiResource(
                     DataPlacementPolicy.GROUP,
                     DataPlacementPolicy.VERSION,
                     "dataplacementpolicies",
@@ -18,27 +18,28 @@ public final class Kinds {
                     true);
 
     /** Pods. */
-    public static final Resource POD = new Resource("", "v1", "pods", "Pod", true);
+    public static final ApiResource POD = new ApiResource("", "v1", "pods", "Pod", true);
 
     /** PersistentVolumeClaims. */
-    public static final Resource CLAIM =
-            new Resource("", "v1", "persistentvolumeclaims", "PersistentVolumeClaim", true);
+    public static final ApiResource CLAIM =
+            new ApiResource("", "v1", "persistentvolumeclaims", "PersistentVolumeClaim", true);
 
     /** PersistentVolumes. */
-    public static final Resource VOLUME =
-            new Resource("", "v1", "persistentvolumes", "PersistentVolume", false);
+    public static final ApiResource VOLUME =
+            new ApiResource("", "v1", "persistentvolumes", "PersistentVolume", false);
 
     /** Watched in all of the cluster. */
-    static final List<Resource> EVERYWHERE =
+    static final List<ApiResource> EVERYWHERE =
             List.of(
-                    new Resource("", "v1", "nodes", "Node", false),
+                    new ApiResource("", "v1", "nodes", "Node", false),
                     VOLUME,
-                    new Resource("storage.k8s.io", "v1", "storageclasses", "StorageClass", false),
+                    new ApiResource(
+                            "storage.k8s.io", "v1", "storageclasses", "StorageClass", false),
                     POLICY);
 
     /** Watched, besides pods, in namespaces that have a policy. */
-    static final List<Resource> WITH_POLICY =
-            List.of(CLAIM, new Resource("apps", "v1", "statefulsets", "StatefulSet", true));
+    static final List<ApiResource> WITH_POLICY =
+            List.of(CLAIM, new ApiResource("apps", "v1", "statefulsets", "StatefulSet", true));
 
     private Kinds() {}
 
@@ -48,14 +49,14 @@ public final class Kinds {
     }
 
     /** For example {@code replicas.longhorn.io}. */
-    static String name(Resource resource) {
+    static String name(ApiResource resource) {
         return resource.group().isEmpty()
                 ? resource.plural()
                 : resource.plural() + "." + resource.group();
     }
 
     /** A resource as fabric8 wants it described. */
-    public static ResourceDefinitionContext context(Resource resource) {
+    public static ResourceDefinitionContext context(ApiResource resource) {
         var context =
                 new ResourceDefinitionContext.Builder()
                         .withVersion(resource.version())

@@ -2,12 +2,12 @@ package dev.holdfast.cluster.live;
 
 import dev.holdfast.cluster.Dump;
 import dev.holdfast.cluster.document.ObjectSink;
+import dev.holdfast.cluster.object.ApiResource;
 import dev.holdfast.cluster.object.MalformedObjectException;
 import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.cluster.object.ObjectReader;
 import dev.holdfast.cluster.object.ObservedObject;
 import dev.holdfast.cluster.storage.StorageProfile;
-import dev.holdfast.cluster.storage.StorageProfile.Resource;
 import dev.holdfast.cluster.storage.StorageReader;
 import io.fabric8.kubernetes.api.model.APIGroup;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResourceList;
@@ -59,7 +59,7 @@ public record Listing(Dump.Result read, Map<String, String> refused) {
      *
      * @param failed the kinds that could not be listed
      */
-    public record Others(Map<ObjectId, Map<?, ?>> found, Set<Resource> failed) {}
+    public record Others(Map<ObjectId, Map<?, ?>> found, Set<ApiResource> failed) {}
 
     /**
      * Lists custom resources, each kind in the first of its group's versions that has it. A kind
@@ -69,12 +69,12 @@ public record Listing(Dump.Result read, Map<String, String> refused) {
      * @param kinds namespaced ones, of any version
      */
     public static Others others(
-            KubernetesClient client, String namespace, Collection<Resource> kinds) {
+            KubernetesClient client, String namespace, Collection<ApiResource> kinds) {
         Map<ObjectId, Map<?, ?>> found = new TreeMap<>();
-        Set<Resource> failed = new HashSet<>();
-        for (Resource kind : kinds) {
+        Set<ApiResource> failed = new HashSet<>();
+        for (ApiResource kind : kinds) {
             try {
-                for (Resource served : versions(client, kind)) {
+                for (ApiResource served : versions(client, kind)) {
                     if (pages(
                             client,
                             served,
@@ -91,7 +91,7 @@ public record Listing(Dump.Result read, Map<String, String> refused) {
     }
 
     /** A resource in every version of its group, the preferred one first. */
-    private static List<Resource> versions(KubernetesClient client, Resource kind) {
+    private static List<ApiResource> versions(KubernetesClient client, ApiResource kind) {
         @Nullable APIGroup group = client.getApiGroup(kind.group());
         return group == null
                 ? List.of()
@@ -101,7 +101,7 @@ public record Listing(Dump.Result read, Map<String, String> refused) {
                         .map(GroupVersionForDiscovery::getVersion)
                         .distinct()
                         .map(version ->
-                                new Resource(
+                                new ApiResource(
                                         kind.group(),
                                         version,
                                         kind.plural(),
@@ -117,7 +117,7 @@ public record Listing(Dump.Result read, Map<String, String> refused) {
      */
     private static boolean pages(
             KubernetesClient client,
-            Resource resource,
+            ApiResource resource,
             String namespace,
             Consumer<Map<String, Object>> objects) {
         var all = client.genericKubernetesResources(Kinds.context(resource));
@@ -173,7 +173,7 @@ public record Listing(Dump.Result read, Map<String, String> refused) {
                     .forEach(resource -> list(resource, ""));
         }
 
-        private void list(Resource resource, String namespace) {
+        private void list(ApiResource resource, String namespace) {
             try {
                 pages(
                         client,

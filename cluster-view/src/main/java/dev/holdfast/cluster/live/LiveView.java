@@ -1,7 +1,7 @@
 package dev.holdfast.cluster.live;
 
+import dev.holdfast.cluster.object.ApiResource;
 import dev.holdfast.cluster.object.ObjectId;
-import dev.holdfast.cluster.storage.StorageProfile.Resource;
 import dev.holdfast.policy.document.Problem;
 import dev.holdfast.view.ClusterView;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
@@ -45,7 +45,7 @@ public final class LiveView implements AutoCloseable {
     private final ScheduledExecutorService prober = executor("holdfast-view-probe");
     private final ScheduledExecutorService looker = executor("holdfast-view-look");
     private final AtomicBoolean looking = new AtomicBoolean();
-    private final Set<Resource> served = new HashSet<>();
+    private final Set<ApiResource> served = new HashSet<>();
     private final AtomicLong restores = new AtomicLong();
     private volatile boolean startsOver;
     private long revision;
@@ -169,9 +169,9 @@ public final class LiveView implements AutoCloseable {
     private void look() {
         try {
             lookAtRevision();
-            Map<Resource, String> unknown = new HashMap<>();
+            Map<ApiResource, String> unknown = new HashMap<>();
             for (var profile : options.profiles()) {
-                for (Resource resource : profile.resources()) {
+                for (ApiResource resource : profile.resources()) {
                     look(resource, unknown);
                 }
             }
@@ -222,7 +222,7 @@ public final class LiveView implements AutoCloseable {
         revision = now;
     }
 
-    private void look(Resource resource, Map<Resource, String> unknown) {
+    private void look(ApiResource resource, Map<ApiResource, String> unknown) {
         String version = resource.group() + "/" + resource.version();
         try {
             if (!served.contains(resource) && impatient.supports(version, resource.kind())) {

@@ -1,6 +1,6 @@
 package dev.holdfast.cluster.live;
 
-import dev.holdfast.cluster.storage.StorageProfile;
+import dev.holdfast.cluster.object.ApiResource;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.OwnerReference;
@@ -14,8 +14,7 @@ public final class ObjectTree {
     private ObjectTree() {}
 
     /** The tree of an object of a resource, with the metadata that somebody reads. */
-    public static Map<String, Object> of(
-            StorageProfile.Resource resource, GenericKubernetesResource object) {
+    public static Map<String, Object> of(ApiResource resource, GenericKubernetesResource object) {
         Map<String, Object> tree = new HashMap<>(object.getAdditionalProperties());
         // Items of lists do not say what they are; the resource that was asked for does.
         String group = resource.group();

@@ -1,10 +1,10 @@
 package dev.holdfast.cluster.live;
 
+import dev.holdfast.cluster.object.ApiResource;
 import dev.holdfast.cluster.object.MalformedObjectException;
 import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.cluster.object.ObjectReader;
 import dev.holdfast.cluster.object.ObservedObject;
-import dev.holdfast.cluster.storage.StorageProfile;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -46,7 +46,7 @@ final class ResourceWatch implements FirstLists.Resource {
     /** An informer lets up to 32 s pass between two attempts. */
     static final Duration LAST_ATTEMPT = Duration.ofSeconds(40);
 
-    private final StorageProfile.Resource resource;
+    private final ApiResource resource;
     private final String namespace;
     private final Optional<String> selector;
     private final ObjectReader reader;
@@ -67,7 +67,7 @@ final class ResourceWatch implements FirstLists.Resource {
 
     ResourceWatch(
             KubernetesClient client,
-            StorageProfile.Resource resource,
+            ApiResource resource,
             String namespace,
             Optional<String> selector,
             ObjectReader reader,
@@ -99,7 +99,7 @@ final class ResourceWatch implements FirstLists.Resource {
 
     private static FilterWatchListDeletable<GenericKubernetesResource, ?, ?> scoped(
             KubernetesClient client,
-            StorageProfile.Resource resource,
+            ApiResource resource,
             String namespace,
             Optional<String> selector) {
         var all = client.genericKubernetesResources(Kinds.context(resource));
@@ -144,7 +144,7 @@ final class ResourceWatch implements FirstLists.Resource {
         informer.stop();
     }
 
-    StorageProfile.Resource resource() {
+    ApiResource resource() {
         return resource;
     }
 

@@ -1,7 +1,7 @@
 package dev.holdfast.cluster.live;
 
+import dev.holdfast.cluster.object.ApiResource;
 import dev.holdfast.cluster.rest.RestSource;
-import dev.holdfast.cluster.storage.StorageProfile.Resource;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -23,7 +23,7 @@ public record SourceState(
     }
 
     /** A resource of which it is not known whether the API server serves it. */
-    static SourceState unknown(Resource resource, Duration age, String cause) {
+    static SourceState unknown(ApiResource resource, Duration age, String cause) {
         return new SourceState(Kinds.name(resource), "", false, age, Optional.of(cause));
     }
 }

@@ -1,8 +1,8 @@
 package dev.holdfast.cluster.live;
 
+import dev.holdfast.cluster.object.ApiResource;
 import dev.holdfast.cluster.storage.CopyIndex.Trust;
 import dev.holdfast.cluster.storage.StorageProfile;
-import dev.holdfast.cluster.storage.StorageProfile.Resource;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -21,9 +21,9 @@ final class StorageSources {
     private static final Logger LOG = LoggerFactory.getLogger(StorageSources.class);
 
     private final LiveOptions options;
-    private final Map<Resource, ResourceWatch> sources = new HashMap<>();
+    private final Map<ApiResource, ResourceWatch> sources = new HashMap<>();
     private final Map<String, Trust> said = new HashMap<>();
-    private volatile Map<Resource, Unknown> unknown = Map.of();
+    private volatile Map<ApiResource, Unknown> unknown = Map.of();
     private boolean looked;
 
     StorageSources(LiveOptions options) {
@@ -39,13 +39,13 @@ final class StorageSources {
     private record Unknown(String cause, long since, boolean once) {}
 
     /** The API server serves a resource: it is watched from now on. */
-    void served(Resource resource, Function<Resource, ResourceWatch> start) {
+    void served(ApiResource resource, Function<ApiResource, ResourceWatch> start) {
         sources.computeIfAbsent(resource, start);
     }
 
     /** All were looked for; of these it cannot be said whether they are served. */
-    void looked(Map<Resource, String> causes) {
-        Map<Resource, Unknown> now = new HashMap<>();
+    void looked(Map<ApiResource, String> causes) {
+        Map<ApiResource, Unknown> now = new HashMap<>();
         causes.forEach((resource, cause) -> {
             @Nullable Unknown before = unknown.get(resource);
             if (before == null || !before.cause().equals(cause)) {
@@ -117,7 +117,7 @@ final class StorageSources {
     private Trust judged(StorageProfile profile, long answered) {
         Duration silence = since(answered);
         String who = "the API server is silent";
-        for (Resource resource : profile.resources()) {
+        for (ApiResource resource : profile.resources()) {
             @Nullable Unknown why = unknown.get(resource);
             if (why != null) {
                 String unsure =

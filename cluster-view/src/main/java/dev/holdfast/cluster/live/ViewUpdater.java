@@ -1,13 +1,13 @@
 package dev.holdfast.cluster.live;
 
 import dev.holdfast.cluster.Assembly;
+import dev.holdfast.cluster.object.ApiResource;
 import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.cluster.object.ObjectReader;
 import dev.holdfast.cluster.object.ObservedObject;
 import dev.holdfast.cluster.object.StorageFact;
 import dev.holdfast.cluster.rest.RestEndpoint;
 import dev.holdfast.cluster.rest.RestSource;
-import dev.holdfast.cluster.storage.StorageProfile.Resource;
 import dev.holdfast.cluster.storage.StorageReader;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.document.Problem;
@@ -99,7 +99,7 @@ final class ViewUpdater implements Runnable {
 
     @Override
     public void run() {
-        for (Resource resource : Kinds.EVERYWHERE) {
+        for (ApiResource resource : Kinds.EVERYWHERE) {
             everywhere.add(queued(resource, "", Optional.empty()));
         }
         lists.proceed();
@@ -167,9 +167,9 @@ final class ViewUpdater implements Runnable {
                 gone(id);
             }
             case Event.Listed(ResourceWatch source) when isRead(source) -> listed(source);
-            case Event.Served(Resource resource) ->
+            case Event.Served(ApiResource resource) ->
                     copies.served(resource, r -> queued(r, "", Optional.empty()));
-            case Event.Looked(Map<Resource, String> unknown) -> {
+            case Event.Looked(Map<ApiResource, String> unknown) -> {
                 copies.looked(unknown);
                 looked = true;
             }
@@ -224,7 +224,7 @@ final class ViewUpdater implements Runnable {
 
     private PolicyNamespace opened(String name) {
         PolicyNamespace namespace = new PolicyNamespace();
-        for (Resource resource : Kinds.WITH_POLICY) {
+        for (ApiResource resource : Kinds.WITH_POLICY) {
             namespace.add(queued(resource, name, Optional.empty()));
         }
         namespace.add(queued(Kinds.POD, name, options.podSelector()));
@@ -263,7 +263,8 @@ final class ViewUpdater implements Runnable {
         }
     }
 
-    private ResourceWatch queued(Resource resource, String namespace, Optional<String> selector) {
+    private ResourceWatch queued(
+            ApiResource resource, String namespace, Optional<String> selector) {
         ObjectReader reader = new ObjectReader(storage);
         ResourceWatch source =
                 new ResourceWatch(client, resource, namespace, selector, reader, this::tell);

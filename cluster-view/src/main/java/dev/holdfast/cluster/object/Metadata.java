@@ -56,7 +56,8 @@ final class Metadata {
         } catch (DateTimeException _) {
             throw new MalformedObjectException(
                     time.path(),
-                    "must be a time such as 2026-01-31T12:00:00Z, not " + Printable.quote(text.get()));
+                    "must be a time such as 2026-01-31T12:00:00Z, not "
+                            + Printable.quote(text.get()));
         }
     }
 

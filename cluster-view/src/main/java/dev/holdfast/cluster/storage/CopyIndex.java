@@ -1,5 +1,6 @@
 package dev.holdfast.cluster.storage;
 
+import dev.holdfast.cluster.object.ApiResource;
 import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.cluster.object.PersistentVolume;
 import dev.holdfast.cluster.object.StorageFact;
@@ -197,9 +198,13 @@ public final class CopyIndex {
                 source());
     }
 
-    private static String missing(StorageProfile.Resource resource, String what) {
+    private static String missing(ApiResource resource, String what) {
         String help = "; a dump must include " + resource.plural() + "." + resource.group();
-        return "no " + resource.kind() + " object " + what + (resource.isAnswer() ? "" : help);
+        return "no "
+                + resource.kind()
+                + " object "
+                + what
+                + (RestResources.isOne(resource) ? "" : help);
     }
 
     /** What is left when a storage system says nothing. */

@@ -1,6 +1,6 @@
 package dev.holdfast.cluster.storage;
 
-import dev.holdfast.cluster.storage.StorageProfile.Resource;
+import dev.holdfast.cluster.object.ApiResource;
 import dev.holdfast.policy.Amount;
 import dev.holdfast.policy.Schema;
 import dev.holdfast.view.NodeAffinity;
@@ -29,7 +29,7 @@ import java.util.function.UnaryOperator;
  *     it names those that reach them over the network. Any label when absent
  */
 public record CopyRules(
-        @Schema.Required Resource resource,
+        @Schema.Required ApiResource resource,
         Template key,
         Optional<ValuePath> items,
         Optional<CopySets> sets,
@@ -51,7 +51,7 @@ public record CopyRules(
         states = List.copyOf(states);
     }
 
-    CopyRules from(UnaryOperator<Resource> own) {
+    CopyRules from(UnaryOperator<ApiResource> own) {
         return new CopyRules(
                 own.apply(resource),
                 key,

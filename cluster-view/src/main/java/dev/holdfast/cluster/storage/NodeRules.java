@@ -1,6 +1,6 @@
 package dev.holdfast.cluster.storage;
 
-import dev.holdfast.cluster.storage.StorageProfile.Resource;
+import dev.holdfast.cluster.object.ApiResource;
 import dev.holdfast.policy.Schema;
 import java.time.Duration;
 import java.util.List;
@@ -15,7 +15,7 @@ import java.util.function.UnaryOperator;
  * @param heartbeat a value that changes while the storage serves there
  */
 public record NodeRules(
-        @Schema.Required Resource resource,
+        @Schema.Required ApiResource resource,
         ValuePath node,
         List<Condition> down,
         Optional<Heartbeat> heartbeat) {
@@ -26,7 +26,7 @@ public record NodeRules(
         }
     }
 
-    NodeRules from(UnaryOperator<Resource> own) {
+    NodeRules from(UnaryOperator<ApiResource> own) {
         return new NodeRules(own.apply(resource), node, down, heartbeat);
     }
 

@@ -154,7 +154,7 @@ public final class Profiles {
                 && !given.containsKey("resource")) {
             Map<Object, Object> rules = new LinkedHashMap<>(given);
             rules.remove("request");
-            rules.put("resource", StorageProfile.Resource.fieldsOf(request));
+            rules.put("resource", RestResources.fieldsOf(request));
             return rules;
         }
         return section;

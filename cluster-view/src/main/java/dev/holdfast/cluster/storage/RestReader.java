@@ -1,5 +1,6 @@
 package dev.holdfast.cluster.storage;
 
+import dev.holdfast.cluster.object.ApiResource;
 import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.cluster.object.StorageFact;
 import java.util.HashMap;
@@ -21,8 +22,7 @@ public final class RestReader {
         StorageReader.Links links = (request, id) -> item(answers, request, id);
         Map<ObjectId, List<StorageFact>> facts = new HashMap<>();
         answers.forEach((request, objects) -> {
-            StorageProfile.Resource resource =
-                    StorageProfile.Resource.answer(profile.name(), request);
+            ApiResource resource = RestResources.of(profile.name(), request);
             objects.forEach((name, object) -> {
                 ObjectId id = new ObjectId(resource.group(), resource.kind(), "", name);
                 List<StorageFact> said = StorageReader.read(profile, id, object, links);

@@ -1,11 +1,10 @@
 package dev.holdfast.cluster.storage;
 
-import dev.holdfast.cluster.object.ObjectId;
+import dev.holdfast.cluster.object.ApiResource;
 import dev.holdfast.cluster.object.PersistentVolume;
 import dev.holdfast.policy.Schema;
 import dev.holdfast.view.PodState;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -37,7 +36,7 @@ public record StorageProfile(
         if (copies.isEmpty() && nodes.isEmpty()) {
             throw new IllegalArgumentException("a profile needs copies or nodes");
         }
-        UnaryOperator<Resource> own = own(name, rest);
+        UnaryOperator<ApiResource> own = own(name, rest);
         copies = copies.map(c -> c.from(own));
         copies.stream()
                 .flatMap(c -> c.links().stream())
@@ -46,13 +45,13 @@ public record StorageProfile(
         nodes = nodes.map(n -> n.from(own));
     }
 
-    private static UnaryOperator<Resource> own(String name, Optional<Rest> rest) {
+    private static UnaryOperator<ApiResource> own(String name, Optional<Rest> rest) {
         return resource -> {
-            if (!resource.isAnswer()) {
+            if (!RestResources.isOne(resource)) {
                 return resource;
             }
             checkAsked(rest, resource.kind());
-            return Resource.answer(name, resource.kind());
+            return RestResources.of(name, resource.kind());
         };
     }
 
@@ -65,12 +64,12 @@ public record StorageProfile(
     }
 
     /** Every custom resource that it reads, once; none when it is read over REST. */
-    public List<Resource> resources() {
+    public List<ApiResource> resources() {
         return rest.isPresent() ? List.of() : sources();
     }
 
     /** Everything that it reads, once. */
-    List<Resource> sources() {
+    List<ApiResource> sources() {
         return Stream.of(
                         copies.map(CopyRules::resource),
                         volume.map(Volume::resource),
@@ -108,43 +107,6 @@ public record StorageProfile(
     }
 
     /**
-     * A custom resource by its group, version, plural and kind, or the answers to a REST request.
-     */
-    public record Resource(
-            String group, String version, String plural, String kind, boolean namespaced) {
-        private static final String ANSWERS = "rest:";
-
-        /** The answers to a profile's REST request. */
-        public static Resource answer(String profile, String request) {
-            return new Resource(ANSWERS + profile, "v0", request, request, false);
-        }
-
-        /** The fields that {@code request: NAME} in a profile stands for. */
-        static Map<String, Object> fieldsOf(String request) {
-            return Map.of(
-                    "namespaced",
-                    false,
-                    "group",
-                    ANSWERS,
-                    "version",
-                    "v0",
-                    "plural",
-                    request,
-                    "kind",
-                    request);
-        }
-
-        boolean isAnswer() {
-            return group.startsWith(ANSWERS);
-        }
-
-        /** Whether an object is one of these; of any version of the group. */
-        public boolean holds(ObjectId object) {
-            return object.is(group, kind);
-        }
-    }
-
-    /**
      * The object that stands for a volume.
      *
      * @param wanted where the number of copies that are to be stands, or the list of them; without
@@ -152,7 +114,7 @@ public record StorageProfile(
      * @param opaque when one of these holds no node has a whole copy, so nothing is known of places
      */
     public record Volume(
-            @Schema.Required Resource resource,
+            @Schema.Required ApiResource resource,
             Template key,
             Optional<ValuePath> wanted,
             List<Condition> opaque) {

@@ -1,5 +1,6 @@
 package dev.holdfast.cluster.storage;
 
+import dev.holdfast.cluster.object.ApiResource;
 import dev.holdfast.cluster.object.CustomReader;
 import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.cluster.object.StorageFact;
@@ -25,7 +26,7 @@ public final class StorageReader implements CustomReader {
     @Override
     public boolean reads(ObjectId id) {
         for (StorageProfile profile : profiles) {
-            for (StorageProfile.Resource resource : profile.sources()) {
+            for (ApiResource resource : profile.sources()) {
                 if (resource.holds(id)) {
                     return true;
                 }

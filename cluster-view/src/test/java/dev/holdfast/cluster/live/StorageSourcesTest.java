@@ -2,9 +2,9 @@ package dev.holdfast.cluster.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.cluster.object.ApiResource;
 import dev.holdfast.cluster.storage.CopyIndex.Trust;
 import dev.holdfast.cluster.storage.StorageProfile;
-import dev.holdfast.cluster.storage.StorageProfile.Resource;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -16,7 +16,7 @@ class StorageSourcesTest {
                     .filter(profile -> profile.name().equals("longhorn"))
                     .findFirst()
                     .orElseThrow();
-    private final Resource resource = longhorn.resources().iterator().next();
+    private final ApiResource resource = longhorn.resources().iterator().next();
     private final StorageSources sources = new StorageSources(options);
 
     private Trust trust() {

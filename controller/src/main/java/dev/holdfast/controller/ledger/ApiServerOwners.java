@@ -2,9 +2,9 @@ package dev.holdfast.controller.ledger;
 
 import dev.holdfast.cluster.live.Kinds;
 import dev.holdfast.cluster.live.ObjectTree;
+import dev.holdfast.cluster.object.ApiResource;
 import dev.holdfast.cluster.object.ObjectReader;
 import dev.holdfast.cluster.object.ObservedObject;
-import dev.holdfast.cluster.storage.StorageProfile.Resource;
 import dev.holdfast.cluster.storage.StorageReader;
 import dev.holdfast.eviction.Operator;
 import dev.holdfast.guard.Owners;
@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 /** StatefulSets, operators' resources and namespaces, as the API server has them now. */
 public final class ApiServerOwners implements Owners {
     private static final Set<Integer> FORBIDDEN = Set.of(HttpURLConnection.HTTP_FORBIDDEN);
-    private static final Resource STATEFUL_SET =
-            new Resource("apps", "v1", "statefulsets", "StatefulSet", true);
+    private static final ApiResource STATEFUL_SET =
+            new ApiResource("apps", "v1", "statefulsets", "StatefulSet", true);
     private static final Pattern NAME = Pattern.compile("[a-z0-9][-a-z0-9.]*");
     private static final ObjectReader READER = new ObjectReader(new StorageReader(List.of()));
 
@@ -73,8 +73,8 @@ public final class ApiServerOwners implements Owners {
                 || !NAME.matcher(owner.getName()).matches()) {
             return Optional.empty();
         }
-        Resource kind =
-                new Resource(
+        ApiResource kind =
+                new ApiResource(
                         operator.group(),
                         owner.getApiVersion().substring(prefix.length()),
                         operator.plural(),
@@ -93,7 +93,8 @@ public final class ApiServerOwners implements Owners {
                                 Set.copyOf(read.getFinalizers())));
     }
 
-    private @Nullable GenericKubernetesResource get(Resource kind, String namespace, String name) {
+    private @Nullable GenericKubernetesResource get(
+            ApiResource kind, String namespace, String name) {
         return client.genericKubernetesResources(Kinds.context(kind))
                 .inNamespace(namespace)
                 .withName(name)

@@ -2,6 +2,7 @@ package dev.holdfast.controller.ledger;
 
 import dev.holdfast.cluster.live.Kinds;
 import dev.holdfast.cluster.live.ObjectTree;
+import dev.holdfast.cluster.object.ApiResource;
 import dev.holdfast.cluster.object.ObjectReader;
 import dev.holdfast.cluster.object.ObservedObject;
 import dev.holdfast.cluster.storage.StorageProfile;
@@ -93,8 +94,8 @@ public final class ApiServerState implements CurrentState {
         return ledgers.write(ledger);
     }
 
-    private Optional<GenericKubernetesResource> get(
-            StorageProfile.Resource kind, String namespace, String name) throws IOException {
+    private Optional<GenericKubernetesResource> get(ApiResource kind, String namespace, String name)
+            throws IOException {
         return Requests.read(() ->
                 client.genericKubernetesResources(Kinds.context(kind))
                         .inNamespace(namespace)
@@ -294,7 +295,7 @@ public final class ApiServerState implements CurrentState {
      * Merges metadata into an object, without the read that fabric8 makes if it knows the name
      * only.
      */
-    private GenericKubernetesResource patch(StorageProfile.Resource kind, ObjectMeta metadata) {
+    private GenericKubernetesResource patch(ApiResource kind, ObjectMeta metadata) {
         GenericKubernetesResource named = new GenericKubernetesResource();
         named.setMetadata(metadata);
         return client.genericKubernetesResources(Kinds.context(kind))

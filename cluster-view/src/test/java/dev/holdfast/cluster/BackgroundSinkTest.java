@@ -9,14 +9,14 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class OtherThreadTest {
+class BackgroundSinkTest {
     private static final int OBJECTS = 2000;
 
     @Test
     void sinkGetsAllObjectsInTheirOrder() {
         List<Integer> lines = new ArrayList<>();
 
-        try (OtherThread other = new OtherThread((_, _, line) -> lines.add(line))) {
+        try (BackgroundSink other = new BackgroundSink((_, _, line) -> lines.add(line))) {
             feed(other);
         }
 
@@ -26,8 +26,8 @@ class OtherThreadTest {
     @Test
     void failureOfTheSinkReachesTheReader() {
         List<Integer> lines = new ArrayList<>();
-        OtherThread other =
-                new OtherThread((_, _, line) -> {
+        BackgroundSink other =
+                new BackgroundSink((_, _, line) -> {
                     if (line == 7) {
                         throw new IllegalStateException("seven");
                     }
@@ -40,7 +40,7 @@ class OtherThreadTest {
         assertThat(lines).hasSize(7);
     }
 
-    private static void feed(OtherThread other) {
+    private static void feed(BackgroundSink other) {
         for (int line = 0; line < OBJECTS; line++) {
             other.accept(Map.of(), "dump", line);
         }

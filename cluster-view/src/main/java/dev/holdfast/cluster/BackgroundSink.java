@@ -15,7 +15,7 @@ import java.util.concurrent.Semaphore;
  * Hands objects to a sink in another thread, in their order, so that the next ones are read while
  * the sink works.
  */
-final class OtherThread implements ObjectSink, AutoCloseable {
+final class BackgroundSink implements ObjectSink, AutoCloseable {
     /** Objects that are handed over at once: to wake a thread costs as much as to read one. */
     private static final int BATCH = 64;
 
@@ -28,7 +28,7 @@ final class OtherThread implements ObjectSink, AutoCloseable {
     private final List<Runnable> batch = new ArrayList<>();
     private CompletableFuture<Void> last = CompletableFuture.completedFuture(null);
 
-    OtherThread(ObjectSink sink) {
+    BackgroundSink(ObjectSink sink) {
         this.sink = sink;
     }
 
