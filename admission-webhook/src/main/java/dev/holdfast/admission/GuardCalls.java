@@ -48,10 +48,11 @@ public final class GuardCalls {
 
     /** What one hook asks. It may block for a read. */
     interface Question {
-        CompletableFuture<Answer> ask(AdmissionReview review, ClusterView view) throws IOException;
+        CompletableFuture<HookAnswer> ask(AdmissionReview review, ClusterView view)
+                throws IOException;
     }
 
-    CompletableFuture<Answer> ask(byte[] body, AdmissionReview.Rule rule, Question question) {
+    CompletableFuture<HookAnswer> ask(byte[] body, AdmissionReview.Rule rule, Question question) {
         try {
             AdmissionReview review = AdmissionReview.read(body, rule);
             try {
@@ -66,25 +67,27 @@ public final class GuardCalls {
                 return CompletableFuture.completedFuture(noAnswer(review, e));
             }
         } catch (BadReview e) {
-            return CompletableFuture.completedFuture(Answer.badRequest(e));
+            return CompletableFuture.completedFuture(HookAnswer.badRequest(e));
         }
     }
 
-    static CompletableFuture<Answer> notReady(AdmissionReview review, ReasonCode code, String why) {
-        return CompletableFuture.completedFuture(Answer.notReady(review, code.text() + ": " + why));
+    static CompletableFuture<HookAnswer> notReady(
+            AdmissionReview review, ReasonCode code, String why) {
+        return CompletableFuture.completedFuture(
+                HookAnswer.notReady(review, code.text() + ": " + why));
     }
 
-    private static Answer noAnswer(AdmissionReview review, IOException failure) {
-        return Answer.notReady(
+    private static HookAnswer noAnswer(AdmissionReview review, IOException failure) {
+        return HookAnswer.notReady(
                 review, "the API server does not answer Holdfast: " + failure.getMessage());
     }
 
     /** The answer, once there is a verdict. */
-    static CompletableFuture<Answer> then(
+    static CompletableFuture<HookAnswer> then(
             AdmissionReview review,
             CompletableFuture<Verdict> verdict,
-            Function<Verdict, Answer> answers) {
-        CompletableFuture<Answer> answer =
+            Function<Verdict, HookAnswer> answers) {
+        CompletableFuture<HookAnswer> answer =
                 verdict.thenApply(answers)
                         .exceptionallyCompose(failure ->
                                 failure.getCause() instanceof IOException cause
@@ -100,7 +103,7 @@ public final class GuardCalls {
      *
      * @param patience how long the API server waits from now
      */
-    CompletableFuture<Answer> departure(
+    CompletableFuture<HookAnswer> departure(
             AdmissionReview review,
             Refusal.Action action,
             boolean dryRun,
@@ -118,14 +121,14 @@ public final class GuardCalls {
     }
 
     /** The same for a verdict that is there. */
-    Answer departure(
+    HookAnswer departure(
             AdmissionReview review,
             Refusal.Action action,
             boolean dryRun,
             Verdict verdict,
             int code) {
-        Answer answer = answer(review, review.object(), verdict, code);
-        if (answer.outcome() == Outcome.DENIED && !dryRun) {
+        HookAnswer answer = answer(review, review.object(), verdict, code);
+        if (answer.outcome() == HookOutcome.DENIED && !dryRun) {
             refusals.accept(
                     new Refusal(
                             action,
@@ -145,19 +148,21 @@ public final class GuardCalls {
      * @param changed the object as it is to be if it is allowed
      * @param code the HTTP status of a refusal
      */
-    static Answer answer(AdmissionReview review, ObjectNode changed, Verdict verdict, int code) {
+    static HookAnswer answer(
+            AdmissionReview review, ObjectNode changed, Verdict verdict, int code) {
         return switch (verdict) {
             case Verdict.NotAsked() ->
-                    Answer.allowed(review, Json.MAPPER.createArrayNode(), List.of());
+                    HookAnswer.allowed(review, Json.MAPPER.createArrayNode(), List.of());
             case Verdict.Allowed(PodState _, String _, List<String> warnings) ->
-                    Answer.allowed(review, JsonPatch.between(review.object(), changed), warnings);
+                    HookAnswer.allowed(
+                            review, JsonPatch.between(review.object(), changed), warnings);
             case Verdict.Refused(List<Reason> reasons) ->
-                    Answer.denied(review, code, Reason.withFixes(reasons));
+                    HookAnswer.denied(review, code, Reason.withFixes(reasons));
             case Verdict.Exempted(String because, List<Reason> reasons) ->
-                    Answer.exempted(
+                    HookAnswer.exempted(
                             review, "allowed because \"" + because + "\"; " + text(reasons));
             case Verdict.Busy() ->
-                    Answer.denied(
+                    HookAnswer.denied(
                             review,
                             code,
                             "other members of this policy are moving at the same time; try again");

@@ -46,17 +46,17 @@ public final class GuardHooks {
     }
 
     /** For CREATE of pods/binding. */
-    public CompletableFuture<Answer> binding(byte[] body) {
+    public CompletableFuture<HookAnswer> binding(byte[] body) {
         return calls.ask(body, BINDING, this::binding);
     }
 
     /** For UPDATE of a claim that gets a selected node. */
-    public CompletableFuture<Answer> claim(byte[] body) {
+    public CompletableFuture<HookAnswer> claim(byte[] body) {
         return calls.ask(body, CLAIM, (review, view) -> choice(review, view, ofNode(review)));
     }
 
     /** For UPDATE of a PersistentVolume that gets a claim. */
-    public CompletableFuture<Answer> volume(byte[] body) {
+    public CompletableFuture<HookAnswer> volume(byte[] body) {
         return calls.ask(body, VOLUME, (review, view) -> choice(review, view, ofVolume(review)));
     }
 
@@ -65,7 +65,7 @@ public final class GuardHooks {
      *
      * @param patience how long the API server waits from now
      */
-    public CompletableFuture<Answer> eviction(byte[] body, Duration patience) {
+    public CompletableFuture<HookAnswer> eviction(byte[] body, Duration patience) {
         return calls.ask(
                 body,
                 EVICTION,
@@ -84,7 +84,7 @@ public final class GuardHooks {
                 });
     }
 
-    private CompletableFuture<Answer> binding(AdmissionReview review, ClusterView view)
+    private CompletableFuture<HookAnswer> binding(AdmissionReview review, ClusterView view)
             throws IOException {
         String uid = review.object().path("metadata").path("uid").asString("");
         String node = review.object().path("target").path("name").asString("");
@@ -119,7 +119,7 @@ public final class GuardHooks {
                 });
     }
 
-    private CompletableFuture<Answer> choice(
+    private CompletableFuture<HookAnswer> choice(
             AdmissionReview review, ClusterView view, Optional<Choice> choice) throws IOException {
         return GuardCalls.then(
                 review,

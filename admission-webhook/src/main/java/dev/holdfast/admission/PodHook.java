@@ -53,19 +53,20 @@ public final class PodHook {
     }
 
     /** From the body of an AdmissionReview to the answer. */
-    public Answer review(byte[] body) {
+    public HookAnswer review(byte[] body) {
         try {
             AdmissionReview review = AdmissionReview.read(body, RULE);
             PodState pod = pod(review);
             return switch (views.get()) {
                 case ViewState.Ready(ClusterView view) -> review(review, pod, view);
                 case ViewState.Incomplete(String reason) ->
-                        Answer.notReady(review, ReasonCode.VIEW_INCOMPLETE.text() + ": " + reason);
+                        HookAnswer.notReady(
+                                review, ReasonCode.VIEW_INCOMPLETE.text() + ": " + reason);
                 case ViewState.Stale(String reason, var _) ->
-                        Answer.notReady(review, ReasonCode.VIEW_STALE.text() + ": " + reason);
+                        HookAnswer.notReady(review, ReasonCode.VIEW_STALE.text() + ": " + reason);
             };
         } catch (BadReview e) {
-            return Answer.badRequest(e);
+            return HookAnswer.badRequest(e);
         }
     }
 
@@ -83,20 +84,20 @@ public final class PodHook {
         }
     }
 
-    private Answer review(AdmissionReview review, PodState pod, ClusterView known) {
+    private HookAnswer review(AdmissionReview review, PodState pod, ClusterView known) {
         ClusterView view = known.policiesOf(pod).isEmpty() ? withPending(known, pod) : known;
         List<PolicyMembers> policies = PolicyMembers.counts(pod) ? view.policiesOf(pod) : List.of();
         List<PolicyMembers> initialized = initializedBy(view, pod);
         if (policies.isEmpty() && initialized.isEmpty()) {
             return view.awaitsPolicy(pod)
-                    ? Answer.notReady(review, ReasonCode.POLICY_PENDING.text())
-                    : Answer.allowed(review, Json.MAPPER.createArrayNode(), List.of());
+                    ? HookAnswer.notReady(review, ReasonCode.POLICY_PENDING.text())
+                    : HookAnswer.allowed(review, Json.MAPPER.createArrayNode(), List.of());
         }
         PreparedPod prepared = new PreparedPod(review.object(), schedulers.get());
         if (policies.size() > 1) {
             String overlap = overlap(policies);
             if (policies.stream().anyMatch(PolicyMembers::isEnforced)) {
-                return Answer.denied(review, overlap);
+                return HookAnswer.denied(review, overlap);
             }
             prepared.warnings().add(overlap);
         }
@@ -118,7 +119,7 @@ public final class PodHook {
                             "policy %s selects this pod, but none of its roles does; it is not protected"
                                     .formatted(policies.getFirst().policy().key()));
         }
-        return Answer.allowed(
+        return HookAnswer.allowed(
                 review, JsonPatch.between(review.object(), prepared.tree()), prepared.warnings());
     }
 

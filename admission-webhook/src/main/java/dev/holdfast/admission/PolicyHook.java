@@ -41,16 +41,16 @@ public final class PolicyHook {
     }
 
     /** From the body of an AdmissionReview to the answer. */
-    public Answer review(byte[] body) {
+    public HookAnswer review(byte[] body) {
         try {
             return review(AdmissionReview.read(body, RULE));
         } catch (BadReview e) {
-            return Answer.badRequest(e);
+            return HookAnswer.badRequest(e);
         }
     }
 
     /** A policy that is stored already may keep the errors that it has. */
-    private Answer review(AdmissionReview review) {
+    private HookAnswer review(AdmissionReview review) {
         List<Finding> before = review.oldObject().map(this::findings).orElse(List.of());
         List<String> errors = new ArrayList<>();
         List<String> warnings = new ArrayList<>();
@@ -64,8 +64,8 @@ public final class PolicyHook {
                     "the cluster is not known yet, so only the policy itself was checked");
         }
         return errors.isEmpty()
-                ? Answer.allowed(review, Json.MAPPER.createArrayNode(), warnings)
-                : Answer.denied(review, String.join("\n", errors));
+                ? HookAnswer.allowed(review, Json.MAPPER.createArrayNode(), warnings)
+                : HookAnswer.denied(review, String.join("\n", errors));
     }
 
     private static boolean isSame(Finding one, Finding other) {

@@ -15,16 +15,16 @@ public final class ProbeHook {
     private ProbeHook() {}
 
     /** From the body of an AdmissionReview to the answer. */
-    public static Answer review(byte[] body) {
+    public static HookAnswer review(byte[] body) {
         try {
             ArrayNode patch = Json.MAPPER.createArrayNode();
             patch.addObject()
                     .put("op", "add")
                     .put("path", "/metadata/labels/" + WellKnown.PROBE.replace("/", "~1"))
                     .put("value", WellKnown.PROBE_ANSWER);
-            return Answer.allowed(AdmissionReview.read(body, RULE), patch, List.of());
+            return HookAnswer.allowed(AdmissionReview.read(body, RULE), patch, List.of());
         } catch (BadReview e) {
-            return Answer.badRequest(e);
+            return HookAnswer.badRequest(e);
         }
     }
 }

@@ -72,7 +72,7 @@ public final class WorkloadHooks {
      *
      * @param patience how long the API server waits from now
      */
-    public CompletableFuture<Answer> restart(byte[] body, Duration patience) {
+    public CompletableFuture<HookAnswer> restart(byte[] body, Duration patience) {
         return calls.ask(
                 body,
                 RESTART,
@@ -93,7 +93,7 @@ public final class WorkloadHooks {
     }
 
     /** For UPDATE of statefulsets/scale with fewer replicas. */
-    public CompletableFuture<Answer> scale(byte[] body) {
+    public CompletableFuture<HookAnswer> scale(byte[] body) {
         return calls.ask(
                 body,
                 SCALE,
@@ -102,7 +102,7 @@ public final class WorkloadHooks {
     }
 
     /** For UPDATE of StatefulSets that lose ordinals. */
-    public CompletableFuture<Answer> statefulSet(byte[] body) {
+    public CompletableFuture<HookAnswer> statefulSet(byte[] body) {
         return calls.ask(
                 body,
                 STATEFUL_SET,
@@ -110,7 +110,7 @@ public final class WorkloadHooks {
     }
 
     /** For UPDATE of StatefulSets whose annotation says that other members are to stay away. */
-    public CompletableFuture<Answer> parking(byte[] body) {
+    public CompletableFuture<HookAnswer> parking(byte[] body) {
         return calls.ask(
                 body,
                 STATEFUL_SET,
@@ -134,7 +134,7 @@ public final class WorkloadHooks {
                 whenScaled.asString("").equals("Delete"));
     }
 
-    private CompletableFuture<Answer> scaleDown(
+    private CompletableFuture<HookAnswer> scaleDown(
             AdmissionReview review, ClusterView view, UnaryOperator<StatefulSetState> edit)
             throws IOException {
         Verdict verdict =
@@ -155,7 +155,7 @@ public final class WorkloadHooks {
     }
 
     /** Says at once what the eviction of the members that are to stay away would hear. */
-    private Answer park(AdmissionReview review, ClusterView view) throws IOException {
+    private HookAnswer park(AdmissionReview review, ClusterView view) throws IOException {
         ObjectNode statefulSet = review.object();
         String ordinals =
                 statefulSet

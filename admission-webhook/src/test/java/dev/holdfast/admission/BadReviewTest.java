@@ -90,10 +90,10 @@ final class BadReviewTest {
     @ParameterizedTest
     @MethodSource("bodies")
     void aBadBodyIsAnsweredWithWhatIsWrong(String body, String problem, String message) {
-        Answer answer = HOOK.review(body.getBytes(StandardCharsets.UTF_8));
+        HookAnswer answer = HOOK.review(body.getBytes(StandardCharsets.UTF_8));
 
         assertThat(answer.status()).isEqualTo(400);
-        assertThat(answer.outcome()).isEqualTo(Outcome.BAD_REQUEST);
+        assertThat(answer.outcome()).isEqualTo(HookOutcome.BAD_REQUEST);
         assertThat(answer.problem()).isEqualTo(problem);
         assertThat(new String(answer.body(), StandardCharsets.UTF_8))
                 .startsWith("holdfast: ")
@@ -121,7 +121,7 @@ final class BadReviewTest {
     void aPolicyIsNoPod() {
         PolicyHook policies = new PolicyHook(() -> new ViewState.Ready(VIEW));
 
-        Answer answer = policies.review(Json.MAPPER.writeValueAsBytes(Reviewed.db0("{}")));
+        HookAnswer answer = policies.review(Json.MAPPER.writeValueAsBytes(Reviewed.db0("{}")));
 
         assertThat(answer.status()).isEqualTo(400);
         assertThat(answer.message())

@@ -197,7 +197,7 @@ final class EvictionHookTest {
         Reviewed exempted = state.evict("db-0");
 
         assertThat(allowed(exempted)).isTrue();
-        assertThat(exempted.answer().outcome()).isEqualTo(Outcome.EXEMPTED);
+        assertThat(exempted.answer().outcome()).isEqualTo(HookOutcome.EXEMPTED);
         assertThat(exempted.answer().message())
                 .startsWith("allowed because \"the disk fails\"; HF4001: ");
         assertThat(state.ledger.members()).containsKey("db-0");
@@ -224,7 +224,7 @@ final class EvictionHookTest {
         state.threads = _ -> {};
         ObjectNode review = eviction("db-0");
 
-        Answer answer =
+        HookAnswer answer =
                 state.hooks()
                         .eviction(Json.MAPPER.writeValueAsBytes(review), Duration.ofMillis(1))
                         .join();

@@ -44,11 +44,11 @@ final class GuardHooksTest {
         return review;
     }
 
-    private static Answer answer(String enforcement, ObjectNode review) {
+    private static HookAnswer answer(String enforcement, ObjectNode review) {
         return answer(view(enforcement), review);
     }
 
-    private static Answer answer(ClusterView view, ObjectNode review) {
+    private static HookAnswer answer(ClusterView view, ObjectNode review) {
         MemoryState away =
                 new MemoryState(view) {
                     @Override
@@ -91,7 +91,7 @@ final class GuardHooksTest {
     @Test
     void onlyMembersOfEnforcedPoliciesNeedTheApiServer() {
         assertThat(answer("Enforce", binding("db-0", "a1")).status()).isEqualTo(503);
-        assertThat(answer("Warn", binding("db-0", "a1")).outcome()).isEqualTo(Outcome.PATCHED);
+        assertThat(answer("Warn", binding("db-0", "a1")).outcome()).isEqualTo(HookOutcome.PATCHED);
     }
 
     @Test
@@ -102,7 +102,7 @@ final class GuardHooksTest {
                                 new Change.PolicyPending(
                                         new PendingPolicy("ns", "q", Optional.empty())));
 
-        assertThat(answer(waits, binding("db-0", "a1")).outcome()).isEqualTo(Outcome.PATCHED);
+        assertThat(answer(waits, binding("db-0", "a1")).outcome()).isEqualTo(HookOutcome.PATCHED);
         assertThat(answer(waits, binding("not-listed-yet", "a1")).status()).isEqualTo(503);
         ClusterView only = waits.apply(new Change.PolicyGone("ns", "p"));
         assertThat(answer(only, binding("db-0", "a1")).status()).isEqualTo(503);
@@ -161,14 +161,14 @@ final class GuardHooksTest {
                 .getBytes(StandardCharsets.UTF_8);
     }
 
-    private static Answer select(MemoryState state, String node, boolean dryRun) {
+    private static HookAnswer select(MemoryState state, String node, boolean dryRun) {
         String claim =
                 "{\"metadata\": {\"uid\": \"u\", \"annotations\": {\"%s\": \"%s\"}}}"
                         .formatted(ClaimState.SELECTED_NODE, node);
         return state.hooks().claim(update("PersistentVolumeClaim", "data", dryRun, claim)).join();
     }
 
-    private static Answer reserve(MemoryState state, String volume, String uid) {
+    private static HookAnswer reserve(MemoryState state, String volume, String uid) {
         String object =
                 "{\"spec\": {\"claimRef\": {\"namespace\": \"ns\", \"name\": \"data\", \"uid\": \"%s\"}}}"
                         .formatted(uid);
@@ -180,9 +180,9 @@ final class GuardHooksTest {
         MemoryState state = thirdWaits();
 
         assertThat(select(state, "a1", false).message()).contains("HF1007: zone c");
-        assertThat(select(state, "c1", true).outcome()).isEqualTo(Outcome.ALLOWED);
+        assertThat(select(state, "c1", true).outcome()).isEqualTo(HookOutcome.ALLOWED);
         assertThat(state.ledger.claims()).isEmpty();
-        assertThat(select(state, "c1", false).outcome()).isEqualTo(Outcome.ALLOWED);
+        assertThat(select(state, "c1", false).outcome()).isEqualTo(HookOutcome.ALLOWED);
         assertThat(state.ledger.claims())
                 .containsExactly(
                         Map.entry(
@@ -201,8 +201,8 @@ final class GuardHooksTest {
         MemoryState state = thirdWaits();
 
         assertThat(reserve(state, "on-a1", "u").message()).contains("HF1007: zone c");
-        assertThat(reserve(state, "on-a1", "").outcome()).isEqualTo(Outcome.ALLOWED);
-        assertThat(reserve(state, "on-c1", "u").outcome()).isEqualTo(Outcome.ALLOWED);
+        assertThat(reserve(state, "on-a1", "").outcome()).isEqualTo(HookOutcome.ALLOWED);
+        assertThat(reserve(state, "on-c1", "u").outcome()).isEqualTo(HookOutcome.ALLOWED);
         assertThat(state.ledger.claims()).containsOnlyKeys("data");
     }
 }

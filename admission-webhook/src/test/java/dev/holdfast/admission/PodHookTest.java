@@ -73,7 +73,7 @@ final class PodHookTest {
                                   nodeAffinityPolicy: Ignore
                                 """));
         assertThat(pod.at("/spec").has("affinity")).isFalse();
-        assertThat(pod.answer().outcome()).isEqualTo(Outcome.PATCHED);
+        assertThat(pod.answer().outcome()).isEqualTo(HookOutcome.PATCHED);
     }
 
     @Test
@@ -452,7 +452,7 @@ final class PodHookTest {
                 Reviewed.pod(enforced(THREE), Reviewed.db0("metadata: {labels: {app: other}}"));
 
         assertThat(pod.patch()).isEmpty();
-        assertThat(pod.answer().outcome()).isEqualTo(Outcome.ALLOWED);
+        assertThat(pod.answer().outcome()).isEqualTo(HookOutcome.ALLOWED);
     }
 
     @Test
@@ -578,12 +578,12 @@ final class PodHookTest {
                 List.of(
                         new ViewState.Incomplete("pods are not listed yet"),
                         new ViewState.Stale("the API server is silent", Optional.empty()))) {
-            Answer answer =
+            HookAnswer answer =
                     Reviewed.pods(state, "")
                             .review(Json.MAPPER.writeValueAsBytes(Reviewed.db0("{}")));
 
             assertThat(answer.status()).isEqualTo(503);
-            assertThat(answer.outcome()).isEqualTo(Outcome.NOT_READY);
+            assertThat(answer.outcome()).isEqualTo(HookOutcome.NOT_READY);
             assertThat(new String(answer.body(), StandardCharsets.UTF_8))
                     .matches("holdfast: HF200[12]: [^\n]*(not listed yet|is silent)\n");
         }
@@ -605,7 +605,7 @@ final class PodHookTest {
 
         assertThat(db0(readable).at("/metadata/labels/holdfast.dev~1policy").asString())
                 .isEqualTo("p");
-        Answer answer =
+        HookAnswer answer =
                 Reviewed.pods(new ViewState.Ready(unreadable), "")
                         .review(Json.MAPPER.writeValueAsBytes(Reviewed.db0("{}")));
         assertThat(answer.status()).isEqualTo(503);

@@ -28,7 +28,7 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param object the object with the patch applied
  */
-record Reviewed(Answer answer, JsonNode response, ObjectNode object) {
+record Reviewed(HookAnswer answer, JsonNode response, ObjectNode object) {
     static final String SCHEDULER = "holdfast-scheduler";
     private static final InstantSource TIME =
             InstantSource.fixed(Instant.parse("2026-12-17T12:00:00Z"));
@@ -94,7 +94,7 @@ record Reviewed(Answer answer, JsonNode response, ObjectNode object) {
         return of(hook.review(Json.MAPPER.writeValueAsBytes(review)), review);
     }
 
-    static Reviewed of(Answer answer, ObjectNode review) {
+    static Reviewed of(HookAnswer answer, ObjectNode review) {
         assertThat(answer.status()).as(answer.message()).isEqualTo(200);
         JsonNode body = Json.MAPPER.readTree(answer.body());
         assertThat(body.path("apiVersion").asString()).isEqualTo("admission.k8s.io/v1");

@@ -1,6 +1,6 @@
 package dev.holdfast.benchmarks;
 
-import dev.holdfast.admission.Answer;
+import dev.holdfast.admission.HookAnswer;
 import dev.holdfast.admission.PodHook;
 import dev.holdfast.cluster.object.ObjectReader;
 import dev.holdfast.cluster.object.ObservedObject;
@@ -99,7 +99,7 @@ public final class AdmissionLatency {
     private static Reply timed(PodHook hook, byte[] body) {
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         long begun = threads.getCurrentThreadCpuTime();
-        Answer answer = hook.review(body);
+        HookAnswer answer = hook.review(body);
         PROCESSOR.add(threads.getCurrentThreadCpuTime() - begun);
         return new Reply(
                 answer.status(), "application/json", answer.body(), answer.outcome().label(), "");

@@ -1,6 +1,7 @@
 package dev.holdfast.benchmarks;
 
 import dev.holdfast.eviction.Eviction;
+import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
@@ -71,7 +72,7 @@ public class EvictionBenchmark {
     }
 
     @Benchmark
-    public Eviction.Answer evict() {
+    public EvictionAnswer evict() {
         return Eviction.of(view, pod, Instant.EPOCH);
     }
 }

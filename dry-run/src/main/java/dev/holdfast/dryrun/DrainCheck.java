@@ -3,8 +3,8 @@ package dev.holdfast.dryrun;
 import dev.holdfast.dryrun.preset.Databases;
 import dev.holdfast.dryrun.whatif.WhatIf;
 import dev.holdfast.eviction.Eviction;
-import dev.holdfast.eviction.Eviction.Answer;
-import dev.holdfast.eviction.Eviction.Result;
+import dev.holdfast.eviction.EvictionAnswer;
+import dev.holdfast.eviction.EvictionResult;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.view.ClusterView;
@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  * @param subject what was asked about
  * @param notes what to know besides: assumptions, and which pods a node has
  */
-public record DrainCheck(Subject subject, Answer answer, List<String> notes, Lint findings) {
+public record DrainCheck(
+        Subject subject, EvictionAnswer answer, List<String> notes, Lint findings) {
     public DrainCheck {
         notes = List.copyOf(notes);
     }
@@ -119,11 +120,12 @@ public record DrainCheck(Subject subject, Answer answer, List<String> notes, Lin
             NeededCopies copies,
             Instant now,
             Lint findings) {
-        Answer answer = Eviction.together(databases.view(), pods, now);
-        if (answer.result() != Result.REFUSED) {
-            Answer storage = copies.without(node, pods, now);
+        EvictionAnswer answer = Eviction.together(databases.view(), pods, now);
+        if (answer.result() != EvictionResult.REFUSED) {
+            EvictionAnswer storage = copies.without(node, pods, now);
             answer =
-                    storage.result() == Result.REFUSED || (answer.allowed() && !storage.allowed())
+                    storage.result() == EvictionResult.REFUSED
+                                    || (answer.allowed() && !storage.allowed())
                             ? storage
                             : answer;
         }
@@ -177,7 +179,7 @@ public record DrainCheck(Subject subject, Answer answer, List<String> notes, Lin
      * @param causes what could not be read; empty when all could
      */
     public DrainCheck knowingLess(List<String> causes) {
-        if (causes.isEmpty() || answer.result() != Result.ALLOWED) {
+        if (causes.isEmpty() || answer.result() != EvictionResult.ALLOWED) {
             return this;
         }
         List<Reason> reasons =
@@ -185,7 +187,10 @@ public record DrainCheck(Subject subject, Answer answer, List<String> notes, Lin
                         .map(cause -> Reason.of(ReasonCode.EVICTION_UNKNOWN, cause))
                         .toList();
         return new DrainCheck(
-                subject, new Answer(Result.UNKNOWN, reasons, answer.warnings()), notes, findings);
+                subject,
+                new EvictionAnswer(EvictionResult.UNKNOWN, reasons, answer.warnings()),
+                notes,
+                findings);
     }
 
     /** The answer for JSON. */

@@ -1,8 +1,8 @@
 package dev.holdfast.dryrun;
 
 import dev.holdfast.eviction.Eviction;
-import dev.holdfast.eviction.Eviction.Answer;
-import dev.holdfast.eviction.Eviction.Result;
+import dev.holdfast.eviction.EvictionAnswer;
+import dev.holdfast.eviction.EvictionResult;
 import dev.holdfast.policy.PolicyStatus;
 import dev.holdfast.policy.Role;
 import dev.holdfast.policy.Volume;
@@ -97,8 +97,8 @@ final class NeededCopies {
      *
      * @param evicted the pods that go at the same time
      */
-    Answer without(String node, List<PodState> evicted, Instant now) {
-        Answer answer = ofRunning(node, evicted, now);
+    EvictionAnswer without(String node, List<PodState> evicted, Instant now) {
+        EvictionAnswer answer = ofRunning(node, evicted, now);
         if (!answer.allowed()) {
             return answer;
         }
@@ -124,9 +124,9 @@ final class NeededCopies {
                 .toList();
     }
 
-    private static Answer unknown(String message, String fix) {
-        return new Answer(
-                Result.UNKNOWN,
+    private static EvictionAnswer unknown(String message, String fix) {
+        return new EvictionAnswer(
+                EvictionResult.UNKNOWN,
                 List.of(Reason.of(ReasonCode.EVICTION_UNKNOWN, message, fix)),
                 List.of());
     }
@@ -144,7 +144,7 @@ final class NeededCopies {
         return true;
     }
 
-    private Answer ofRunning(String node, List<PodState> evicted, Instant now) {
+    private EvictionAnswer ofRunning(String node, List<PodState> evicted, Instant now) {
         List<PodState> hit = needing.getOrDefault(node, List.of());
         ClusterView drained = view;
         for (PodState pod : evicted) {
@@ -158,9 +158,9 @@ final class NeededCopies {
         }
         policies.keySet().removeIf(asked.negate());
         if (policies.isEmpty()) {
-            return new Answer(Result.ALLOWED, List.of(), List.of());
+            return new EvictionAnswer(EvictionResult.ALLOWED, List.of(), List.of());
         }
-        Answer answer = Eviction.ofStorage(drained, policies.values(), node, now);
+        EvictionAnswer answer = Eviction.ofStorage(drained, policies.values(), node, now);
         List<Reason> reasons =
                 answer.reasons().stream()
                         .map(reason ->
@@ -170,7 +170,7 @@ final class NeededCopies {
                                                 .formatted(node, reason.message()),
                                         "have the storage system copy them to another node first"))
                         .toList();
-        return new Answer(answer.result(), reasons, answer.warnings());
+        return new EvictionAnswer(answer.result(), reasons, answer.warnings());
     }
 
     /** The view after the copies on a node are gone. */

@@ -8,6 +8,8 @@ import dev.holdfast.dryrun.preset.Databases;
 import dev.holdfast.dryrun.preset.EmptyStatefulSets;
 import dev.holdfast.dryrun.whatif.WhatIf;
 import dev.holdfast.eviction.Eviction;
+import dev.holdfast.eviction.EvictionAnswer;
+import dev.holdfast.eviction.EvictionResult;
 import dev.holdfast.eviction.ScaleDown;
 import dev.holdfast.policy.document.Problem;
 import dev.holdfast.reason.Reason;
@@ -116,10 +118,10 @@ final class PlacementAnswer {
         return restarted;
     }
 
-    private void refuse(String what, Eviction.Answer answer) {
+    private void refuse(String what, EvictionAnswer answer) {
         if (!answer.reasons().isEmpty()) {
             findings.add(
-                    answer.result() == Eviction.Result.REFUSED,
+                    answer.result() == EvictionResult.REFUSED,
                     what
                             + " would take too much away: "
                             + String.join(

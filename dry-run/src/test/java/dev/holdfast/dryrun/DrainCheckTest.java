@@ -6,7 +6,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.dryrun.preset.Databases;
-import dev.holdfast.eviction.Eviction;
+import dev.holdfast.eviction.EvictionResult;
 import dev.holdfast.policy.Amount;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.NodeAffinity;
@@ -78,7 +78,7 @@ final class DrainCheckTest {
                 .containsEntry("result", "no_policy");
     }
 
-    private static Eviction.Result drain(SmallCluster cluster, String node) {
+    private static EvictionResult drain(SmallCluster cluster, String node) {
         Databases databases = Databases.without(cluster.view());
         DrainCheck one = DrainCheck.ofNode(databases, node, NOW);
         assertThat(DrainCheck.ofNodes(databases, NOW)).containsEntry(node, one);
@@ -89,9 +89,9 @@ final class DrainCheckTest {
     void theLastCopyOfAMemberStaysUnlessTheOthersCanDoWithoutIt() {
         SmallCluster cluster = two().nodes("d1").replicated("db-0", Amount.Word.One, "d1");
 
-        assertThat(drain(cluster, "d1")).isEqualTo(Eviction.Result.REFUSED);
-        assertThat(drain(cluster.db("db-2@c1"), "d1")).isEqualTo(Eviction.Result.ALLOWED);
-        assertThat(drain(cluster.db("db-2@d1"), "d1")).isEqualTo(Eviction.Result.REFUSED);
+        assertThat(drain(cluster, "d1")).isEqualTo(EvictionResult.REFUSED);
+        assertThat(drain(cluster.db("db-2@c1"), "d1")).isEqualTo(EvictionResult.ALLOWED);
+        assertThat(drain(cluster.db("db-2@d1"), "d1")).isEqualTo(EvictionResult.REFUSED);
     }
 
     @Test
@@ -103,7 +103,7 @@ final class DrainCheckTest {
                                 NodeAffinity.ANYWHERE,
                                 new VolumeState.Copies.Unknown("no answer"));
 
-        assertThat(drain(cluster, "d1")).isEqualTo(Eviction.Result.UNKNOWN);
+        assertThat(drain(cluster, "d1")).isEqualTo(EvictionResult.UNKNOWN);
     }
 
     @Test
@@ -113,8 +113,8 @@ final class DrainCheckTest {
                         .replicated("db-0", Amount.Word.One, "d1")
                         .change("db-0", pod -> pod.ready = false);
 
-        assertThat(drain(cluster, "d1")).isEqualTo(Eviction.Result.UNKNOWN);
-        assertThat(drain(cluster.db("db-2@c1"), "d1")).isEqualTo(Eviction.Result.ALLOWED);
+        assertThat(drain(cluster, "d1")).isEqualTo(EvictionResult.UNKNOWN);
+        assertThat(drain(cluster.db("db-2@c1"), "d1")).isEqualTo(EvictionResult.ALLOWED);
     }
 
     @Test
@@ -125,7 +125,7 @@ final class DrainCheckTest {
                         .db("db-0@a1")
                         .replicated("db-0", Amount.Word.One, "a1", "b1");
 
-        assertThat(drain(cluster, "a1")).isEqualTo(Eviction.Result.ALLOWED);
+        assertThat(drain(cluster, "a1")).isEqualTo(EvictionResult.ALLOWED);
     }
 
     @Test
@@ -140,7 +140,7 @@ final class DrainCheckTest {
                                             Optional.of(new PodState.Owner("ReplicaSet", "web")));
         }
 
-        assertThat(drain(cluster, "d1")).isEqualTo(Eviction.Result.ALLOWED);
+        assertThat(drain(cluster, "d1")).isEqualTo(EvictionResult.ALLOWED);
     }
 
     @Test

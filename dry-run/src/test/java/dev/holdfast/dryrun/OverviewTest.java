@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.dryrun.Overview.Database;
 import dev.holdfast.dryrun.Overview.OfNode;
 import dev.holdfast.dryrun.preset.Databases;
-import dev.holdfast.eviction.Eviction;
+import dev.holdfast.eviction.EvictionResult;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.VolumeState;
@@ -53,7 +53,7 @@ final class OverviewTest {
 
         OfNode first = overview.nodes().getFirst();
         assertThat(first.name()).isEqualTo("a1");
-        assertThat(first.drain().answer().result()).isEqualTo(Eviction.Result.REFUSED);
+        assertThat(first.drain().answer().result()).isEqualTo(EvictionResult.REFUSED);
         assertThat(first.databases().getFirst().health().word()).isEqualTo("down");
         OfNode last = overview.nodes().getLast();
         assertThat(last.name()).isEqualTo("a2");

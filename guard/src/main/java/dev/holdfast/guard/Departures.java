@@ -1,6 +1,7 @@
 package dev.holdfast.guard;
 
-import dev.holdfast.eviction.Eviction;
+import dev.holdfast.eviction.EvictionAnswer;
+import dev.holdfast.eviction.EvictionResult;
 import dev.holdfast.guard.CurrentState.CurrentPod;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ReasonCode;
@@ -183,8 +184,8 @@ final class Departures implements Turn.Judge {
         }
         Optional<String> own = StorageNode.of(found).map(StorageNode::name);
         ClusterView view = withoutStorage(own).apply(new Change.PodPut(found.pod()));
-        Eviction.Answer answer = ask(leave.way(), view, found);
-        if (answer.result() == Eviction.Result.NO_POLICY) {
+        EvictionAnswer answer = ask(leave.way(), view, found);
+        if (answer.result() == EvictionResult.NO_POLICY) {
             return Optional.of(new Verdict.NotAsked());
         }
         // If the pod's own node is dead, its eviction takes nothing away.
@@ -195,8 +196,7 @@ final class Departures implements Turn.Judge {
                 return Optional.empty();
             }
             answer =
-                    new Eviction.Answer(
-                            Eviction.Result.UNKNOWN, List.of(others.reason()), List.of());
+                    new EvictionAnswer(EvictionResult.UNKNOWN, List.of(others.reason()), List.of());
         }
         Verdict verdict =
                 answer.allowed()
@@ -207,7 +207,7 @@ final class Departures implements Turn.Judge {
                 verdict instanceof Verdict.Refused ? verdict : grant(leave, found, verdict));
     }
 
-    private Eviction.Answer ask(Way way, ClusterView view, CurrentPod pod) {
+    private EvictionAnswer ask(Way way, ClusterView view, CurrentPod pod) {
         return StorageNode.of(pod)
                 .map(node -> node.mayGo(view, latest.now()))
                 .orElseGet(() -> way.ask(view, pod.pod(), latest.now()));

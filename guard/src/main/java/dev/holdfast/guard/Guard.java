@@ -2,7 +2,7 @@ package dev.holdfast.guard;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import dev.holdfast.eviction.Eviction;
+import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.guard.CurrentState.CurrentPod;
 import dev.holdfast.placement.AbsentMembers;
 import dev.holdfast.reason.Reason;
@@ -239,7 +239,7 @@ public final class Guard {
         if (view.policiesOf(pod).isEmpty()) {
             return new Verdict.NotAsked();
         }
-        Eviction.Answer answer = way.ask(view.apply(new Change.PodPut(pod)), pod, now);
+        EvictionAnswer answer = way.ask(view.apply(new Change.PodPut(pod)), pod, now);
         List<String> warnings = new ArrayList<>(answer.warnings());
         answer.reasons().forEach(reason -> warnings.add(reason.toString()));
         return new Verdict.Allowed(pod, "", warnings);

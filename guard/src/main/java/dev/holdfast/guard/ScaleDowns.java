@@ -1,7 +1,7 @@
 package dev.holdfast.guard;
 
 import dev.holdfast.eviction.Caller;
-import dev.holdfast.eviction.Eviction;
+import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.ScaleDown;
 import dev.holdfast.guard.CurrentState.CurrentPod;
 import dev.holdfast.guard.Owners.Owner;
@@ -84,7 +84,7 @@ public final class ScaleDowns {
         }
         ClusterView latest = read.view();
         List<PodState> all = withOthersLeaving(latest, request.after(), leaving);
-        Eviction.Answer answer = ScaleDown.of(latest, request, all, now);
+        EvictionAnswer answer = ScaleDown.of(latest, request, all, now);
         Verdict verdict = new Verdict.Allowed(leaving.getFirst(), "", answer.warnings());
         if (!answer.allowed()) {
             // Each of them needs an exemption.

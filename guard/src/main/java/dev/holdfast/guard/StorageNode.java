@@ -1,6 +1,8 @@
 package dev.holdfast.guard;
 
 import dev.holdfast.eviction.Eviction;
+import dev.holdfast.eviction.EvictionAnswer;
+import dev.holdfast.eviction.EvictionResult;
 import dev.holdfast.guard.CurrentState.CurrentPod;
 import dev.holdfast.policy.PolicySpec;
 import dev.holdfast.reason.Reason;
@@ -90,7 +92,7 @@ record StorageNode(String name, Set<String> drivers) {
     }
 
     /** Whether the pod may be evicted, as far as {@link #policies} go. */
-    Eviction.Answer mayGo(ClusterView view, Instant now) {
+    EvictionAnswer mayGo(ClusterView view, Instant now) {
         List<Reason> pending = new ArrayList<>();
         view.forEachPending(policy -> {
             if (policy.policy()
@@ -123,7 +125,7 @@ record StorageNode(String name, Set<String> drivers) {
         }
         return pending.isEmpty()
                 ? Eviction.ofStorage(view, policies, name, now)
-                : new Eviction.Answer(Eviction.Result.UNKNOWN, pending, List.of());
+                : new EvictionAnswer(EvictionResult.UNKNOWN, pending, List.of());
     }
 
     /** Whether only the node affinity is left of what was known about a volume's copies. */

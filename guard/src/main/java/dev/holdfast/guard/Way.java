@@ -1,6 +1,8 @@
 package dev.holdfast.guard;
 
 import dev.holdfast.eviction.Eviction;
+import dev.holdfast.eviction.EvictionAnswer;
+import dev.holdfast.eviction.EvictionResult;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.view.ClusterView;
@@ -21,7 +23,7 @@ enum Way {
         return this == EVICTION || (this == PARKING && verdict instanceof Verdict.Allowed);
     }
 
-    Eviction.Answer ask(ClusterView view, PodState pod, Instant now) {
+    EvictionAnswer ask(ClusterView view, PodState pod, Instant now) {
         if (this == PARKING) {
             return away(Eviction.of(view, pod, now));
         }
@@ -36,7 +38,7 @@ enum Way {
     }
 
     /** A warning says what is down until the member runs again, which it is not to. */
-    private static Eviction.Answer away(Eviction.Answer answer) {
+    private static EvictionAnswer away(EvictionAnswer answer) {
         if (!answer.allowed() || answer.warnings().isEmpty()) {
             return answer;
         }
@@ -49,6 +51,6 @@ enum Way {
                                         "add a member first, or accept the outage with an annotation on"
                                                 + " the pod"))
                         .toList();
-        return new Eviction.Answer(Eviction.Result.REFUSED, reasons, List.of());
+        return new EvictionAnswer(EvictionResult.REFUSED, reasons, List.of());
     }
 }

@@ -1,8 +1,6 @@
 package dev.holdfast.eviction;
 
 import dev.holdfast.eviction.GroupEviction.Back;
-import dev.holdfast.reason.Reason;
-import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
@@ -12,7 +10,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -24,52 +21,24 @@ import java.util.Set;
 public final class Eviction {
     private Eviction() {}
 
-    /** What may be done. */
-    public enum Result {
-        /** All replica groups keep what their policies ask for. */
-        ALLOWED,
-        /** Some group does not. */
-        REFUSED,
-        /** That is unknown, which allows nothing. */
-        UNKNOWN,
-        /** No policy covers the pods, so nothing is said about them. */
-        NO_POLICY
-    }
-
-    /**
-     * The answer.
-     *
-     * @param reasons why not; empty when allowed
-     * @param warnings what to know although it is allowed
-     */
-    public record Answer(Result result, List<Reason> reasons, List<String> warnings) {
-        public Answer {
-            reasons = List.copyOf(reasons);
-            warnings = List.copyOf(warnings);
-        }
-
-        /** Whether a policy covers the pods and lets them go. */
-        public boolean allowed() {
-            return result == Result.ALLOWED;
-        }
-    }
-
     /** Whether a pod may be evicted. A member that is down already may. */
-    public static Answer of(ClusterView view, PodState pod, Instant now) {
+    public static EvictionAnswer of(ClusterView view, PodState pod, Instant now) {
         return together(view, List.of(pod), now);
     }
 
     /** Whether a pod may be deleted that starts again at once, on the same node if it must. */
-    public static Answer restart(ClusterView view, PodState pod, Instant now) {
+    public static EvictionAnswer restart(ClusterView view, PodState pod, Instant now) {
         return together(view, List.of(pod), now, Back.HERE);
     }
 
     /** Whether these pods may go at the same time, as the victims of one preemption do. */
-    public static Answer together(ClusterView view, Collection<PodState> pods, Instant now) {
+    public static EvictionAnswer together(
+            ClusterView view, Collection<PodState> pods, Instant now) {
         return together(view, pods, now, Back.ELSEWHERE);
     }
 
-    static Answer together(ClusterView view, Collection<PodState> pods, Instant now, Back back) {
+    static EvictionAnswer together(
+            ClusterView view, Collection<PodState> pods, Instant now, Back back) {
         Findings findings = new Findings();
         Set<List<Object>> done = new HashSet<>();
         List<String> notCovered = new ArrayList<>();
@@ -114,7 +83,7 @@ public final class Eviction {
      * Whether these policies let a storage system's pod on a node be evicted: the copies there go,
      * and the members that are attached there.
      */
-    public static Answer ofStorage(
+    public static EvictionAnswer ofStorage(
             ClusterView view, Collection<PolicyMembers> policies, String node, Instant now) {
         Findings findings = new Findings();
         for (PolicyMembers policy : policies) {
@@ -132,41 +101,5 @@ public final class Eviction {
             }
         }
         return findings.answer(policies.isEmpty() ? "there is no policy" : "");
-    }
-
-    /** What was found over all groups. */
-    static final class Findings {
-        private final Set<Reason> reasons = new LinkedHashSet<>();
-        private final Set<String> warnings = new LinkedHashSet<>();
-        private boolean refused;
-
-        void refused(ReasonCode code, String message, String... fixes) {
-            refused = true;
-            reasons.add(Reason.of(code, message, fixes));
-        }
-
-        void unknown(String message) {
-            reasons.add(
-                    Reason.of(
-                            ReasonCode.EVICTION_UNKNOWN, message, "make it known, then ask again"));
-        }
-
-        void warn(String warning) {
-            warnings.add(warning);
-        }
-
-        /**
-         * The answer; {@code notCovered} is empty where policies cover all that was asked about.
-         */
-        Answer answer(String notCovered) {
-            Result found =
-                    refused ? Result.REFUSED : reasons.isEmpty() ? Result.ALLOWED : Result.UNKNOWN;
-            if (!notCovered.isEmpty()) {
-                String fix = "check the policy's selector and its namespace";
-                reasons.add(Reason.of(ReasonCode.NO_POLICY, notCovered, fix));
-                found = found == Result.ALLOWED ? Result.NO_POLICY : found;
-            }
-            return new Answer(found, List.copyOf(reasons), List.copyOf(warnings));
-        }
     }
 }

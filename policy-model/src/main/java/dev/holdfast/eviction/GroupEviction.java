@@ -1,6 +1,5 @@
 package dev.holdfast.eviction;
 
-import dev.holdfast.eviction.Eviction.Findings;
 import dev.holdfast.policy.Disruption;
 import dev.holdfast.policy.Goal;
 import dev.holdfast.policy.Goal.Operation;

@@ -1,7 +1,5 @@
 package dev.holdfast.eviction;
 
-import dev.holdfast.eviction.Eviction.Answer;
-import dev.holdfast.eviction.Eviction.Findings;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ReasonCode;
@@ -58,14 +56,14 @@ public final class ScaleDown {
      *
      * @param leaving members of policies
      */
-    public static Answer of(
+    public static EvictionAnswer of(
             ClusterView view, Request request, List<PodState> leaving, Instant now) {
-        Optional<Answer> stop = Stop.of(view, request, leaving);
-        if (stop.filter(Answer::allowed).isPresent()) {
+        Optional<EvictionAnswer> stop = Stop.of(view, request, leaving);
+        if (stop.filter(EvictionAnswer::allowed).isPresent()) {
             return stop.get();
         }
         StatefulSetState statefulSet = staying(view, request.after());
-        Answer answer = judge(view, statefulSet, statefulSet.replicas(), leaving, now);
+        EvictionAnswer answer = judge(view, statefulSet, statefulSet.replicas(), leaving, now);
         if (answer.allowed()) {
             return answer;
         }
@@ -78,7 +76,7 @@ public final class ScaleDown {
         answer.reasons()
                 .forEach(reason -> reasons.add(Reason.of(reason.code(), reason.message(), fix)));
         stop.ifPresent(refused -> reasons.addAll(refused.reasons()));
-        return new Answer(answer.result(), reasons, answer.warnings());
+        return new EvictionAnswer(answer.result(), reasons, answer.warnings());
     }
 
     /** Without the ordinals that a new {@code ordinals.start} adds: those hold no data yet. */
@@ -118,13 +116,13 @@ public final class ScaleDown {
                                 && selector.matches(other.templateLabels()));
     }
 
-    private static Answer judge(
+    private static EvictionAnswer judge(
             ClusterView view,
             StatefulSetState statefulSet,
             int replicas,
             List<PodState> leaving,
             Instant now) {
-        Answer atOnce = Eviction.together(view, leaving, now, GroupEviction.Back.NEVER);
+        EvictionAnswer atOnce = Eviction.together(view, leaving, now, GroupEviction.Back.NEVER);
         if (!atOnce.allowed()) {
             return atOnce;
         }

@@ -1,7 +1,5 @@
 package dev.holdfast.eviction;
 
-import dev.holdfast.eviction.Eviction.Answer;
-import dev.holdfast.eviction.Eviction.Findings;
 import dev.holdfast.policy.Role;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.replica.DataVolume;
@@ -35,7 +33,7 @@ final class Stop {
     }
 
     /** Empty where nobody means to stop or to delete the database. */
-    static Optional<Answer> of(
+    static Optional<EvictionAnswer> of(
             ClusterView view, ScaleDown.Request request, List<PodState> leaving) {
         Stop stop = new Stop(view, request);
         StatefulSetState after = request.after();

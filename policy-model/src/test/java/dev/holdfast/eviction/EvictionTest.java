@@ -5,7 +5,6 @@ import static dev.holdfast.testkit.Answers.evict;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.eviction.Eviction.Result;
 import dev.holdfast.policy.Amount;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.testkit.SmallCluster;
@@ -34,7 +33,7 @@ class EvictionTest {
         return cluster(THREE).db("db-0@a1", "db-1@b1", "db-2@c1");
     }
 
-    private static List<String> reasons(Eviction.Answer answer) {
+    private static List<String> reasons(EvictionAnswer answer) {
         return answer.reasons().stream().map(Reason::toString).toList();
     }
 
@@ -44,9 +43,9 @@ class EvictionTest {
         assertThat(evict(cluster, "db-0").allowed()).isTrue();
         assertThat(evict(cluster, "db-1").allowed()).isTrue();
 
-        Eviction.Answer both = evict(cluster, "db-0", "db-1");
+        EvictionAnswer both = evict(cluster, "db-0", "db-1");
 
-        assertThat(both.result()).isEqualTo(Result.REFUSED);
+        assertThat(both.result()).isEqualTo(EvictionResult.REFUSED);
         assertThat(reasons(both))
                 .containsExactly("HF4001: ns/p (db) would lose Reads and Writes: 1 member short");
     }
@@ -69,7 +68,7 @@ class EvictionTest {
 
         cluster.change("db-4", pod -> pod.ready = false);
 
-        assertThat(evict(cluster, "db-0").result()).isEqualTo(Result.REFUSED);
+        assertThat(evict(cluster, "db-0").result()).isEqualTo(EvictionResult.REFUSED);
     }
 
     @Test
@@ -89,11 +88,11 @@ class EvictionTest {
                                 Optional.empty(),
                                 true)));
 
-        assertThat(evict(cluster, "db-0").result()).isEqualTo(Result.REFUSED);
-        assertThat(restart(cluster, "db-0").result()).isEqualTo(Result.REFUSED);
+        assertThat(evict(cluster, "db-0").result()).isEqualTo(EvictionResult.REFUSED);
+        assertThat(restart(cluster, "db-0").result()).isEqualTo(EvictionResult.REFUSED);
 
         cluster.zonal("db-0", "a");
-        assertThat(evict(cluster, "db-0").result()).isEqualTo(Result.REFUSED);
+        assertThat(evict(cluster, "db-0").result()).isEqualTo(EvictionResult.REFUSED);
     }
 
     @Test
@@ -139,15 +138,15 @@ class EvictionTest {
         assertThat(restart(cluster, "r1-0").allowed()).isFalse();
     }
 
-    private static Eviction.Answer restart(SmallCluster cluster, String pod) {
+    private static EvictionAnswer restart(SmallCluster cluster, String pod) {
         return Eviction.restart(cluster.view(), cluster.pod(pod), NOW);
     }
 
     @Test
     void nobodySpeaksForAPodThatNoPolicyCovers() {
-        Eviction.Answer answer = evict(three().pod("web", "a1", Map.of("app", "web")), "web");
+        EvictionAnswer answer = evict(three().pod("web", "a1", Map.of("app", "web")), "web");
 
-        assertThat(answer.result()).isEqualTo(Result.NO_POLICY);
+        assertThat(answer.result()).isEqualTo(EvictionResult.NO_POLICY);
         assertThat(answer.allowed()).isFalse();
         assertThat(reasons(answer)).containsExactly("HF4004: no policy covers ns/web");
     }
@@ -157,9 +156,9 @@ class EvictionTest {
         SmallCluster cluster = three().mount("db-1", "data-db-1").mount("db-2", "data-db-2");
         cluster.change(node -> node.notReady(0), "a2");
 
-        Eviction.Answer answer = evict(cluster, "db-0");
+        EvictionAnswer answer = evict(cluster, "db-0");
 
-        assertThat(answer.result()).isEqualTo(Result.UNKNOWN);
+        assertThat(answer.result()).isEqualTo(EvictionResult.UNKNOWN);
         assertThat(reasons(answer))
                 .first()
                 .asString()
@@ -169,13 +168,13 @@ class EvictionTest {
     @Test
     void onlyMemberMayGoWhereItCanRunElsewhere() {
         SmallCluster cluster = cluster("replication: {factor: 1}").db("db-0@a1");
-        Eviction.Answer moves =
+        EvictionAnswer moves =
                 evict(cluster.replicated("db-0", Amount.Word.One, "a1", "b1"), "db-0");
         assertThat(moves.allowed()).isTrue();
         assertThat(moves.warnings())
                 .containsExactly("ns/p (db) is down until db-0 runs on another node");
 
-        Eviction.Answer stays = evict(cluster.local("db-0", "a1"), "db-0");
+        EvictionAnswer stays = evict(cluster.local("db-0", "a1"), "db-0");
 
         assertThat(reasons(stays))
                 .first()
@@ -189,7 +188,7 @@ class EvictionTest {
         SmallCluster cluster =
                 cluster("replication: {factor: 1}").db("db-0@a1").local("db-0", "a1");
 
-        Eviction.Answer restart = Eviction.restart(cluster.view(), cluster.pod("db-0"), NOW);
+        EvictionAnswer restart = Eviction.restart(cluster.view(), cluster.pod("db-0"), NOW);
 
         assertThat(restart.allowed()).isTrue();
         assertThat(restart.warnings()).containsExactly("ns/p (db) is down until db-0 runs");
@@ -217,25 +216,26 @@ class EvictionTest {
                         .replicated("db-0", Amount.Word.One, "a1", "b1")
                         .change("db-2", pod -> pod.labels = Map.of("app", "db", "arbiter", "yes"));
 
-        Eviction.Answer data = evict(cluster, "db-0");
+        EvictionAnswer data = evict(cluster, "db-0");
 
         assertThat(data.allowed()).isTrue();
         assertThat(data.warnings())
                 .containsExactly("ns/p (db) is down until db-0 runs on another node");
         assertThat(evict(cluster, "db-2").warnings()).isEmpty();
         assertThat(evict(cluster.change("db-1", pod -> pod.ready = false), "db-0").result())
-                .isEqualTo(Result.REFUSED);
+                .isEqualTo(EvictionResult.REFUSED);
     }
 
     @Test
     void podThatNoPolicyCoversIsNotCoveredByTheOneOfAnother() {
         SmallCluster cluster = three().pod("web", "a1", Map.of("app", "web"));
 
-        Eviction.Answer answer = evict(cluster, "db-0", "web");
+        EvictionAnswer answer = evict(cluster, "db-0", "web");
 
-        assertThat(answer.result()).isEqualTo(Result.NO_POLICY);
+        assertThat(answer.result()).isEqualTo(EvictionResult.NO_POLICY);
         assertThat(reasons(answer)).containsExactly("HF4004: no policy covers ns/web");
-        assertThat(evict(cluster, "db-0", "db-1", "web").result()).isEqualTo(Result.REFUSED);
+        assertThat(evict(cluster, "db-0", "db-1", "web").result())
+                .isEqualTo(EvictionResult.REFUSED);
     }
 
     @Test
@@ -263,7 +263,7 @@ class EvictionTest {
                                 new VolumeState.Copies.Unknown("the storage system is silent"))
                         .zonal(movable, "a");
 
-        assertThat(evict(cluster, unknown, movable).result()).isEqualTo(Result.UNKNOWN);
+        assertThat(evict(cluster, unknown, movable).result()).isEqualTo(EvictionResult.UNKNOWN);
     }
 
     @Test
@@ -389,7 +389,7 @@ class EvictionTest {
         assertThat(evictStorage(cluster, "a1").allowed()).isFalse();
     }
 
-    private static Eviction.Answer evictStorage(SmallCluster cluster, String node) {
+    private static EvictionAnswer evictStorage(SmallCluster cluster, String node) {
         return Eviction.ofStorage(cluster.view(), List.of(cluster.members("p")), node, NOW);
     }
 
@@ -405,7 +405,7 @@ class EvictionTest {
                         .change("db-2", pod -> pod.labels = Map.of("app", "db", "is", "learner"));
 
         assertThat(evict(cluster, "db-2"))
-                .isEqualTo(new Eviction.Answer(Result.ALLOWED, List.of(), List.of()));
+                .isEqualTo(new EvictionAnswer(EvictionResult.ALLOWED, List.of(), List.of()));
         assertThat(evict(cluster, "db-0").allowed()).isFalse();
         assertThat(evict(cluster.zonal("db-0", "a"), "db-0", "db-2").warnings())
                 .containsExactly("ns/p (db) is down until db-0 runs on another node");
@@ -449,7 +449,7 @@ class EvictionTest {
                 .contains(
                         "HF4003: whether ns/p (db) keeps Reads is unknown: the rack of db-4, which runs nowhere");
         assertThat(evict(cluster.db("db-4").zonal("db-4", "b"), "db-0", "db-1").result())
-                .isEqualTo(Result.REFUSED);
+                .isEqualTo(EvictionResult.REFUSED);
         assertThat(
                         evict(
                                         cluster(role)
@@ -473,8 +473,8 @@ class EvictionTest {
                         .db("db-0@a1")
                         .mount("db-0", "db-0-data");
 
-        assertThat(evict(cluster, "db-0").result()).isEqualTo(Result.REFUSED);
-        assertThat(restart(cluster, "db-0").result()).isEqualTo(Result.REFUSED);
+        assertThat(evict(cluster, "db-0").result()).isEqualTo(EvictionResult.REFUSED);
+        assertThat(restart(cluster, "db-0").result()).isEqualTo(EvictionResult.REFUSED);
     }
 
     @Test

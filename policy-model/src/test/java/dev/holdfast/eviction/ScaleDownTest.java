@@ -135,7 +135,7 @@ class ScaleDownTest {
                 .isEmpty();
     }
 
-    private static Eviction.Answer moved(SmallCluster cluster, int first, int replicas) {
+    private static EvictionAnswer moved(SmallCluster cluster, int first, int replicas) {
         ClusterView view = cluster.view();
         StatefulSetState after =
                 requireNonNull(view.owner("ns", "db")).scaled(first, replicas, false);

@@ -4,7 +4,6 @@ import static dev.holdfast.testkit.Answers.NOW;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.eviction.Eviction.Answer;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Change;
@@ -46,7 +45,7 @@ class StopTest {
                         .formatted(role));
     }
 
-    private Answer scale(int replicas, Caller caller) {
+    private EvictionAnswer scale(int replicas, Caller caller) {
         StatefulSetState set = requireNonNull(cluster.view().owner("ns", "db"));
         StatefulSetState after =
                 new StatefulSetState(
@@ -67,7 +66,7 @@ class StopTest {
     }
 
     private List<String> whyNoStop() {
-        Answer answer = scale(0, Caller.PERSON);
+        EvictionAnswer answer = scale(0, Caller.PERSON);
         assertThat(answer.allowed()).isFalse();
         return answer.reasons().stream()
                 .map(Reason::message)

@@ -9,7 +9,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.holdfast.eviction.Eviction;
+import dev.holdfast.eviction.EvictionResult;
 import dev.holdfast.policy.DataLocality;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.policy.Replication;
@@ -128,7 +128,7 @@ class OldNamesTest {
 
         assertThat(role(cluster).groups()).isEqualTo(2);
         assertThat(goal(cluster).group()).isEqualTo("y");
-        assertThat(evict(cluster, "db-0").result()).isEqualTo(Eviction.Result.REFUSED);
+        assertThat(evict(cluster, "db-0").result()).isEqualTo(EvictionResult.REFUSED);
         assertThat(evict(cluster, "db-1").allowed()).isTrue();
     }
 
@@ -153,7 +153,7 @@ class OldNamesTest {
         assertThat(role(cluster).conditions())
                 .contains(
                         "GroupUnknown: the replica group of pod db-0; its annotation sets must list 1 to 128 groups");
-        assertThat(evict(cluster, "db-0").result()).isEqualTo(Eviction.Result.UNKNOWN);
+        assertThat(evict(cluster, "db-0").result()).isEqualTo(EvictionResult.UNKNOWN);
         assertThat(code(cluster, "db-1", "b1")).isEqualTo(ReasonCode.GROUP_UNKNOWN);
     }
 

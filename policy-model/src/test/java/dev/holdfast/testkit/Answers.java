@@ -1,6 +1,7 @@
 package dev.holdfast.testkit;
 
 import dev.holdfast.eviction.Eviction;
+import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.placement.Placement;
 import dev.holdfast.placement.PlacementDecision;
 import dev.holdfast.policy.PolicyStatus.Result;
@@ -71,12 +72,12 @@ public final class Answers {
     }
 
     /** Whether pods may be evicted together. */
-    public static Eviction.Answer evict(SmallCluster cluster, String... pods) {
+    public static EvictionAnswer evict(SmallCluster cluster, String... pods) {
         return evict(cluster, NOW, pods);
     }
 
     /** Whether pods may be evicted together at some time. */
-    public static Eviction.Answer evict(SmallCluster cluster, Instant now, String... pods) {
+    public static EvictionAnswer evict(SmallCluster cluster, Instant now, String... pods) {
         return Eviction.together(cluster.view(), Stream.of(pods).map(cluster::pod).toList(), now);
     }
 }

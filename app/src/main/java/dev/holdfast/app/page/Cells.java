@@ -1,7 +1,7 @@
 package dev.holdfast.app.page;
 
 import dev.holdfast.dryrun.Health;
-import dev.holdfast.eviction.Eviction;
+import dev.holdfast.eviction.EvictionResult;
 import dev.holdfast.policy.PolicyStatus.Result;
 
 /** What is said in a word, a sign and a colour. */
@@ -53,7 +53,7 @@ final class Cells {
     }
 
     /** Whether something may go. */
-    static Html result(Eviction.Result result) {
+    static Html result(EvictionResult result) {
         return switch (result) {
             case ALLOWED -> Tone.GOOD.say("yes");
             case REFUSED -> Tone.BAD.say("no");

@@ -1,6 +1,6 @@
 package dev.holdfast.app.service;
 
-import dev.holdfast.admission.Answer;
+import dev.holdfast.admission.HookAnswer;
 import dev.holdfast.admission.PodHook;
 import dev.holdfast.admission.PolicyHook;
 import dev.holdfast.admission.ProbeHook;
@@ -109,7 +109,7 @@ final class AdmissionEndpoints {
         throw new IllegalArgumentException("it is no Pod of v1");
     }
 
-    private Endpoint endpoint(String name, Runs runs, Function<byte[], Answer> function) {
+    private Endpoint endpoint(String name, Runs runs, Function<byte[], HookAnswer> function) {
         return new Endpoint(
                 SERVICE,
                 name,
@@ -120,14 +120,14 @@ final class AdmissionEndpoints {
     }
 
     /** A hook that answers later. It gives up when the API server does. */
-    private Endpoint waiting(String name, Function<Request, CompletableFuture<Answer>> hook) {
+    private Endpoint waiting(String name, Function<Request, CompletableFuture<HookAnswer>> hook) {
         return new Endpoint(
                 SERVICE,
                 name,
                 path(name),
                 Runs.ON_VIRTUAL_THREAD,
                 request -> {
-                    CompletableFuture<Answer> answer = hook.apply(request);
+                    CompletableFuture<HookAnswer> answer = hook.apply(request);
                     request.gone().onSuccess(_ -> answer.cancel(false));
                     return Future.fromCompletionStage(answer).map(said -> reply(name, said));
                 },
@@ -138,7 +138,7 @@ final class AdmissionEndpoints {
         return "/" + SERVICE + "/" + hook;
     }
 
-    private Reply reply(String hook, Answer answer) {
+    private Reply reply(String hook, HookAnswer answer) {
         Level level = level(answer);
         if (logs && LOG.isEnabledForLevel(level)) {
             LOG.atLevel(level)
@@ -154,7 +154,7 @@ final class AdmissionEndpoints {
     }
 
     /** What a wrong webhook configuration brings comes again and again: it is told once. */
-    private Level level(Answer answer) {
+    private Level level(HookAnswer answer) {
         return switch (answer.outcome()) {
             case EXEMPTED -> Level.WARN;
             // The API server tells nobody why it was not answered.

@@ -1,6 +1,6 @@
 package dev.holdfast.app.service;
 
-import dev.holdfast.admission.Answer;
+import dev.holdfast.admission.HookAnswer;
 import dev.holdfast.admission.GuardCalls;
 import dev.holdfast.admission.GuardHooks;
 import dev.holdfast.admission.WorkloadHooks;
@@ -15,7 +15,7 @@ import dev.holdfast.controller.ledger.Ledgers;
 import dev.holdfast.controller.ledger.RefusedRestarts;
 import dev.holdfast.guard.CurrentState;
 import dev.holdfast.guard.Guard;
-import dev.holdfast.guard.LetMembers;
+import dev.holdfast.guard.RecentBindings;
 import dev.holdfast.guard.Owners;
 import dev.holdfast.guard.Refusal;
 import dev.holdfast.guard.Restarts;
@@ -36,7 +36,7 @@ import java.util.function.Supplier;
 /** The guard of a service that watches a cluster, with what runs beside it. */
 final class Guarding implements AutoCloseable {
     private final Supplier<ViewState> views;
-    private final LetMembers let = new LetMembers(InstantSource.system());
+    private final RecentBindings let = new RecentBindings(InstantSource.system());
     private final LedgerWatch watch;
     private final RefusedRestarts restarts;
     private final RefusalEvents events;
@@ -82,7 +82,7 @@ final class Guarding implements AutoCloseable {
     }
 
     /** The hooks by the last part of their paths. */
-    Map<String, Function<Request, CompletableFuture<Answer>>> hooks() {
+    Map<String, Function<Request, CompletableFuture<HookAnswer>>> hooks() {
         return Map.of(
                 "bindings", request -> hooks.binding(request.body()),
                 "claims", request -> hooks.claim(request.body()),
@@ -95,7 +95,7 @@ final class Guarding implements AutoCloseable {
     }
 
     /** What the extender knows: also whom the binding hook of any instance has just let. */
-    ViewState withLetMembers() {
+    ViewState withRecentBindings() {
         watch.look();
         ViewState state = views.get();
         return state instanceof ViewState.Ready(ClusterView view)

@@ -69,7 +69,7 @@ public final class Service implements AutoCloseable {
                         .map(client -> new Guarding(source, client, configuration));
         Extender extender =
                 new Extender(
-                        guarding.<Supplier<ViewState>>map(guard -> guard::withLetMembers)
+                        guarding.<Supplier<ViewState>>map(guard -> guard::withRecentBindings)
                                 .orElse(source::state),
                         ExtenderEndpoints::decide,
                         (view, victims) -> Eviction.mayPreempt(view, victims, Instant.now()),

@@ -1,6 +1,6 @@
 package dev.holdfast.app.fuzz;
 
-import dev.holdfast.admission.Answer;
+import dev.holdfast.admission.HookAnswer;
 import dev.holdfast.admission.GuardCalls;
 import dev.holdfast.admission.GuardHooks;
 import dev.holdfast.admission.PodHook;
@@ -50,7 +50,7 @@ public final class ReviewFuzz {
                     Set.of(),
                     () -> Cluster.NOW);
     private static final Duration PATIENCE = Duration.ofSeconds(29);
-    private static final List<Function<byte[], Answer>> HOOKS =
+    private static final List<Function<byte[], HookAnswer>> HOOKS =
             List.of(
                     PODS::review,
                     POLICIES::review,
@@ -84,8 +84,8 @@ public final class ReviewFuzz {
 
     /** Whatever comes, each hook answers. */
     public static void fuzzerTestOneInput(byte[] body) {
-        for (Function<byte[], Answer> hook : HOOKS) {
-            Answer answer = hook.apply(body);
+        for (Function<byte[], HookAnswer> hook : HOOKS) {
+            HookAnswer answer = hook.apply(body);
             Cluster.check(answer.status(), answer.body());
         }
     }

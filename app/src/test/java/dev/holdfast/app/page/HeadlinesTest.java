@@ -6,8 +6,8 @@ import dev.holdfast.dryrun.DrainCheck;
 import dev.holdfast.dryrun.Health;
 import dev.holdfast.dryrun.Lint;
 import dev.holdfast.dryrun.Overview;
-import dev.holdfast.eviction.Eviction;
-import dev.holdfast.eviction.Eviction.Answer;
+import dev.holdfast.eviction.EvictionAnswer;
+import dev.holdfast.eviction.EvictionResult;
 import dev.holdfast.policy.PolicyStatus.Result;
 import java.util.List;
 import java.util.Optional;
@@ -80,9 +80,9 @@ final class HeadlinesTest {
 
     @Test
     void aNodeWhoseDrainStopsADatabaseForAWhileIsNotCountedAsSafe() {
-        Answer drained =
-                new Answer(
-                        Eviction.Result.ALLOWED, List.of(), List.of("db/own is down for a while"));
+        EvictionAnswer drained =
+                new EvictionAnswer(
+                        EvictionResult.ALLOWED, List.of(), List.of("db/own is down for a while"));
         DrainCheck drain =
                 new DrainCheck(
                         new DrainCheck.Subject(DrainCheck.Kind.NODE, "a1"),

@@ -4,6 +4,7 @@ import dev.holdfast.dryrun.advice.Step.Action;
 import dev.holdfast.dryrun.advice.Trial.Option;
 import dev.holdfast.dryrun.whatif.WhatIf;
 import dev.holdfast.eviction.Eviction;
+import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.status.Survival.GoalReport;
 import dev.holdfast.view.Change;
@@ -164,7 +165,7 @@ final class MemberChanges {
 
     /** Whether the others serve, and so can fill it. */
     private boolean mayBeEmptied(Trial trial, PodState pod) {
-        Eviction.Answer answer = Eviction.of(trial.view(), pod, places.now());
+        EvictionAnswer answer = Eviction.of(trial.view(), pod, places.now());
         return answer.allowed() && answer.warnings().isEmpty();
     }
 

@@ -3,7 +3,7 @@ package dev.holdfast.admission;
 import java.util.Locale;
 
 /** How a call ended, for metrics and logs. */
-public enum Outcome {
+public enum HookOutcome {
     /** Allowed as it is. */
     ALLOWED,
     /** Allowed, with a patch. */

@@ -15,8 +15,13 @@ import tools.jackson.databind.node.ObjectNode;
  * @param object {@code namespace/name} of the object asked about; empty when it could not be read
  * @param message why it was denied or not answered, and what was warned of; may be empty
  */
-public record Answer(
-        int status, byte[] body, Outcome outcome, String problem, String object, String message) {
+public record HookAnswer(
+        int status,
+        byte[] body,
+        HookOutcome outcome,
+        String problem,
+        String object,
+        String message) {
     private static final int MOST_WARNINGS = 5;
 
     /** The API server cuts warnings that are longer than 256 bytes. */
@@ -27,7 +32,7 @@ public record Answer(
      *
      * @param patch JSON Patch operations; none when nothing is to change
      */
-    static Answer allowed(AdmissionReview review, ArrayNode patch, List<String> warnings) {
+    static HookAnswer allowed(AdmissionReview review, ArrayNode patch, List<String> warnings) {
         ObjectNode response = response(review, true);
         if (!patch.isEmpty()) {
             response.put("patchType", "JSONPatch");
@@ -35,24 +40,24 @@ public record Answer(
         }
         if (!warnings.isEmpty()) {
             ArrayNode few = response.putArray("warnings");
-            warnings.stream().limit(MOST_WARNINGS).map(Answer::shortened).forEach(few::add);
+            warnings.stream().limit(MOST_WARNINGS).map(HookAnswer::shortened).forEach(few::add);
         }
         return answer(
                 review,
                 response,
-                patch.isEmpty() ? Outcome.ALLOWED : Outcome.PATCHED,
+                patch.isEmpty() ? HookOutcome.ALLOWED : HookOutcome.PATCHED,
                 String.join("; ", warnings));
     }
 
     /** Allowed although the policy says no. */
-    static Answer exempted(AdmissionReview review, String message) {
+    static HookAnswer exempted(AdmissionReview review, String message) {
         ObjectNode response = response(review, true);
         response.putArray("warnings").add(shortened(message));
-        return answer(review, response, Outcome.EXEMPTED, message);
+        return answer(review, response, HookOutcome.EXEMPTED, message);
     }
 
     /** Denied; people read the message behind the webhook's name. */
-    static Answer denied(AdmissionReview review, String message) {
+    static HookAnswer denied(AdmissionReview review, String message) {
         return denied(review, 403, message);
     }
 
@@ -61,21 +66,21 @@ public record Answer(
      *
      * @param code the HTTP status that the API server answers
      */
-    static Answer denied(AdmissionReview review, int code, String message) {
+    static HookAnswer denied(AdmissionReview review, int code, String message) {
         ObjectNode response = response(review, false);
         response.putObject("status").put("code", code).put("message", message);
-        return answer(review, response, Outcome.DENIED, message);
+        return answer(review, response, HookOutcome.DENIED, message);
     }
 
     /** No answer: the webhook's failurePolicy decides. */
-    static Answer notReady(AdmissionReview review, String message) {
-        return new Answer(503, line(message), Outcome.NOT_READY, "", review.key(), message);
+    static HookAnswer notReady(AdmissionReview review, String message) {
+        return new HookAnswer(503, line(message), HookOutcome.NOT_READY, "", review.key(), message);
     }
 
-    static Answer badRequest(BadReview problem) {
+    static HookAnswer badRequest(BadReview problem) {
         String message = String.valueOf(problem.getMessage());
-        return new Answer(
-                400, line(message), Outcome.BAD_REQUEST, problem.kind().label(), "", message);
+        return new HookAnswer(
+                400, line(message), HookOutcome.BAD_REQUEST, problem.kind().label(), "", message);
     }
 
     private static byte[] line(String message) {
@@ -86,15 +91,15 @@ public record Answer(
         return Json.MAPPER.createObjectNode().put("uid", review.uid()).put("allowed", allowed);
     }
 
-    private static Answer answer(
-            AdmissionReview review, ObjectNode response, Outcome outcome, String message) {
+    private static HookAnswer answer(
+            AdmissionReview review, ObjectNode response, HookOutcome outcome, String message) {
         ObjectNode body =
                 Json.MAPPER
                         .createObjectNode()
                         .put("apiVersion", "admission.k8s.io/v1")
                         .put("kind", "AdmissionReview");
         body.set("response", response);
-        return new Answer(
+        return new HookAnswer(
                 200, Json.MAPPER.writeValueAsBytes(body), outcome, "", review.key(), message);
     }
 

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>One thread tells what ledgers say; any number of threads may ask.
  */
-public final class LetMembers implements UnaryOperator<ClusterView> {
+public final class RecentBindings implements UnaryOperator<ClusterView> {
     /** After this time the watch shows a binding, or it never came. */
     static final Duration SHOWN = Duration.ofSeconds(2);
 
@@ -35,7 +35,7 @@ public final class LetMembers implements UnaryOperator<ClusterView> {
     private record Shown(ClusterView from, Recent recent, ClusterView view) {}
 
     /** Nobody yet. */
-    public LetMembers(InstantSource time) {
+    public RecentBindings(InstantSource time) {
         this.time = time;
     }
 

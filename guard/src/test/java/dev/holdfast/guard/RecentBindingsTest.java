@@ -12,11 +12,11 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-final class LetMembersTest {
+final class RecentBindingsTest {
     private static final Instant NOW = Instant.ofEpochSecond(1_000_000);
 
     private final AtomicReference<Instant> time = new AtomicReference<>(NOW);
-    private final LetMembers let = new LetMembers(time::get);
+    private final RecentBindings let = new RecentBindings(time::get);
     private final SmallCluster cluster =
             new SmallCluster()
                     .nodes("a1", "b1", "c1")
@@ -52,7 +52,7 @@ final class LetMembersTest {
     @Test
     void aBindingThatNeverCameHoldsItsZoneForSecondsOnly() {
         write("db-0");
-        time.set(NOW.plus(LetMembers.SHOWN));
+        time.set(NOW.plus(RecentBindings.SHOWN));
 
         assertThat(offered()).containsExactly("a1", "b1", "c1");
     }
