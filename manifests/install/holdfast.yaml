@@ -174,7 +174,7 @@ rules:
   resources: [dataplacementpolicies]
   verbs: [get, list, watch]
 # Where storage systems say that the copies of volumes are. Those that are not installed cost nothing. A profile of your own needs
-# a rule like these for its group and plurals (cluster-view/README.md, "A profile of your own").
+# a rule like these for its group and plurals (docs/reference/storage-profiles.md, "A profile of your own").
 - apiGroups: [carina.storage.io]
   resources: [logicvolumes]
   verbs: [get, list, watch]
