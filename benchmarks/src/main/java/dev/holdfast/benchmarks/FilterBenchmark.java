@@ -1,12 +1,12 @@
 package dev.holdfast.benchmarks;
 
-import dev.holdfast.extender.Answer;
 import dev.holdfast.extender.Extender;
+import dev.holdfast.extender.ExtenderAnswer;
+import dev.holdfast.extender.ExtenderOutcome;
 import dev.holdfast.extender.FailurePolicy;
-import dev.holdfast.extender.Outcome;
-import dev.holdfast.placement.Placement;
 import dev.holdfast.view.ViewState;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -48,14 +48,10 @@ public class FilterBenchmark {
         Scene scene = Scene.of(nodes, zones, database);
         ViewState ready = new ViewState.Ready(scene.view());
         extender =
-                new Extender(
-                        () -> ready,
-                        (view, pod) -> Placement.decide(view, pod, Instant.EPOCH),
-                        (_, _) -> true,
-                        FailurePolicy.Fail);
+                new Extender(() -> ready, InstantSource.fixed(Instant.EPOCH), FailurePolicy.Fail);
         body = Request.body(scene);
-        Answer answer = filter();
-        if (answer.outcome() != Outcome.OK || answer.refused().isEmpty()) {
+        ExtenderAnswer answer = filter();
+        if (answer.outcome() != ExtenderOutcome.OK || answer.refused().isEmpty()) {
             throw new IllegalStateException("the filter does not tell nodes apart");
         }
         JsonMapper json = new JsonMapper();
@@ -65,19 +61,19 @@ public class FilterBenchmark {
     }
 
     @Benchmark
-    public Answer filter() {
+    public ExtenderAnswer filter() {
         return extender.filter(body);
     }
 
     /** The nodes that passed the filter, as kube-scheduler asks where a policy is enforced. */
     @Benchmark
-    public Answer prioritizePassed() {
+    public ExtenderAnswer prioritizePassed() {
         return extender.prioritize(passed);
     }
 
     /** All nodes, as kube-scheduler asks where a policy only warns. */
     @Benchmark
-    public Answer prioritize() {
+    public ExtenderAnswer prioritize() {
         return extender.prioritize(body);
     }
 }

@@ -1,11 +1,13 @@
 package dev.holdfast.extender;
 
+import dev.holdfast.eviction.Eviction;
 import dev.holdfast.placement.PlacementDecision;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.ViewState;
 import java.nio.charset.StandardCharsets;
+import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -25,8 +27,18 @@ public final class Extender {
 
     /**
      * @param views the cluster as far as it is known at the time of a call
+     * @param clock tells how long a pod has waited, and how long a node has been NotReady
      */
-    public Extender(
+    public Extender(Supplier<ViewState> views, InstantSource clock, FailurePolicy failurePolicy) {
+        this(
+                views,
+                (view, pod, effort) -> effort.decide(view, pod, clock.instant()),
+                (view, victims) -> Eviction.mayPreempt(view, victims, clock.instant()),
+                failurePolicy);
+    }
+
+    /** With other rules than the engine's, for tests of the protocol. */
+    Extender(
             Supplier<ViewState> views,
             PlacementRules rules,
             VictimCheck victims,
@@ -38,52 +50,67 @@ public final class Extender {
     }
 
     /** ExtenderArgs to ExtenderFilterResult: which of the nodes the pod may run on. */
-    public Answer filter(byte[] body) {
+    public ExtenderAnswer filter(byte[] body) {
+        return filter(body, Effort.FULL).orElseThrow();
+    }
+
+    /** The same; empty if the decision takes more than this effort. */
+    public Optional<ExtenderAnswer> filter(byte[] body, Effort effort) {
         ViewState state = views.get();
         NodeTable names = tableOf(state);
         ExtenderArgs args;
         try {
             args = ArgsReader.read(body, names, pods);
         } catch (BadRequest e) {
-            return e.kind() == BadRequest.Kind.NODES_FORM
-                    ? FilterAnswer.error(
-                            Outcome.MISCONFIGURED, ReasonCode.WHOLE_NODES.text(), "", 0)
-                    : Answer.badRequest("filter", e);
+            return Optional.of(unreadableFilter(e));
         }
         return switch (state) {
-            case ViewState.Ready(ClusterView view) -> filter(names, args, view);
+            case ViewState.Ready(ClusterView view) ->
+                    rules.decide(view, args.pod(), effort)
+                            .map(decision -> filter(names, args, view, decision));
             case ViewState.Incomplete(String reason) ->
-                    notReady(text(ReasonCode.VIEW_INCOMPLETE, reason), args);
-            case ViewState.Stale(String reason, Optional<ClusterView> policies) ->
-                    failurePolicy == FailurePolicy.Ignore || mayRunAnywhere(args.pod(), policies)
-                            ? FilterAnswer.all(Outcome.UNCHECKED, args)
-                            : notReady(text(ReasonCode.VIEW_STALE, reason), args);
+                    Optional.of(notReady(text(ReasonCode.VIEW_INCOMPLETE, reason), args));
+            case ViewState.Stale stale -> Optional.of(filterOnStaleView(args, stale));
         };
+    }
+
+    private static ExtenderAnswer unreadableFilter(BadRequest problem) {
+        return problem.kind() == BadRequest.Kind.NODES_FORM
+                ? FilterAnswer.error(
+                        ExtenderOutcome.MISCONFIGURED, ReasonCode.WHOLE_NODES.text(), "", 0)
+                : ExtenderAnswer.badRequest("filter", problem);
+    }
+
+    private ExtenderAnswer filterOnStaleView(ExtenderArgs args, ViewState.Stale stale) {
+        return failurePolicy == FailurePolicy.Ignore || mayRunAnywhere(args.pod(), stale.policies())
+                ? FilterAnswer.all(ExtenderOutcome.UNCHECKED, args)
+                : notReady(text(ReasonCode.VIEW_STALE, stale.reason()), args);
     }
 
     /**
      * What filter says to a body above the limit. kube-scheduler shows the texts of answers with
      * status 200 only, and whole nodes are the reason why a body is that long.
      */
-    public static Answer filterTooLong() {
-        return FilterAnswer.error(Outcome.MISCONFIGURED, ReasonCode.CALL_TOO_LONG.text(), "", 0)
+    public static ExtenderAnswer filterTooLong() {
+        return FilterAnswer.error(
+                        ExtenderOutcome.MISCONFIGURED, ReasonCode.CALL_TOO_LONG.text(), "", 0)
                 .because("too_large");
     }
 
-    private Answer filter(NodeTable names, ExtenderArgs args, ClusterView view) {
-        PlacementDecision decision = rules.decide(view, args.pod());
+    private ExtenderAnswer filter(
+            NodeTable names, ExtenderArgs args, ClusterView view, PlacementDecision decision) {
         if (isPending(decision, view, args.pod())) {
             return failurePolicy == FailurePolicy.Ignore
-                    ? FilterAnswer.all(Outcome.UNCHECKED, args)
+                    ? FilterAnswer.all(ExtenderOutcome.UNCHECKED, args)
                     : notReady(ReasonCode.POLICY_PENDING.text(), args);
         }
         if (!decision.applies()) {
-            return FilterAnswer.all(Outcome.NO_POLICY, args);
+            return FilterAnswer.all(ExtenderOutcome.NO_POLICY, args);
         }
-        Answer answer =
+        ExtenderAnswer answer =
                 decision.enforced()
                         ? FilterAnswer.judged(names, args, decision, failurePolicy)
-                        : FilterAnswer.all(Outcome.OK, args);
+                        : FilterAnswer.all(ExtenderOutcome.OK, args);
         return answer.with(sampling(args, decision, view));
     }
 
@@ -92,7 +119,7 @@ public final class Extender {
         return policies.map(view -> !view.mayRefuse(pod)).orElse(false);
     }
 
-    /** Whether nobody speaks for the pod only because a policy cannot be followed yet. */
+    /** Whether no policy applies to the pod only because one cannot be applied yet. */
     private static boolean isPending(PlacementDecision decision, ClusterView view, PodState pod) {
         return !decision.applies() && view.awaitsPolicy(pod);
     }
@@ -122,32 +149,39 @@ public final class Extender {
         return code.text() + ": " + cause;
     }
 
-    private static Answer notReady(String text, ExtenderArgs args) {
-        return FilterAnswer.error(Outcome.NOT_READY, text, args.pod().key(), args.nodes().count());
+    private static ExtenderAnswer notReady(String text, ExtenderArgs args) {
+        return FilterAnswer.error(
+                ExtenderOutcome.NOT_READY, text, args.pod().key(), args.nodes().count());
     }
 
     /**
      * ExtenderArgs to HostPriorityList: 0 to 10 for each node, higher is better. Nodes without an
      * entry count as 0, so there is none where nothing is known.
      */
-    public Answer prioritize(byte[] body) {
+    public ExtenderAnswer prioritize(byte[] body) {
+        return prioritize(body, Effort.FULL).orElseThrow();
+    }
+
+    /** The same; empty if the decision takes more than this effort. */
+    public Optional<ExtenderAnswer> prioritize(byte[] body, Effort effort) {
         ViewState state = views.get();
         NodeTable names = tableOf(state);
         ExtenderArgs args;
         try {
             args = ArgsReader.read(body, names, pods);
         } catch (BadRequest e) {
-            return Answer.badRequest("prioritize", e);
+            return Optional.of(ExtenderAnswer.badRequest("prioritize", e));
         }
         return state instanceof ViewState.Ready(ClusterView view)
-                ? prioritize(names, args, view)
-                : PrioritizeAnswer.none(Outcome.NOT_READY, args);
+                ? rules.decide(view, args.pod(), effort)
+                        .map(decision -> prioritize(names, args, view, decision))
+                : Optional.of(PrioritizeAnswer.none(ExtenderOutcome.NOT_READY, args));
     }
 
-    private Answer prioritize(NodeTable names, ExtenderArgs args, ClusterView view) {
-        PlacementDecision decision = rules.decide(view, args.pod());
+    private ExtenderAnswer prioritize(
+            NodeTable names, ExtenderArgs args, ClusterView view, PlacementDecision decision) {
         return isPending(decision, view, args.pod())
-                ? PrioritizeAnswer.none(Outcome.NOT_READY, args)
+                ? PrioritizeAnswer.none(ExtenderOutcome.NOT_READY, args)
                 : PrioritizeAnswer.of(names, args, decision);
     }
 
@@ -155,12 +189,12 @@ public final class Extender {
      * ExtenderPreemptionArgs to ExtenderPreemptionResult: the nodes where the victims may die for
      * the pod. A node that filter would refuse is dropped, or victims would die for nothing.
      */
-    public Answer preempt(byte[] body) {
+    public ExtenderAnswer preempt(byte[] body) {
         PreemptionArgs args;
         try {
             args = PreemptionArgsReader.read(body);
         } catch (BadRequest e) {
-            return Answer.badRequest("preempt", e);
+            return ExtenderAnswer.badRequest("preempt", e);
         }
         return switch (views.get()) {
             case ViewState.Ready(ClusterView view) -> preempt(args, view);
@@ -171,21 +205,22 @@ public final class Extender {
         };
     }
 
-    private Answer preempt(PreemptionArgs args, ClusterView view) {
-        PlacementDecision decision = rules.decide(view, args.pod());
+    private ExtenderAnswer preempt(PreemptionArgs args, ClusterView view) {
+        PlacementDecision decision = rules.decide(view, args.pod(), Effort.FULL).orElseThrow();
         return isPending(decision, view, args.pod())
                 ? unavailable(ReasonCode.POLICY_PENDING.text(), args)
                 : preemption.answer(args, view, decision);
     }
 
     /**
-     * The result has no field for an error; nobody may die on a guess, whatever the failurePolicy.
+     * The result has no field for an error. No pod is preempted on a guess, whatever the
+     * failurePolicy.
      */
-    private static Answer unavailable(String text, PreemptionArgs args) {
-        return new Answer(
+    private static ExtenderAnswer unavailable(String text, PreemptionArgs args) {
+        return new ExtenderAnswer(
                 503,
                 (text + "\n").getBytes(StandardCharsets.UTF_8),
-                Outcome.NOT_READY,
+                ExtenderOutcome.NOT_READY,
                 "",
                 args.pod().key(),
                 args.candidates().size(),

@@ -16,8 +16,8 @@ import tools.jackson.core.io.JsonStringEncoder;
  * <p>kube-scheduler reads a refused node's reason only when no node is left, and takes a node that
  * stands nowhere for an unresolvable one; reading thousands of reasons for nothing costs it more
  * than all that is decided here. So where some node passes, an answer about more nodes than {@link
- * Answer#READABLE} names one refused node for each reason: a later extender that refuses the rest
- * still finds every reason in the pod's event.
+ * ExtenderAnswer#READABLE} names one refused node for each reason: a later extender that refuses
+ * the rest still finds every reason in the pod's event.
  */
 final class FilterAnswer {
     /** As many different texts as people can read in one event, this one included. */
@@ -82,12 +82,12 @@ final class FilterAnswer {
     }
 
     /** Every node passes, in the order in which it came. */
-    static Answer all(Outcome outcome, ExtenderArgs args) {
+    static ExtenderAnswer all(ExtenderOutcome outcome, ExtenderArgs args) {
         Bytes out = new Bytes(START.length + FAILED.length + 2 + END.length + args.nodes().span());
         out.append(START);
         args.nodes().appendAll(out);
         out.append(FAILED).append("{}").append(END);
-        return Answer.json(outcome, out.toArray(), args.pod().key(), args.nodes().count());
+        return ExtenderAnswer.json(outcome, out.toArray(), args.pod().key(), args.nodes().count());
     }
 
     /**
@@ -95,18 +95,18 @@ final class FilterAnswer {
      *
      * @param text must not vary while the cause stays the same
      */
-    static Answer error(Outcome outcome, String text, String pod, int offered) {
+    static ExtenderAnswer error(ExtenderOutcome outcome, String text, String pod, int offered) {
         Bytes out = new Bytes(256);
         out.append(START).append("[]").append(FAILED).append("{},\"Error\":");
         out.append('"').append(JsonStringEncoder.getInstance().quoteAsUTF8(text)).append("\"}");
-        return Answer.json(outcome, out.toArray(), pod, offered);
+        return ExtenderAnswer.json(outcome, out.toArray(), pod, offered);
     }
 
     /**
      * The nodes that the decision allows; what the view does not know is judged by the
      * failurePolicy.
      */
-    static Answer judged(
+    static ExtenderAnswer judged(
             NodeTable table,
             ExtenderArgs args,
             PlacementDecision decision,
@@ -114,11 +114,11 @@ final class FilterAnswer {
         return new FilterAnswer(table, args, decision, failurePolicy).write();
     }
 
-    private Answer write() {
+    private ExtenderAnswer write() {
         judge();
         limitTexts();
         int count = args.nodes().count();
-        boolean inFull = count <= Answer.READABLE || nodes[PlacementDecision.ALLOWED] == 0;
+        boolean inFull = count <= ExtenderAnswer.READABLE || nodes[PlacementDecision.ALLOWED] == 0;
         Bytes refused = inFull ? everyRefused() : oneOfEachReason();
         int lists = 1 + Math.max(1, allowedLength) + refused.length();
         Bytes out = new Bytes(START.length + FAILED.length + END.length + lists);
@@ -126,10 +126,10 @@ final class FilterAnswer {
         writeAllowed(out);
         out.close(']').append(FAILED).append(refused).append(END);
         boolean none = nodes[PlacementDecision.ALLOWED] == 0 && count > 0;
-        return new Answer(
+        return new ExtenderAnswer(
                 200,
                 out.toArray(),
-                none ? Outcome.REFUSED_ALL : Outcome.OK,
+                none ? ExtenderOutcome.REFUSED_ALL : ExtenderOutcome.OK,
                 "",
                 args.pod().key(),
                 count,

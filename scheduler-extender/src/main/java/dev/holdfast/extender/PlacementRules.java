@@ -3,10 +3,11 @@ package dev.holdfast.extender;
 import dev.holdfast.placement.PlacementDecision;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
+import java.util.Optional;
 
 /** The rules for placing a pod, as far as this protocol needs them. */
 @FunctionalInterface
-public interface PlacementRules {
-    /** What the policies say about every node for a pod that is not bound; throws nothing. */
-    PlacementDecision decide(ClusterView view, PodState pod);
+interface PlacementRules {
+    /** What the policies say about every node; empty if that takes more than the effort. */
+    Optional<PlacementDecision> decide(ClusterView view, PodState pod, Effort effort);
 }

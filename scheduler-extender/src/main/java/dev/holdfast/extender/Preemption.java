@@ -40,7 +40,8 @@ final class Preemption {
     }
 
     /** One call after the other: none may miss whom another one lets die. */
-    synchronized Answer answer(PreemptionArgs args, ClusterView view, PlacementDecision decision) {
+    synchronized ExtenderAnswer answer(
+            PreemptionArgs args, ClusterView view, PlacementDecision decision) {
         Map<String, PodState> members = membersAmongVictims(args, view);
         Map<String, Integer> dropped = new HashMap<>();
         Bytes out = new Bytes(1024).append("{\"NodeNameToMetaVictims\":{");
@@ -73,7 +74,7 @@ final class Preemption {
         offered.removeIf(pod -> view.policiesOf(pod).isEmpty());
         recent.offered(args.pod(), offered);
         int left = args.candidates().size() - dropped.values().stream().mapToInt(n -> n).sum();
-        return new Answer(
+        return new ExtenderAnswer(
                 200,
                 out.close('}').append('}').toArray(),
                 outcome(args, decision, left),
@@ -83,11 +84,12 @@ final class Preemption {
                 dropped);
     }
 
-    private static Outcome outcome(PreemptionArgs args, PlacementDecision decision, int left) {
+    private static ExtenderOutcome outcome(
+            PreemptionArgs args, PlacementDecision decision, int left) {
         if (left == 0 && !args.candidates().isEmpty()) {
-            return Outcome.REFUSED_ALL;
+            return ExtenderOutcome.REFUSED_ALL;
         }
-        return decision.applies() ? Outcome.OK : Outcome.NO_POLICY;
+        return decision.applies() ? ExtenderOutcome.OK : ExtenderOutcome.NO_POLICY;
     }
 
     /** What filter says about the candidates when all of them are offered together. */

@@ -7,8 +7,8 @@ import java.nio.charset.StandardCharsets;
  * Writes extender/v1 HostPriorityList: a bare array of {@code {"Host":"n","Score":5}}.
  *
  * <p>A node without an entry counts as 0, and what all scores have in common chooses no node. So an
- * answer about more nodes than {@link Answer#READABLE} has only what nodes are better than the
- * worst of them: nothing where all are equally good, as most nodes are for most members.
+ * answer about more nodes than {@link ExtenderAnswer#READABLE} has only what nodes are better than
+ * the worst of them: nothing where all are equally good, as most nodes are for most members.
  */
 final class PrioritizeAnswer {
     /** MaxExtenderPriority; kube-scheduler does not check the range. */
@@ -28,15 +28,15 @@ final class PrioritizeAnswer {
     private PrioritizeAnswer() {}
 
     /** No opinion on any node. */
-    static Answer none(Outcome outcome, ExtenderArgs args) {
+    static ExtenderAnswer none(ExtenderOutcome outcome, ExtenderArgs args) {
         byte[] body = {'[', ']'};
-        return Answer.json(outcome, body, args.pod().key(), args.nodes().count());
+        return ExtenderAnswer.json(outcome, body, args.pod().key(), args.nodes().count());
     }
 
     /** How good the nodes are; one that the view does not know gets 0. */
-    static Answer of(NodeTable table, ExtenderArgs args, PlacementDecision decision) {
+    static ExtenderAnswer of(NodeTable table, ExtenderArgs args, PlacementDecision decision) {
         if (!decision.applies()) {
-            return none(Outcome.NO_POLICY, args);
+            return none(ExtenderOutcome.NO_POLICY, args);
         }
         CandidateNodes nodes = args.nodes();
         byte[] scores = new byte[nodes.knownCount()];
@@ -47,10 +47,10 @@ final class PrioritizeAnswer {
             least = Math.min(least, scores[i]);
         }
         byte[] answer =
-                nodes.count() > Answer.READABLE
+                nodes.count() > ExtenderAnswer.READABLE
                         ? better(table, nodes, scores, least)
                         : all(table, nodes, scores);
-        return Answer.json(Outcome.OK, answer, args.pod().key(), nodes.count());
+        return ExtenderAnswer.json(ExtenderOutcome.OK, answer, args.pod().key(), nodes.count());
     }
 
     private static byte[] all(NodeTable table, CandidateNodes nodes, byte[] scores) {

@@ -32,4 +32,16 @@ public record Sampling(PodState pod, int dataNodes, int dataNodesOffered, int of
     public boolean missedAll() {
         return dataNodes > 0 && dataNodesOffered == 0 && mayHaveStoppedEarly();
     }
+
+    /** What the pod's event says where {@link #missedAll} holds. */
+    public String warning() {
+        return """
+        kube-scheduler offered %d of %d nodes and none of the %d with a current copy of the pod's \
+        data: it stops looking when enough nodes fit. Set percentageOfNodesToScore: 100 in its \
+        profile (holdfast scheduler-config prints it), or name the data nodes in the pod's \
+        nodeAffinity by matchFields metadata.name, one term per node. If it is set already, these \
+        nodes do not fit the pod.\
+        """
+                .formatted(offered, nodes, dataNodes);
+    }
 }

@@ -6,7 +6,7 @@ import java.util.List;
 
 /** The rules for losing pods to preemption. */
 @FunctionalInterface
-public interface VictimCheck {
+interface VictimCheck {
     /**
      * Whether the policies of the victims bear the loss of all of them together.
      *

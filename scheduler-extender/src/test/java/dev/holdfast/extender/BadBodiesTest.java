@@ -19,12 +19,12 @@ final class BadBodiesTest {
         Extender extender =
                 Fixture.extender(Fixture.view("n0"), new Decision(), FailurePolicy.Fail);
 
-        for (Answer answer :
-                new Answer[] {
+        for (ExtenderAnswer answer :
+                new ExtenderAnswer[] {
                     extender.filter(Fixture.bytes(body)), extender.prioritize(Fixture.bytes(body))
                 }) {
             assertThat(answer.status()).isEqualTo(400);
-            assertThat(answer.outcome()).isEqualTo(Outcome.BAD_REQUEST);
+            assertThat(answer.outcome()).isEqualTo(ExtenderOutcome.BAD_REQUEST);
             assertThat(answer.problem()).isEqualTo(kind);
             assertThat(Fixture.text(answer)).contains(text).hasSizeLessThan(400);
         }
@@ -42,7 +42,7 @@ final class BadBodiesTest {
                 break;
             }
         }
-        Answer answer =
+        ExtenderAnswer answer =
                 Fixture.extender(Fixture.view("n0"), new Decision(), FailurePolicy.Fail)
                         .filter(body);
 
@@ -223,7 +223,7 @@ final class BadBodiesTest {
     @ParameterizedTest(name = "preempt: {0}")
     @MethodSource("preemptions")
     void isAnsweredWith400ByPreemptToo(String name, String body, String kind) {
-        Answer answer =
+        ExtenderAnswer answer =
                 Fixture.extender(Fixture.view("n0"), new Decision(), FailurePolicy.Fail)
                         .preempt(Fixture.bytes(body));
 

@@ -47,9 +47,9 @@ final class CodecDifferentialTest {
         Extender extender =
                 new Extender(
                         () -> new ViewState.Ready(view),
-                        (_, pod) -> {
+                        (_, pod, _) -> {
                             seen.set(pod);
-                            return decision;
+                            return Optional.of(decision);
                         },
                         (_, _) -> true,
                         FailurePolicy.Fail);
@@ -58,7 +58,7 @@ final class CodecDifferentialTest {
             List<String> names = bodies.names();
             byte[] body = bodies.body(pod, names);
 
-            Answer answer = extender.filter(body);
+            ExtenderAnswer answer = extender.filter(body);
             assertThat(answer.status()).as(Fixture.text(answer)).isEqualTo(200);
             JsonNode tree = Fixture.MAPPER.readTree(body);
             assertThat(seen.get()).isEqualTo(oraclePod(tree.get("Pod")));
@@ -86,7 +86,7 @@ final class CodecDifferentialTest {
                 .properties()
                 .forEach(entry -> failed.put(entry.getKey(), entry.getValue().stringValue()));
         assertThat(names).isEqualTo(passed);
-        if (passed.size() + refused.size() <= Answer.READABLE || passed.isEmpty()) {
+        if (passed.size() + refused.size() <= ExtenderAnswer.READABLE || passed.isEmpty()) {
             assertThat(failed).isEqualTo(refused);
         } else {
             assertThat(refused).containsAllEntriesOf(failed);
@@ -106,7 +106,7 @@ final class CodecDifferentialTest {
         Map<String, Integer> scores = new HashMap<>();
         answer.forEach(entry ->
                 scores.put(entry.get("Host").stringValue(), entry.get("Score").intValue()));
-        if (expected.size() > Answer.READABLE) {
+        if (expected.size() > ExtenderAnswer.READABLE) {
             int least = Collections.min(expected.values());
             expected.replaceAll((_, score) -> score - least);
             expected.values().removeIf(better -> better == 0);

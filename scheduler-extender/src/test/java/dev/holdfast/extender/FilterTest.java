@@ -24,46 +24,48 @@ final class FilterTest {
     @Test
     void refusedNodesAreUnresolvableAndNeverMerelyFailed() {
         Decision decision = new Decision().refuse(1, ReasonCode.BETTER_ELSEWHERE);
-        Answer answer =
+        ExtenderAnswer answer =
                 Fixture.extender(VIEW, decision, FailurePolicy.Fail)
                         .filter(Fixture.args("n0", "n1", "n2"));
 
         assertThat(answer.status()).isEqualTo(200);
         assertThat(answer.body()).isEqualTo(Fixture.golden("filter-answer.json"));
-        assertThat(answer.outcome()).isEqualTo(Outcome.OK);
+        assertThat(answer.outcome()).isEqualTo(ExtenderOutcome.OK);
         assertThat(answer.refused()).containsEntry("HF1007", 1);
         assertThat(answer.pod()).isEqualTo("db/db-0");
     }
 
     @Test
     void anEmptyListIsAnsweredWithAnEmptyList() {
-        Answer answer =
+        ExtenderAnswer answer =
                 Fixture.extender(VIEW, new Decision(), FailurePolicy.Fail).filter(Fixture.args());
 
         assertThat(Fixture.tree(answer).get("NodeNames").isArray()).isTrue();
         assertThat(Fixture.tree(answer).get("NodeNames")).isEmpty();
-        assertThat(answer.outcome()).isEqualTo(Outcome.OK);
+        assertThat(answer.outcome()).isEqualTo(ExtenderOutcome.OK);
     }
 
     @Test
     void nodeNamesIsAnEmptyArrayWhenAllAreRefused() {
         Decision decision =
                 new Decision().refuse(0, ReasonCode.SPREAD).refuse(1, ReasonCode.SPREAD);
-        Answer answer =
+        ExtenderAnswer answer =
                 Fixture.extender(VIEW, decision, FailurePolicy.Fail)
                         .filter(Fixture.args("n0", "n1"));
 
         assertThat(Fixture.tree(answer).get("NodeNames").isArray()).isTrue();
         assertThat(Fixture.tree(answer).get("NodeNames")).isEmpty();
-        assertThat(answer.outcome()).isEqualTo(Outcome.REFUSED_ALL);
+        assertThat(answer.outcome()).isEqualTo(ExtenderOutcome.REFUSED_ALL);
     }
 
     @Test
     void aNodeThatTheViewDoesNotKnowIsRefusedByStrictAndPassesLenient() {
         byte[] body = Fixture.args("n0", "new-node");
 
-        Answer strict = Fixture.extender(VIEW, new Decision(), FailurePolicy.Fail).filter(body);
-        Answer lenient = Fixture.extender(VIEW, new Decision(), FailurePolicy.Ignore).filter(body);
+        ExtenderAnswer strict =
+                Fixture.extender(VIEW, new Decision(), FailurePolicy.Fail).filter(body);
+        ExtenderAnswer lenient =
+                Fixture.extender(VIEW, new Decision(), FailurePolicy.Ignore).filter(body);
 
         assertThat(
                         Fixture.tree(strict)
@@ -80,17 +82,17 @@ final class FilterTest {
                 Fixture.bytes(
                         "{\"NodeNames\": [ \"n2\",\"unknown\",\n\"n0\"], \"Pod\":"
                                 + "{\"metadata\":{\"name\":\"web\",\"namespace\":\"x\"}}}");
-        Answer answer =
+        ExtenderAnswer answer =
                 Fixture.extender(VIEW, new Decision().noPolicy(), FailurePolicy.Fail).filter(body);
 
         assertThat(Fixture.text(answer)).contains("[ \"n2\",\"unknown\",\n\"n0\"]");
-        assertThat(answer.outcome()).isEqualTo(Outcome.NO_POLICY);
+        assertThat(answer.outcome()).isEqualTo(ExtenderOutcome.NO_POLICY);
     }
 
     @Test
     void warnRefusesNothing() {
         Decision decision = new Decision().refuse(0, ReasonCode.SPREAD).warnOnly();
-        Answer answer =
+        ExtenderAnswer answer =
                 Fixture.extender(VIEW, decision, FailurePolicy.Fail)
                         .filter(Fixture.args("n0", "n1"));
 
@@ -128,7 +130,7 @@ final class FilterTest {
         String[] names = Fixture.names(150);
         Extender extender = Fixture.extender(Fixture.view(names), decision, FailurePolicy.Fail);
 
-        Answer answer = extender.filter(Fixture.args(names));
+        ExtenderAnswer answer = extender.filter(Fixture.args(names));
 
         assertThat(names(answer)).containsExactly("n0");
         assertThat(Fixture.tree(answer).get("FailedAndUnresolvableNodes"))
@@ -145,7 +147,7 @@ final class FilterTest {
         String[] names = Fixture.names(150);
         Extender extender = Fixture.extender(VIEW, new Decision(), FailurePolicy.Fail);
 
-        Answer answer = extender.filter(Fixture.args(names));
+        ExtenderAnswer answer = extender.filter(Fixture.args(names));
 
         assertThat(names(answer)).containsExactly("n0", "n1", "n2");
         assertThat(Fixture.tree(answer).get("FailedAndUnresolvableNodes"))
@@ -165,7 +167,7 @@ final class FilterTest {
         }
         Extender extender = Fixture.extender(Fixture.view(names), decision, FailurePolicy.Fail);
 
-        Answer answer = extender.filter(Fixture.args(names));
+        ExtenderAnswer answer = extender.filter(Fixture.args(names));
 
         assertThat(Fixture.tree(answer).get("FailedAndUnresolvableNodes")).hasSize(150);
     }
@@ -176,16 +178,17 @@ final class FilterTest {
                 Fixture.bytes(
                         "{\"Pod\":{\"metadata\":{\"name\":\"a\",\"namespace\":\"b\"}},"
                                 + "\"Nodes\":{\"items\":[]},\"NodeNames\":null}");
-        Answer answer = Fixture.extender(VIEW, new Decision(), FailurePolicy.Fail).filter(body);
+        ExtenderAnswer answer =
+                Fixture.extender(VIEW, new Decision(), FailurePolicy.Fail).filter(body);
 
         assertThat(answer.status()).isEqualTo(200);
         assertThat(error(answer)).startsWith("HF2003").contains("nodeCacheCapable: true");
-        assertThat(answer.outcome()).isEqualTo(Outcome.MISCONFIGURED);
+        assertThat(answer.outcome()).isEqualTo(ExtenderOutcome.MISCONFIGURED);
     }
 
     @Test
     void aCallTooLongToBeReadIsAnsweredWithWhatToConfigure() {
-        Answer answer = Extender.filterTooLong();
+        ExtenderAnswer answer = Extender.filterTooLong();
 
         assertThat(answer.status()).isEqualTo(200);
         assertThat(error(answer)).startsWith("HF2004").contains("nodeCacheCapable: true");
@@ -198,26 +201,26 @@ final class FilterTest {
             Extender extender =
                     new Extender(
                             () -> new ViewState.Incomplete("nodes are not listed"),
-                            (_, _) -> new Decision(),
+                            Fixture.always(new Decision()),
                             (_, _) -> true,
                             failurePolicy);
-            Answer answer = extender.filter(Fixture.args("n0"));
+            ExtenderAnswer answer = extender.filter(Fixture.args("n0"));
 
             assertThat(error(answer))
                     .isEqualTo("HF2001: view not yet complete: nodes are not listed");
             assertThat(names(answer)).isEmpty();
-            assertThat(answer.outcome()).isEqualTo(Outcome.NOT_READY);
+            assertThat(answer.outcome()).isEqualTo(ExtenderOutcome.NOT_READY);
         }
     }
 
     @Test
     void aStaleViewIsAnErrorForStrictAndRefusesNothingForLenient() {
-        Answer strict = stale(FailurePolicy.Fail).filter(Fixture.args("n0"));
-        Answer lenient = stale(FailurePolicy.Ignore).filter(Fixture.args("n0"));
+        ExtenderAnswer strict = stale(FailurePolicy.Fail).filter(Fixture.args("n0"));
+        ExtenderAnswer lenient = stale(FailurePolicy.Ignore).filter(Fixture.args("n0"));
 
         assertThat(error(strict)).isEqualTo("HF2002: view is too old: \"pods\" watch is down");
         assertThat(names(lenient)).containsExactly("n0");
-        assertThat(lenient.outcome()).isEqualTo(Outcome.UNCHECKED);
+        assertThat(lenient.outcome()).isEqualTo(ExtenderOutcome.UNCHECKED);
     }
 
     @Test
@@ -234,7 +237,7 @@ final class FilterTest {
                         Optional.of(enforcing),
                         Optional.of(unreadable),
                         Optional.<ClusterView>empty())) {
-            Answer answer = knowing(known).filter(PendingPolicyTest.MEMBER);
+            ExtenderAnswer answer = knowing(known).filter(PendingPolicyTest.MEMBER);
             assertThat(names(answer)).isEmpty();
             assertThat(error(answer)).startsWith("HF2002");
         }
@@ -243,7 +246,7 @@ final class FilterTest {
     private static Extender knowing(Optional<ClusterView> policies) {
         return new Extender(
                 () -> new ViewState.Stale("nodes cannot be watched", policies),
-                (_, _) -> new Decision().refuse(0, ReasonCode.SPREAD),
+                Fixture.always(new Decision().refuse(0, ReasonCode.SPREAD)),
                 (_, _) -> true,
                 FailurePolicy.Fail);
     }
@@ -251,7 +254,7 @@ final class FilterTest {
     private static Extender stale(FailurePolicy failurePolicy) {
         return new Extender(
                 () -> new ViewState.Stale("\"pods\" watch is down", Optional.empty()),
-                (_, _) -> new Decision().refuse(0, ReasonCode.SPREAD),
+                Fixture.always(new Decision().refuse(0, ReasonCode.SPREAD)),
                 (_, _) -> true,
                 failurePolicy);
     }
@@ -262,7 +265,7 @@ final class FilterTest {
         Extender extender =
                 new Extender(
                         () -> new ViewState.Ready(view.get()),
-                        (_, _) -> new Decision(),
+                        Fixture.always(new Decision()),
                         (_, _) -> true,
                         FailurePolicy.Fail);
         byte[] body = Fixture.args("n0", "n1", "n2", "n3");
@@ -276,20 +279,20 @@ final class FilterTest {
         assertThat(names(extender.filter(body))).containsExactly("n0", "n1", "n2", "n3");
     }
 
-    private static Set<String> names(Answer answer) {
+    private static Set<String> names(ExtenderAnswer answer) {
         Set<String> names = new TreeSet<>();
         Fixture.tree(answer).get("NodeNames").forEach(name -> names.add(name.stringValue()));
         return names;
     }
 
-    private static Set<String> texts(Answer answer) {
+    private static Set<String> texts(ExtenderAnswer answer) {
         Set<String> texts = new HashSet<>();
         JsonNode failed = Fixture.tree(answer).get("FailedAndUnresolvableNodes");
         failed.forEach(text -> texts.add(text.stringValue()));
         return texts;
     }
 
-    private static String error(Answer answer) {
+    private static String error(ExtenderAnswer answer) {
         return Fixture.tree(answer).get("Error").stringValue();
     }
 }

@@ -42,7 +42,11 @@ final class Fixture {
     static Extender extender(
             ClusterView view, PlacementDecision decision, FailurePolicy failurePolicy) {
         return new Extender(
-                () -> new ViewState.Ready(view), (_, _) -> decision, (_, _) -> true, failurePolicy);
+                () -> new ViewState.Ready(view), always(decision), (_, _) -> true, failurePolicy);
+    }
+
+    static PlacementRules always(PlacementDecision decision) {
+        return (_, _, _) -> Optional.of(decision);
     }
 
     static byte[] args(String... names) {
@@ -63,11 +67,11 @@ final class Fixture {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    static String text(Answer answer) {
+    static String text(ExtenderAnswer answer) {
         return new String(answer.body(), StandardCharsets.UTF_8);
     }
 
-    static JsonNode tree(Answer answer) {
+    static JsonNode tree(ExtenderAnswer answer) {
         return MAPPER.readTree(answer.body());
     }
 

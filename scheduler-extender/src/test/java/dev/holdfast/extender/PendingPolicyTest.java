@@ -66,7 +66,7 @@ final class PendingPolicyTest {
         return Fixture.extender(view, new Decision().noPolicy(), failurePolicy);
     }
 
-    private static String error(Answer answer) {
+    private static String error(ExtenderAnswer answer) {
         return Fixture.tree(answer).get("Error").stringValue();
     }
 
@@ -74,12 +74,12 @@ final class PendingPolicyTest {
     void strictAnswersAnErrorForPodsOfAPolicyThatCannotBeFollowedYet() {
         ClusterView opening = VIEW.apply(pending(Optional.of(policy("Enforce"))));
         for (byte[] pod : List.of(MEMBER, INITIALIZER)) {
-            Answer answer = extender(opening, FailurePolicy.Fail).filter(pod);
+            ExtenderAnswer answer = extender(opening, FailurePolicy.Fail).filter(pod);
 
             assertThat(error(answer))
                     .isEqualTo("HF2005: a policy of the pod's namespace cannot be applied yet");
             assertThat(Fixture.tree(answer).get("NodeNames")).isEmpty();
-            assertThat(answer.outcome()).isEqualTo(Outcome.NOT_READY);
+            assertThat(answer.outcome()).isEqualTo(ExtenderOutcome.NOT_READY);
         }
     }
 
@@ -87,11 +87,11 @@ final class PendingPolicyTest {
     void lenientLetsThemPassUnchecked() {
         ClusterView opening = VIEW.apply(pending(Optional.of(policy("Enforce"))));
 
-        Answer answer = extender(opening, FailurePolicy.Ignore).filter(MEMBER);
+        ExtenderAnswer answer = extender(opening, FailurePolicy.Ignore).filter(MEMBER);
 
         assertThat(error(answer)).isEmpty();
         assertThat(Fixture.tree(answer).get("NodeNames")).hasSize(2);
-        assertThat(answer.outcome()).isEqualTo(Outcome.UNCHECKED);
+        assertThat(answer.outcome()).isEqualTo(ExtenderOutcome.UNCHECKED);
     }
 
     @Test
@@ -100,11 +100,11 @@ final class PendingPolicyTest {
         ClusterView warning = VIEW.apply(pending(Optional.of(policy("Warn"))));
 
         assertThat(extender(opening, FailurePolicy.Fail).filter(asked("db", "web")).outcome())
-                .isEqualTo(Outcome.NO_POLICY);
+                .isEqualTo(ExtenderOutcome.NO_POLICY);
         assertThat(extender(opening, FailurePolicy.Fail).filter(asked("other", "db")).outcome())
-                .isEqualTo(Outcome.NO_POLICY);
+                .isEqualTo(ExtenderOutcome.NO_POLICY);
         assertThat(extender(warning, FailurePolicy.Fail).filter(MEMBER).outcome())
-                .isEqualTo(Outcome.NO_POLICY);
+                .isEqualTo(ExtenderOutcome.NO_POLICY);
     }
 
     @Test
@@ -114,7 +114,7 @@ final class PendingPolicyTest {
         assertThat(error(extender(unreadable, FailurePolicy.Fail).filter(asked("db", "web"))))
                 .startsWith("HF2005: ");
         assertThat(extender(unreadable, FailurePolicy.Fail).filter(asked("other", "db")).outcome())
-                .isEqualTo(Outcome.NO_POLICY);
+                .isEqualTo(ExtenderOutcome.NO_POLICY);
     }
 
     @Test
@@ -122,7 +122,7 @@ final class PendingPolicyTest {
         ClusterView unreadable = VIEW.apply(pending(Optional.empty()));
         Extender extender = Fixture.extender(unreadable, new Decision(), FailurePolicy.Fail);
 
-        assertThat(extender.filter(MEMBER).outcome()).isEqualTo(Outcome.OK);
+        assertThat(extender.filter(MEMBER).outcome()).isEqualTo(ExtenderOutcome.OK);
         assertThat(Fixture.tree(extender.prioritize(MEMBER))).hasSize(2);
     }
 
@@ -135,7 +135,7 @@ final class PendingPolicyTest {
                         new Change.PolicyPut(policy("Enforce")),
                         new Change.PolicyGone("db", "db"))) {
             assertThat(extender(opening.apply(end), FailurePolicy.Fail).filter(MEMBER).outcome())
-                    .isEqualTo(Outcome.NO_POLICY);
+                    .isEqualTo(ExtenderOutcome.NO_POLICY);
         }
     }
 
@@ -143,10 +143,10 @@ final class PendingPolicyTest {
     void prioritizeHasNoOpinionWhateverTheStance() {
         ClusterView opening = VIEW.apply(pending(Optional.of(policy("Enforce"))));
         for (FailurePolicy failurePolicy : FailurePolicy.values()) {
-            Answer answer = extender(opening, failurePolicy).prioritize(MEMBER);
+            ExtenderAnswer answer = extender(opening, failurePolicy).prioritize(MEMBER);
 
             assertThat(Fixture.text(answer)).isEqualTo("[]");
-            assertThat(answer.outcome()).isEqualTo(Outcome.NOT_READY);
+            assertThat(answer.outcome()).isEqualTo(ExtenderOutcome.NOT_READY);
         }
     }
 
@@ -161,7 +161,7 @@ final class PendingPolicyTest {
                         """);
         ClusterView opening = VIEW.apply(pending(Optional.of(policy("Enforce"))));
         for (FailurePolicy failurePolicy : FailurePolicy.values()) {
-            Answer answer = extender(opening, failurePolicy).preempt(body);
+            ExtenderAnswer answer = extender(opening, failurePolicy).preempt(body);
 
             assertThat(answer.status()).isEqualTo(503);
             assertThat(Fixture.text(answer)).startsWith("HF2005: ");
@@ -188,7 +188,7 @@ final class PendingPolicyTest {
                 VIEW.apply(new Change.PodPut(victim))
                         .apply(pending(Optional.of(policy("Enforce"))));
 
-        Answer answer = extender(opening, FailurePolicy.Fail).preempt(body);
+        ExtenderAnswer answer = extender(opening, FailurePolicy.Fail).preempt(body);
 
         assertThat(Fixture.tree(answer).get("NodeNameToMetaVictims").propertyNames())
                 .containsExactly("n1");

@@ -22,7 +22,8 @@ final class PreemptTest {
     @Test
     void theRecordedRequestIsEchoedWhenNothingSpeaksAgainstIt() {
         byte[] body = Fixture.golden("preempt-request.json");
-        Answer answer = Fixture.extender(VIEW, new Decision(), FailurePolicy.Fail).preempt(body);
+        ExtenderAnswer answer =
+                Fixture.extender(VIEW, new Decision(), FailurePolicy.Fail).preempt(body);
 
         assertThat(victims(answer))
                 .isEqualTo(Fixture.MAPPER.readTree(body).get("NodeNameToMetaVictims"));
@@ -32,7 +33,7 @@ final class PreemptTest {
     @Test
     void nobodyDiesOnANodeThatFilterWouldRefuse() {
         Decision decision = new Decision().refuse(1, ReasonCode.VOLUME_ELSEWHERE);
-        Answer answer =
+        ExtenderAnswer answer =
                 Fixture.extender(VIEW, decision, FailurePolicy.Fail)
                         .preempt(Fixture.golden("preempt-request.json"));
 
@@ -43,7 +44,7 @@ final class PreemptTest {
     @Test
     void warnDropsNoNodeForThePendingPod() {
         Decision decision = new Decision().refuse(1, ReasonCode.VOLUME_ELSEWHERE).warnOnly();
-        Answer answer =
+        ExtenderAnswer answer =
                 Fixture.extender(VIEW, decision, FailurePolicy.Fail)
                         .preempt(Fixture.golden("preempt-request.json"));
 
@@ -55,8 +56,10 @@ final class PreemptTest {
         ClusterView view = Fixture.view("n0");
         byte[] body = Fixture.golden("preempt-request.json");
 
-        Answer strict = Fixture.extender(view, new Decision(), FailurePolicy.Fail).preempt(body);
-        Answer lenient = Fixture.extender(view, new Decision(), FailurePolicy.Ignore).preempt(body);
+        ExtenderAnswer strict =
+                Fixture.extender(view, new Decision(), FailurePolicy.Fail).preempt(body);
+        ExtenderAnswer lenient =
+                Fixture.extender(view, new Decision(), FailurePolicy.Ignore).preempt(body);
 
         assertThat(victims(strict).propertyNames()).containsExactly("n0");
         assertThat(victims(lenient)).hasSize(3);
@@ -71,7 +74,7 @@ final class PreemptTest {
                   "spec":{"containers":[]}}],"NumPDBViolations":2},"n1":{"Pods":null}},
                  "NodeNameToMetaVictims":null}
                 """;
-        Answer answer =
+        ExtenderAnswer answer =
                 Fixture.extender(VIEW, new Decision(), FailurePolicy.Fail)
                         .preempt(Fixture.bytes(body));
 
@@ -88,12 +91,12 @@ final class PreemptTest {
                         .refuse(0, ReasonCode.SPREAD)
                         .refuse(1, ReasonCode.SPREAD)
                         .refuse(2, ReasonCode.SPREAD);
-        Answer answer =
+        ExtenderAnswer answer =
                 Fixture.extender(VIEW, decision, FailurePolicy.Fail)
                         .preempt(Fixture.golden("preempt-request.json"));
 
         assertThat(Fixture.text(answer)).isEqualTo("{\"NodeNameToMetaVictims\":{}}");
-        assertThat(answer.outcome()).isEqualTo(Outcome.REFUSED_ALL);
+        assertThat(answer.outcome()).isEqualTo(ExtenderOutcome.REFUSED_ALL);
     }
 
     @Test
@@ -101,10 +104,10 @@ final class PreemptTest {
         Extender extender =
                 new Extender(
                         () -> new ViewState.Stale("old", Optional.empty()),
-                        (_, _) -> new Decision(),
+                        Fixture.always(new Decision()),
                         (_, _) -> true,
                         FailurePolicy.Ignore);
-        Answer answer = extender.preempt(Fixture.golden("preempt-request.json"));
+        ExtenderAnswer answer = extender.preempt(Fixture.golden("preempt-request.json"));
 
         assertThat(answer.status()).isEqualTo(503);
         assertThat(Fixture.text(answer)).contains("HF2002");
@@ -121,14 +124,14 @@ final class PreemptTest {
         Extender extender =
                 new Extender(
                         () -> new ViewState.Ready(view),
-                        (_, _) -> new Decision().noPolicy(),
+                        Fixture.always(new Decision().noPolicy()),
                         (_, _) -> asked.incrementAndGet() > 0,
                         FailurePolicy.Fail);
         String nodes =
                 IntStream.range(0, 1500)
                         .mapToObj("\"n%d\":{\"Pods\":[{\"UID\":\"u\"}]}"::formatted)
                         .collect(Collectors.joining(","));
-        Answer answer =
+        ExtenderAnswer answer =
                 extender.preempt(
                         Fixture.bytes(
                                 "{\"Pod\":{\"metadata\":{\"name\":\"a\",\"namespace\":\"b\"}},\"NodeNameToMetaVictims\":{"
@@ -139,7 +142,7 @@ final class PreemptTest {
         assertThat(answer.refused()).containsExactly(Map.entry("HF1020", 500));
     }
 
-    private static JsonNode victims(Answer answer) {
+    private static JsonNode victims(ExtenderAnswer answer) {
         return Fixture.tree(answer).get("NodeNameToMetaVictims");
     }
 }

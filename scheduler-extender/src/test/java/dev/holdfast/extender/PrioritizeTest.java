@@ -13,7 +13,7 @@ final class PrioritizeTest {
     @Test
     void everyNameGetsItsScoreAndAnUnknownOneNothing() {
         Decision decision = new Decision().score(0, 10).score(2, 3);
-        Answer answer =
+        ExtenderAnswer answer =
                 Fixture.extender(VIEW, decision, FailurePolicy.Fail)
                         .prioritize(Fixture.args("n0", "n2", "other"));
 
@@ -52,7 +52,7 @@ final class PrioritizeTest {
         String[] names = Fixture.names(150);
         Decision decision = new Decision().score(0, 5).score(1, 5).score(2, 5);
 
-        Answer answer =
+        ExtenderAnswer answer =
                 Fixture.extender(VIEW, decision, FailurePolicy.Fail)
                         .prioritize(Fixture.args(names));
 
@@ -63,7 +63,7 @@ final class PrioritizeTest {
     @Test
     void scoresBeyondTheProtocolsRangeAreCut() {
         Decision decision = new Decision().score(0, 11).score(1, -1);
-        Answer answer =
+        ExtenderAnswer answer =
                 Fixture.extender(VIEW, decision, FailurePolicy.Fail)
                         .prioritize(Fixture.args("n0", "n1"));
 
@@ -73,7 +73,7 @@ final class PrioritizeTest {
     @Test
     void warnScoresLikeEnforce() {
         Decision decision = new Decision().score(0, 7).warnOnly();
-        Answer answer =
+        ExtenderAnswer answer =
                 Fixture.extender(VIEW, decision, FailurePolicy.Fail).prioritize(Fixture.args("n0"));
 
         assertThat(Fixture.text(answer)).isEqualTo("[{\"Host\":\"n0\",\"Score\":7}]");
@@ -81,19 +81,19 @@ final class PrioritizeTest {
 
     @Test
     void thereIsNoOpinionOnPodsWithoutPolicyNorBeforeTheViewIsComplete() {
-        Answer uninvolved =
+        ExtenderAnswer uninvolved =
                 Fixture.extender(VIEW, new Decision().noPolicy(), FailurePolicy.Fail)
                         .prioritize(Fixture.args("n0"));
-        Answer early =
+        ExtenderAnswer early =
                 new Extender(
                                 () -> new ViewState.Incomplete("x"),
-                                (_, _) -> new Decision(),
+                                Fixture.always(new Decision()),
                                 (_, _) -> true,
                                 FailurePolicy.Fail)
                         .prioritize(Fixture.args("n0"));
 
         assertThat(Fixture.text(uninvolved)).isEqualTo("[]");
         assertThat(Fixture.text(early)).isEqualTo("[]");
-        assertThat(early.outcome()).isEqualTo(Outcome.NOT_READY);
+        assertThat(early.outcome()).isEqualTo(ExtenderOutcome.NOT_READY);
     }
 }

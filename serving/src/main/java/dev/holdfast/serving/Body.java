@@ -1,8 +1,6 @@
 package dev.holdfast.serving;
 
-import io.netty.buffer.ByteBuf;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.internal.buffer.BufferInternal;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -46,7 +44,7 @@ final class Body {
             return false;
         }
         if (length == 0 && chunk.length() == announced) {
-            last = arrayOf(chunk);
+            last = VertxInternals.arrayOf(chunk);
             inLast = last.length;
             length = inLast;
             held = inLast;
@@ -64,14 +62,6 @@ final class Body {
             length += now;
         }
         return true;
-    }
-
-    /** Without a copy where Vert.x made an array for this chunk, as it does for what it reads. */
-    private static byte[] arrayOf(Buffer chunk) {
-        ByteBuf bytes = ((BufferInternal) chunk).getByteBuf();
-        return bytes.hasArray() && bytes.array().length == chunk.length()
-                ? bytes.array()
-                : chunk.getBytes();
     }
 
     private void startPiece(int more) {

@@ -1,6 +1,5 @@
 package dev.holdfast.serving;
 
-import io.netty.buffer.Unpooled;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
@@ -10,9 +9,9 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.http.HttpVersion;
-import io.vertx.core.internal.buffer.BufferInternal;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -109,7 +108,7 @@ final class Call {
         });
         request.endHandler(_ -> {
             bodyComplete = true;
-            goOn();
+            resumeReading();
             if (!answered) {
                 stopTimer();
                 byte[] whole = coming.toArray();
@@ -124,21 +123,11 @@ final class Call {
         String query = Objects.requireNonNullElse(request.query(), "");
         MultiMap headers = request.headers();
         Duration deadline = deadline(query);
+        Function<Duration, Request> asked =
+                left -> new Request(whole, caller, query, headers, left, gone.future());
         Future<Reply> reply =
-                started(
-                        endpoint,
-                        () ->
-                                evaluate(
-                                        endpoint,
-                                        deadline,
-                                        left ->
-                                                new Request(
-                                                        whole,
-                                                        caller,
-                                                        query,
-                                                        headers,
-                                                        left,
-                                                        gone.future())));
+                quickAttempt(endpoint, whole, deadline)
+                        .orElseGet(() -> start(endpoint, deadline, asked));
         if (reply.isComplete()) {
             answer(endpoint, reply);
             return;
@@ -148,14 +137,29 @@ final class Call {
         reply.onComplete(_ -> loop.runOnContext(_ -> answer(endpoint, reply)));
     }
 
-    private Future<Reply> started(Endpoint endpoint, Supplier<Future<Reply>> evaluate) {
-        if (endpoint.runs() == Endpoint.Runs.ON_EVENT_LOOP) {
-            Future<Reply> reply = evaluate.get();
-            if (!(reply.cause() instanceof Endpoint.TakesLong)) {
-                return reply;
-            }
+    /** Empty if the endpoint makes none, or needs more time than an event loop has. */
+    private Optional<Future<Reply>> quickAttempt(
+            Endpoint endpoint, byte[] whole, Duration deadline) {
+        if (endpoint.quickAttempt().isEmpty()) {
+            return Optional.empty();
         }
-        return capacity.longCalls().run(this, evaluate);
+        if (timeLeft(deadline).isNegative()) {
+            return Optional.of(tooLate(deadline));
+        }
+        try {
+            return endpoint.quickAttempt().get().apply(whole).map(Future::succeededFuture);
+        } catch (RuntimeException | Error e) {
+            return Optional.of(Future.failedFuture(e));
+        }
+    }
+
+    private Future<Reply> start(
+            Endpoint endpoint, Duration deadline, Function<Duration, Request> asked) {
+        return switch (endpoint.runs()) {
+            case ON_EVENT_LOOP -> evaluate(endpoint, deadline, asked);
+            case ON_VIRTUAL_THREAD ->
+                    capacity.longCalls().run(this, () -> evaluate(endpoint, deadline, asked));
+        };
     }
 
     /** The API server says how long it waits for a hook. That may be longer than the limit. */
@@ -182,13 +186,13 @@ final class Call {
             if (request.version() == HttpVersion.HTTP_2) {
                 request.pause();
             } else {
-                Intake.stop(request.connection());
+                VertxInternals.stopReading(request.connection());
             }
-            held = vertx.setTimer(wait, _ -> goOn());
+            held = vertx.setTimer(wait, _ -> resumeReading());
         }
     }
 
-    private void goOn() {
+    private void resumeReading() {
         if (held == NONE) {
             return;
         }
@@ -197,7 +201,7 @@ final class Call {
         if (request.version() == HttpVersion.HTTP_2) {
             request.resume();
         } else {
-            Intake.goOn(request.connection());
+            VertxInternals.resumeReading(request.connection());
         }
     }
 
@@ -215,22 +219,24 @@ final class Call {
 
     private Future<Reply> evaluate(
             Endpoint endpoint, Duration deadline, Function<Duration, Request> whole) {
-        Duration left = deadline.minusNanos(System.nanoTime() - begun);
+        Duration left = timeLeft(deadline);
         if (left.isNegative()) {
-            return Future.succeededFuture(
-                    Reply.text(
-                            503,
-                            "holdfast: the request waited longer than "
-                                    + deadline.toMillis()
-                                    + " ms",
-                            "deadline",
-                            ""));
+            return tooLate(deadline);
         }
         try {
             return endpoint.function().apply(whole.apply(left));
         } catch (RuntimeException | Error e) {
             return Future.failedFuture(e);
         }
+    }
+
+    private Duration timeLeft(Duration deadline) {
+        return deadline.minusNanos(System.nanoTime() - begun);
+    }
+
+    private static Future<Reply> tooLate(Duration deadline) {
+        String text = "holdfast: the request waited longer than " + deadline.toMillis() + " ms";
+        return Future.succeededFuture(Reply.text(503, text, "deadline", ""));
     }
 
     private void answer(Endpoint endpoint, Future<Reply> reply) {
@@ -271,7 +277,7 @@ final class Call {
         } else {
             request.response().putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE);
             answer(reply);
-            Intake.stop(request.connection());
+            VertxInternals.stopReading(request.connection());
             vertx.setTimer(LINGER_MILLIS, _ -> request.connection().close());
         }
     }
@@ -315,8 +321,7 @@ final class Call {
         if (capacity.draining().getAsBoolean() && request.version() != HttpVersion.HTTP_2) {
             response.putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE);
         }
-        Future<Void> written =
-                response.end(BufferInternal.buffer(Unpooled.wrappedBuffer(reply.body())));
+        Future<Void> written = response.end(VertxInternals.wrap(reply.body()));
         if (!written.isComplete()) {
             turned = System.nanoTime();
             moved = 0;
@@ -338,7 +343,7 @@ final class Call {
     private void finish() {
         answered = true;
         stopTimer();
-        goOn();
+        resumeReading();
         if (body != null) {
             body.drop();
         }

@@ -109,7 +109,7 @@ public final class CallListener {
         long end = System.nanoTime() + Math.min(limit.toNanos(), LAST_CALLS.toNanos());
         vertx.runOnContext(_ -> {
             if (first != null) {
-                Intake.end(first);
+                VertxInternals.acceptWaitingAndClose(first);
             }
             vertx.setPeriodic(
                     LOOK_MILLIS,
@@ -131,7 +131,7 @@ public final class CallListener {
             var _ = connection.close();
             return;
         }
-        Intake.inTurns(connection);
+        VertxInternals.readInTurns(connection);
         long timer =
                 vertx.setTimer(
                         limits.firstRequest().toMillis(),

@@ -17,6 +17,8 @@ import java.util.function.Supplier;
  * @param function may complete its reply later, on any thread; a failed one is answered with 500
  * @param tooLarge what it answers to a body above the listener's limit, of which it sees nothing;
  *     413 without it
+ * @param quickAttempt is called first, on the event loop, with the body. Where it gives no reply it
+ *     must have changed nothing, and {@code function} is called.
  */
 public record Endpoint(
         String service,
@@ -25,13 +27,13 @@ public record Endpoint(
         String path,
         Runs runs,
         Function<Request, Future<Reply>> function,
-        Optional<Supplier<Reply>> tooLarge) {
+        Optional<Supplier<Reply>> tooLarge,
+        Optional<Function<byte[], Optional<Reply>>> quickAttempt) {
     /** Which threads call an endpoint's function. */
     public enum Runs {
         /**
          * The listener's event loop: all its other requests wait meanwhile, so the function must
-         * not block, and takes some milliseconds at most. If it throws {@link TakesLong}, it is
-         * called again on a virtual thread.
+         * not block, and takes some milliseconds at most.
          */
         ON_EVENT_LOOP,
 
@@ -43,17 +45,16 @@ public record Endpoint(
         ON_VIRTUAL_THREAD
     }
 
-    /**
-     * Thrown by a function that has changed nothing yet, and needs more time than an event loop
-     * has.
-     */
-    public static final class TakesLong extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-
-        /** Without a stack trace: it is no mistake. */
-        public TakesLong() {
-            super("the call takes too long for an event loop", null, false, false);
-        }
+    /** Without a quick attempt. */
+    public Endpoint(
+            String service,
+            String name,
+            HttpMethod method,
+            String path,
+            Runs runs,
+            Function<Request, Future<Reply>> function,
+            Optional<Supplier<Reply>> tooLarge) {
+        this(service, name, method, path, runs, function, tooLarge, Optional.empty());
     }
 
     /** Called by POST. */
@@ -76,5 +77,11 @@ public record Endpoint(
                 Runs.ON_EVENT_LOOP,
                 request -> Future.succeededFuture(function.apply(request.body())),
                 Optional.empty());
+    }
+
+    /** The same with a {@link #quickAttempt}. */
+    public Endpoint withQuickAttempt(Function<byte[], Optional<Reply>> attempt) {
+        return new Endpoint(
+                service, name, method, path, runs, function, tooLarge, Optional.of(attempt));
     }
 }

@@ -131,7 +131,7 @@ public final class Shell implements AutoCloseable {
      * @param rehearsal gets the port
      * @throws OpenFailed when no port can be had
      */
-    public void rehearse(List<Endpoint> endpoints, IntConsumer rehearsal) throws OpenFailed {
+    void rehearse(List<Endpoint> endpoints, IntConsumer rehearsal) throws OpenFailed {
         ListenAt anywhere = new ListenAt("127.0.0.1", 0, Optional.empty());
         Vertx own = eventLoop();
         try {

@@ -2,9 +2,7 @@ package dev.holdfast.serving;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.netty.buffer.Unpooled;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.internal.buffer.BufferInternal;
 import java.util.Arrays;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -63,7 +61,7 @@ final class BodyTest {
     @Test
     void aBodyThatComesAtOnceIsNotCopied() {
         byte[] expected = bytes(new Random(1), 60_000);
-        Buffer chunk = BufferInternal.buffer(Unpooled.wrappedBuffer(expected));
+        Buffer chunk = VertxInternals.wrap(expected);
         Body body = new Body(pieces, LIMIT, expected.length);
         assertThat(body.append(chunk)).isTrue();
 

@@ -7,6 +7,7 @@ import dev.holdfast.serving.Endpoint.Runs;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -50,7 +51,8 @@ final class LongCallsIT {
                                         "/echo",
                                         body -> Reply.json(body, "ok")),
                                 endpoint("/blocking", Runs.ON_VIRTUAL_THREAD, _ -> blocked()),
-                                endpoint("/long", Runs.ON_EVENT_LOOP, _ -> blockedElsewhere()),
+                                endpoint("/long", Runs.ON_VIRTUAL_THREAD, _ -> blocked())
+                                        .withQuickAttempt(LongCallsIT::quickIfAsked),
                                 endpoint(
                                         "/queued",
                                         Runs.ON_VIRTUAL_THREAD,
@@ -82,11 +84,12 @@ final class LongCallsIT {
         return Future.succeededFuture(later().toCompletionStage().toCompletableFuture().join());
     }
 
-    private Future<Reply> blockedElsewhere() {
-        if (!Thread.currentThread().isVirtual()) {
-            throw new Endpoint.TakesLong();
-        }
-        return blocked();
+    private static Optional<Reply> quickIfAsked(byte[] body) {
+        return switch (new String(body, StandardCharsets.UTF_8)) {
+            case "quick" -> Optional.of(Reply.text(200, "at once", "ok", ""));
+            case "bug" -> throw new IllegalStateException("made up by a test");
+            default -> Optional.empty();
+        };
     }
 
     private Promise<Reply> next() throws InterruptedException {
@@ -126,6 +129,20 @@ final class LongCallsIT {
             reply.complete(Reply.text(200, "done", "ok", ""));
             assertThat(wire.answer()).startsWith("HTTP/1.1 200").endsWith("done\n");
             assertThat(wire.say(Wire.post("/echo", "x")).answer()).startsWith("HTTP/1.1 200");
+        }
+    }
+
+    @Test
+    void aQuickAttemptAnswersWhileAllThreadsAreBusy() throws Exception {
+        try (Wire running = ask("/long");
+                Wire wire = new Wire(port)) {
+            Promise<Reply> reply = next();
+
+            assertThat(wire.say(Wire.post("/long", "quick")).answer()).endsWith("at once\n");
+            assertThat(wire.say(Wire.post("/long", "bug")).answer()).startsWith("HTTP/1.1 500");
+
+            reply.complete(Reply.text(200, "done", "ok", ""));
+            assertThat(running.answer()).endsWith("done\n");
         }
     }
 

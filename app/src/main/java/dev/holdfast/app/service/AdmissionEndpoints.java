@@ -11,6 +11,7 @@ import dev.holdfast.serving.Endpoint;
 import dev.holdfast.serving.Endpoint.Runs;
 import dev.holdfast.serving.Reply;
 import dev.holdfast.serving.Request;
+import dev.holdfast.serving.WarmUp;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.Schedulers;
@@ -81,15 +82,16 @@ final class AdmissionEndpoints {
      * Those that are asked about new pods, policies and evictions, for the requests that the
      * process makes to itself. These write nothing: evictions are dry runs.
      */
-    static List<WarmUp.Rehearsal> rehearsing(
+    static List<WarmUp.Rehearsal> rehearsals(
+            ClusterView view,
             Supplier<ViewState> views,
             Supplier<Schedulers> scheduler,
             Optional<Guarding> guarding) {
-        Map<String, Function<ClusterView, List<byte[]>>> bodies =
+        Map<String, List<byte[]>> bodies =
                 Map.of(
-                        "pods", WarmUpBodies::pods,
-                        "policies", WarmUpBodies::policies,
-                        "evictions", WarmUpBodies::evictions);
+                        "pods", WarmUpBodies.pods(view),
+                        "policies", WarmUpBodies.policies(view),
+                        "evictions", WarmUpBodies.evictions(view));
         return new AdmissionEndpoints(false)
                 .all(views, scheduler, guarding).stream()
                         .filter(endpoint -> bodies.containsKey(endpoint.name()))
@@ -97,7 +99,7 @@ final class AdmissionEndpoints {
                                 new WarmUp.Rehearsal(
                                         endpoint,
                                         SHARE,
-                                        bodies.getOrDefault(endpoint.name(), _ -> List.of())))
+                                        bodies.getOrDefault(endpoint.name(), List.of())))
                         .toList();
     }
 

@@ -1,21 +1,19 @@
 package dev.holdfast.app.service;
 
-import dev.holdfast.extender.Answer;
+import dev.holdfast.extender.Effort;
 import dev.holdfast.extender.Extender;
-import dev.holdfast.extender.Outcome;
+import dev.holdfast.extender.ExtenderAnswer;
+import dev.holdfast.extender.ExtenderOutcome;
 import dev.holdfast.extender.Sampling;
-import dev.holdfast.placement.Placement;
-import dev.holdfast.placement.PlacementDecision;
 import dev.holdfast.serving.Endpoint;
 import dev.holdfast.serving.Endpoint.Runs;
 import dev.holdfast.serving.Reply;
+import dev.holdfast.serving.WarmUp;
 import dev.holdfast.view.ClusterView;
-import dev.holdfast.view.PodState;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Future;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,15 +26,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/** The extender's verbs as endpoints, counted and logged. */
+/**
+ * The extender's verbs as endpoints, counted and logged. Filter and prioritize are tried on the
+ * event loop with {@link Effort#QUICK}. A call that needs more starts again on a virtual thread.
+ */
 final class ExtenderEndpoints {
     private static final Logger LOG = LoggerFactory.getLogger(ExtenderEndpoints.class);
-    private static final String SERVICE = "extender";
+    static final String SERVICE = "extender";
 
     private final Consumer<Sampling> sampling;
     private final MeterRegistry registry;
     private final Set<String> misconfigured = ConcurrentHashMap.newKeySet();
     private final Map<String, Counter> refused = new ConcurrentHashMap<>();
+
+    /** Filter or prioritize. */
+    private interface Verb {
+        Optional<ExtenderAnswer> answer(byte[] body, Effort effort);
+    }
 
     private ExtenderEndpoints(Consumer<Sampling> sampling, MeterRegistry registry) {
         this.sampling = sampling;
@@ -53,63 +59,66 @@ final class ExtenderEndpoints {
             Extender extender, Consumer<Sampling> sampling, MeterRegistry registry) {
         ExtenderEndpoints endpoints = new ExtenderEndpoints(sampling, registry);
         return List.of(
-                endpoints.observed(
-                        "filter",
-                        Runs.ON_EVENT_LOOP,
-                        extender::filter,
-                        Optional.of(Extender::filterTooLong)),
-                endpoints.observed(
-                        "prioritize", Runs.ON_EVENT_LOOP, extender::prioritize, Optional.empty()),
-                endpoints.observed(
-                        "preempt", Runs.ON_VIRTUAL_THREAD, extender::preempt, Optional.empty()));
-    }
-
-    /**
-     * Where a pod may run now.
-     *
-     * @throws Endpoint.TakesLong on an event loop, if that takes more than some milliseconds
-     */
-    static PlacementDecision decide(ClusterView view, PodState pod) {
-        return Thread.currentThread().isVirtual()
-                ? Placement.decide(view, pod, Instant.now())
-                : Placement.ifQuick(view, pod, Instant.now()).orElseThrow(Endpoint.TakesLong::new);
+                endpoints
+                        .onVirtualThread(
+                                "filter", extender::filter, Optional.of(Extender::filterTooLong))
+                        .withQuickAttempt(endpoints.quickly("filter", extender::filter)),
+                endpoints
+                        .onVirtualThread("prioritize", extender::prioritize, Optional.empty())
+                        .withQuickAttempt(endpoints.quickly("prioritize", extender::prioritize)),
+                endpoints.onVirtualThread("preempt", extender::preempt, Optional.empty()));
     }
 
     /** The same without counting and logging, for the requests that the process makes to itself. */
-    static List<WarmUp.Rehearsal> rehearsing(Extender extender) {
+    static List<WarmUp.Rehearsal> rehearsals(Extender extender, ClusterView view) {
+        List<byte[]> bodies = WarmUpBodies.calls(view);
         return List.of(
-                rehearsal("filter", body -> reply(extender.filter(body))),
-                rehearsal("prioritize", body -> reply(extender.prioritize(body))));
+                rehearsal("filter", extender::filter, bodies),
+                rehearsal("prioritize", extender::prioritize, bodies));
     }
 
-    private Endpoint observed(
-            String verb,
-            Runs runs,
-            Function<byte[], Answer> function,
-            Optional<Supplier<Answer>> tooLarge) {
+    /** Nearly every call is answered so, on the event loop. */
+    private Function<byte[], Optional<Reply>> quickly(String name, Verb verb) {
+        return body -> verb.answer(body, Effort.QUICK).map(answer -> observe(name, answer));
+    }
+
+    private Endpoint onVirtualThread(
+            String name,
+            Function<byte[], ExtenderAnswer> verb,
+            Optional<Supplier<ExtenderAnswer>> tooLarge) {
+        return endpoint(
+                name,
+                body -> observe(name, verb.apply(body)),
+                tooLarge.map(answer -> () -> observe(name, answer.get())));
+    }
+
+    private static WarmUp.Rehearsal rehearsal(String name, Verb verb, List<byte[]> bodies) {
+        Endpoint endpoint =
+                endpoint(
+                                name,
+                                body -> reply(verb.answer(body, Effort.FULL).orElseThrow()),
+                                Optional.empty())
+                        .withQuickAttempt(body ->
+                                verb.answer(body, Effort.QUICK).map(ExtenderEndpoints::reply));
+        return new WarmUp.Rehearsal(endpoint, 2, bodies);
+    }
+
+    private static Endpoint endpoint(
+            String name, Function<byte[], Reply> function, Optional<Supplier<Reply>> tooLarge) {
         return new Endpoint(
                 SERVICE,
-                verb,
-                path(verb),
-                runs,
-                request -> Future.succeededFuture(observe(verb, function.apply(request.body()))),
-                tooLarge.map(answer -> () -> observe(verb, answer.get())));
+                name,
+                "/extender/" + name,
+                Runs.ON_VIRTUAL_THREAD,
+                request -> Future.succeededFuture(function.apply(request.body())),
+                tooLarge);
     }
 
-    private Reply observe(String verb, Answer answer) {
+    private Reply observe(String verb, ExtenderAnswer answer) {
         answer.refused().forEach((code, nodes) -> counter(code).increment(nodes));
         answer.sampling().ifPresent(sampling);
         log(verb, answer);
         return reply(answer);
-    }
-
-    private static WarmUp.Rehearsal rehearsal(String verb, Function<byte[], Reply> function) {
-        return new WarmUp.Rehearsal(
-                new Endpoint(SERVICE, verb, path(verb), function), 2, WarmUpBodies::calls);
-    }
-
-    private static String path(String verb) {
-        return "/extender/" + verb;
     }
 
     private Counter counter(String code) {
@@ -122,9 +131,10 @@ final class ExtenderEndpoints {
                                 .register(registry));
     }
 
-    private void log(String verb, Answer answer) {
+    private void log(String verb, ExtenderAnswer answer) {
         // kube-scheduler tries again and again.
-        if (answer.outcome() == Outcome.MISCONFIGURED && misconfigured.add(answer.problem())) {
+        if (answer.outcome() == ExtenderOutcome.MISCONFIGURED
+                && misconfigured.add(answer.problem())) {
             LOG.atWarn()
                     .addKeyValue("verb", verb)
                     .addKeyValue("answer", new String(answer.body(), StandardCharsets.UTF_8))
@@ -146,14 +156,14 @@ final class ExtenderEndpoints {
         }
     }
 
-    private static Level level(Outcome outcome) {
+    private static Level level(ExtenderOutcome outcome) {
         return switch (outcome) {
             case REFUSED_ALL -> Level.INFO;
             case OK, NO_POLICY, UNCHECKED, NOT_READY, MISCONFIGURED, BAD_REQUEST -> Level.DEBUG;
         };
     }
 
-    private static Reply reply(Answer answer) {
+    private static Reply reply(ExtenderAnswer answer) {
         String type = answer.status() == 200 ? "application/json" : "text/plain; charset=utf-8";
         return new Reply(
                 answer.status(), type, answer.body(), answer.outcome().label(), answer.problem());

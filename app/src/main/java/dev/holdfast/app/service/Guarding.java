@@ -44,7 +44,8 @@ final class Guarding implements AutoCloseable {
     private final WorkloadHooks workloads;
 
     /** Begins to watch the ledgers. The client stays the caller's. */
-    Guarding(ClusterSource source, KubernetesClient client, Configuration configuration) {
+    Guarding(LiveSource source, Configuration configuration) {
+        KubernetesClient client = source.apiServer();
         Supplier<ViewState> states = source::state;
         KubernetesClient impatient = ClusterClient.impatient(client);
         Ledgers ledgers = new Ledgers(impatient);
@@ -61,7 +62,7 @@ final class Guarding implements AutoCloseable {
                         InstantSource.system(),
                         Thread::startVirtualThread);
         this.views = states;
-        this.watch = new LedgerWatch(client, ledgers, source::restores, let::written);
+        this.watch = new LedgerWatch(client, ledgers, source.cluster()::restores, let::written);
         this.restarts = RefusedRestarts.start(states, client, guard);
         this.events = new RefusalEvents(states, impatient, Instance.NAME, Clock.systemUTC());
         Consumer<Refusal> refusals = restarts::note;

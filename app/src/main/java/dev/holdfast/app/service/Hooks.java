@@ -4,8 +4,12 @@ import dev.holdfast.app.config.Configuration;
 import dev.holdfast.cluster.storage.Profiles;
 import dev.holdfast.cluster.storage.StorageProfile;
 import dev.holdfast.controller.LeaderTask;
+import dev.holdfast.controller.certificate.OwnCertificates;
+import dev.holdfast.controller.metrics.ControllerMetrics;
 import dev.holdfast.controller.webhook.HookAccess;
+import dev.holdfast.controller.webhook.HookKey;
 import dev.holdfast.controller.webhook.HookSettings;
+import dev.holdfast.controller.webhook.TrustedBundle;
 import dev.holdfast.controller.webhook.WebhookConfigurations;
 import dev.holdfast.extender.FailurePolicy;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -14,10 +18,10 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
 /**
@@ -25,49 +29,51 @@ import java.util.function.Supplier;
  * trusts.
  *
  * @param certificates of our own authority, where some listener wants them
+ * @param key of the hooks' paths; present with the certificates
  * @param configurations absent where no hooks are served
+ * @param tasks what the leader does for all of these, in order
  */
-record Hooks(Optional<ManagedTls> certificates, Optional<WebhookConfigurations> configurations) {
-    /** What the leader does for both. */
-    List<LeaderTask> tasks() {
-        List<LeaderTask> tasks =
-                new ArrayList<>(certificates.map(ManagedTls::tasks).orElse(List.of()));
-        configurations.ifPresent(tasks::add);
-        return tasks;
-    }
-
+record Hooks(
+        Optional<OwnCertificates> certificates,
+        Optional<HookKey> key,
+        Optional<WebhookConfigurations> configurations,
+        List<LeaderTask> tasks) {
     static Hooks of(KubernetesClient client, Configuration configuration, MeterRegistry registry) {
         String namespace = Instance.namespace(client, configuration.leader());
-        AtomicReference<Optional<WebhookConfigurations>> written =
-                new AtomicReference<>(Optional.empty());
-        Optional<ManagedTls> managed =
+        TrustedBundle trusted = new TrustedBundle();
+        Optional<OwnCertificates> certificates =
                 configuration.needsAuthority()
-                        ? Optional.of(
-                                ManagedTls.of(
-                                        client,
-                                        namespace,
-                                        names(configuration, namespace),
-                                        configuration.certificates(),
-                                        configuration
-                                                .admission()
-                                                .map(_ -> () -> readBack(written.get())),
-                                        registry))
+                        ? Optional.of(certificates(client, namespace, configuration, trusted))
                         : Optional.empty();
-        written.set(
+        certificates.ifPresent(own -> ControllerMetrics.register(own, registry));
+        Optional<HookKey> key =
+                certificates.map(own -> new HookKey(own::authority, InstantSource.system()));
+        List<StorageProfile> storage = Profiles.with(configuration.source().profiles());
+        Optional<WebhookConfigurations> configurations =
                 configuration
                         .admission()
-                        .map(hooks ->
-                                configurations(
-                                        client,
-                                        namespace,
-                                        hooks,
-                                        Profiles.with(configuration.source().profiles()),
-                                        managed)));
-        return new Hooks(managed, written.get());
+                        .map(hooks -> configurations(client, namespace, hooks, storage, key));
+
+        List<LeaderTask> tasks = new ArrayList<>();
+        certificates.ifPresent(own -> tasks.addAll(own.tasks()));
+        configurations.ifPresent(tasks::add);
+        configurations.map(trusted::readBackFrom).ifPresent(tasks::add);
+        return new Hooks(certificates, key, configurations, List.copyOf(tasks));
     }
 
-    private static Optional<String> readBack(Optional<WebhookConfigurations> written) {
-        return written.flatMap(WebhookConfigurations::readBack);
+    private static OwnCertificates certificates(
+            KubernetesClient client,
+            String namespace,
+            Configuration configuration,
+            TrustedBundle trusted) {
+        return OwnCertificates.of(
+                client,
+                new OwnCertificates.Settings(
+                        namespace,
+                        configuration.certificates().secret(),
+                        names(configuration, namespace),
+                        configuration.certificates().extender()),
+                configuration.admission().map(_ -> trusted));
     }
 
     private static List<String> names(Configuration configuration, String namespace) {
@@ -91,7 +97,7 @@ record Hooks(Optional<ManagedTls> certificates, Optional<WebhookConfigurations> 
             String namespace,
             Configuration.Admission hooks,
             List<StorageProfile> storage,
-            Optional<ManagedTls> managed) {
+            Optional<HookKey> key) {
         HookSettings.Address address =
                 hooks.url()
                         .<HookSettings.Address>map(
@@ -101,7 +107,7 @@ record Hooks(Optional<ManagedTls> certificates, Optional<WebhookConfigurations> 
                                         hooks.service().name(), hooks.service().port()));
         Supplier<Optional<HookAccess>> access =
                 hooks.listen().tls().isEmpty()
-                        ? managed.orElseThrow().hookKey()::access
+                        ? key.orElseThrow()::access
                         : () ->
                                 hooks.caBundle()
                                         .map(Hooks::read)

@@ -1,8 +1,8 @@
 package dev.holdfast.app.service;
 
 import dev.holdfast.app.config.Configuration;
+import dev.holdfast.cluster.live.LiveCluster;
 import dev.holdfast.cluster.live.ViewListener;
-import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.controller.Coverage;
 import dev.holdfast.controller.LeaderTask;
 import dev.holdfast.controller.LeaderWork;
@@ -15,29 +15,23 @@ import dev.holdfast.controller.installation.Instances;
 import dev.holdfast.controller.installation.SchedulerVersion;
 import dev.holdfast.controller.member.Members;
 import dev.holdfast.controller.member.MissingMembers;
+import dev.holdfast.controller.metrics.ControllerMetrics;
+import dev.holdfast.controller.metrics.ServiceLevels;
 import dev.holdfast.controller.nominate.Nominations;
 import dev.holdfast.controller.placeholder.Placeholders;
 import dev.holdfast.controller.status.PolicyStatuses;
 import dev.holdfast.controller.webhook.HookProbe;
 import dev.holdfast.controller.webhook.WebhookConfigurations;
-import dev.holdfast.policy.PolicyStatus.Result;
-import dev.holdfast.policy.document.OldName;
-import dev.holdfast.policy.document.Problem;
 import dev.holdfast.view.Schedulers;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.micrometer.core.instrument.FunctionCounter;
-import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.function.ToDoubleFunction;
 
 /**
  * The part of the service that writes to the cluster while this instance leads, with its metrics.
@@ -54,45 +48,33 @@ final class Leader implements AutoCloseable {
     /**
      * Stands for election; the client stays the caller's.
      *
-     * @param usable whether the view is complete and fresh, so that something may be written for it
-     * @param refused the objects that the view cannot read
-     * @param restores how many times etcd was restored from a backup
      * @param hooks what is to be done for the API server's hooks
      */
     static Leader start(
             KubernetesClient client,
             Configuration.Leader wanted,
-            BooleanSupplier usable,
-            Supplier<Map<ObjectId, List<Problem>>> refused,
-            LongSupplier restores,
+            LiveCluster cluster,
             Hooks hooks,
             Supplier<Schedulers> schedulers,
             MeterRegistry registry) {
         LeaseTerms terms =
                 LeaseTerms.of(Instance.namespace(client, wanted), wanted.lease(), Instance.NAME);
-        Leadership leadership = Leadership.stand(client, terms, usable);
-        BooleanSupplier mayWrite = () -> leadership.leads() && usable.getAsBoolean();
+        Leadership leadership = Leadership.stand(client, terms, cluster::isFresh);
+        BooleanSupplier mayWrite = () -> leadership.leads() && cluster.isFresh();
         PodRequeuer requeuer = PodRequeuer.of(new WaitingPods(client, Clock.systemUTC()), mayWrite);
         List<LeaderTask> tasks = new ArrayList<>(List.of(requeuer));
         if (wanted.nominate()) {
             Nominations nominations =
-                    Nominations.start(client, mayWrite, wanted.nominationLimit(), restores);
-            count("written", nominations, Nominations::nominated, registry);
-            count("taken-back", nominations, Nominations::takenBack, registry);
+                    Nominations.start(
+                            client, mayWrite, wanted.nominationLimit(), cluster::restores);
+            ControllerMetrics.register(nominations, registry);
             tasks.add(nominations);
         }
-        Gauge.builder("holdfast.leader", leadership, each -> each.leads() ? 1 : 0)
-                .description("1 while this instance writes to the cluster for all")
-                .register(registry);
-        FunctionCounter.builder("holdfast.pods.requeued", requeuer, PodRequeuer::requeued)
-                .description("Waiting pods woken because they may run on some node now")
-                .register(registry);
-        FunctionCounter.builder(OldName.PODS_KICKED.old(), requeuer, PodRequeuer::requeued)
-                .description(OldName.PODS_KICKED.warning())
-                .register(registry);
+        ControllerMetrics.register(leadership, registry);
+        ControllerMetrics.register(requeuer, registry);
         Optional<HookProbe> probe =
-                hooks.configurations()
-                        .map(_ -> measured(HookProbe.of(client, terms.namespace()), registry));
+                hooks.configurations().map(_ -> HookProbe.of(client, terms.namespace()));
+        probe.ifPresent(each -> ControllerMetrics.register(each, registry));
         Optional<SchedulerVersion> version =
                 wanted.deployment()
                         .map(name -> new SchedulerVersion(client, terms.namespace(), name));
@@ -103,17 +85,12 @@ final class Leader implements AutoCloseable {
         PolicyStatuses statuses =
                 PolicyStatuses.of(
                         client,
-                        refused,
+                        cluster::refused,
                         hooks.configurations()
                                 .map(written -> coverage(written, probe.orElseThrow())),
                         () -> schedulers.get().with(version.flatMap(SchedulerVersion::mismatch)),
                         new PolicyEvents(client, Instance.NAME, Clock.systemUTC()));
-        for (Result result : Result.values()) {
-            Gauge.builder("holdfast.databases", statuses, each -> each.count(result))
-                    .description("Policies by whether their goals hold; the leader counts them")
-                    .tag("result", result.toString())
-                    .register(registry);
-        }
+        ControllerMetrics.register(statuses, registry);
         ServiceLevels levels = new ServiceLevels(statuses::judged, registry, System::nanoTime);
         List<LeaderTask> upkeep = new ArrayList<>(hooks.tasks());
         upkeep.add(
@@ -124,15 +101,17 @@ final class Leader implements AutoCloseable {
                                         .filter(written -> written.covers(policy))
                                         .isPresent()));
         hooks.configurations().ifPresent(_ -> upkeep.add(MissingMembers.of(client)));
-        List<LeaderTask> placeholders =
-                wanted.placeholders().stream()
+        Optional<Placeholders> placeholders =
+                wanted.placeholders()
                         .map(settings ->
-                                Placeholders.of(client, terms.namespace(), settings, mayWrite))
-                        .map(task -> measured(task, registry))
-                        .toList();
+                                Placeholders.of(client, terms.namespace(), settings, mayWrite));
+        placeholders.ifPresent(each -> ControllerMetrics.register(each, registry));
         return new Leader(
                 leadership,
-                LeaderWork.start("holdfast-placeholders", mayWrite, placeholders),
+                LeaderWork.start(
+                        "holdfast-placeholders",
+                        mayWrite,
+                        List.copyOf(placeholders.stream().toList())),
                 // A probe may hang for seconds, just when an instance has died.
                 LeaderWork.start("holdfast-probe", mayWrite, List.copyOf(probe.stream().toList())),
                 LeaderWork.start("holdfast-installation", mayWrite, installation),
@@ -145,37 +124,6 @@ final class Leader implements AutoCloseable {
     private static Function<String, Coverage> coverage(
             WebhookConfigurations written, HookProbe probe) {
         return policy -> probe.confirm(written.coverage(policy));
-    }
-
-    private static HookProbe measured(HookProbe probe, MeterRegistry registry) {
-        Gauge.builder("holdfast.hooks.unreachable", probe, each -> each.fails() ? 1 : 0)
-                .description("1 while the leader's probes of the hooks fail")
-                .register(registry);
-        return probe;
-    }
-
-    private static LeaderTask measured(Placeholders placeholders, MeterRegistry registry) {
-        Gauge.builder("holdfast.placeholders", placeholders, Placeholders::count)
-                .description("Placeholder pods that ask for a node; the leader counts them")
-                .register(registry);
-        FunctionCounter.builder("holdfast.placeholders.made", placeholders, Placeholders::created)
-                .description("Placeholder pods made for members that wait for a node")
-                .register(registry);
-        FunctionCounter.builder("holdfast.placeholders.errors", placeholders, Placeholders::failed)
-                .description("Times that placeholder pods could not be read, made or deleted")
-                .register(registry);
-        return placeholders;
-    }
-
-    private static void count(
-            String result,
-            Nominations nominations,
-            ToDoubleFunction<Nominations> count,
-            MeterRegistry registry) {
-        FunctionCounter.builder("holdfast.nominations", nominations, count)
-                .description("Nodes nominated for waiting members, and nominations taken back")
-                .tag("result", result)
-                .register(registry);
     }
 
     /** To be told of new views. */

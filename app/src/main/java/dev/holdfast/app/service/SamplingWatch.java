@@ -94,17 +94,7 @@ final class SamplingWatch implements AutoCloseable {
     }
 
     private static PodEvents.Warning warning(Sampling sampling) {
-        return new PodEvents.Warning(
-                "DataNodesNotOffered",
-                "Filtering",
-                """
-                kube-scheduler offered %d of %d nodes and none of the %d with a current copy of the pod's \
-                data: it stops looking when enough nodes fit. Set percentageOfNodesToScore: 100 in its \
-                profile (holdfast scheduler-config prints it), or name the data nodes in the pod's \
-                nodeAffinity by matchFields metadata.name, one term per node. If it is set already, these \
-                nodes do not fit the pod.\
-                """
-                        .formatted(sampling.offered(), sampling.nodes(), sampling.dataNodes()));
+        return new PodEvents.Warning("DataNodesNotOffered", "Filtering", sampling.warning());
     }
 
     @Override

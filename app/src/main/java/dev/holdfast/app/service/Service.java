@@ -1,36 +1,27 @@
 package dev.holdfast.app.service;
 
-import dev.holdfast.app.ask.AnswerEndpoints;
-import dev.holdfast.app.ask.Reviews;
 import dev.holdfast.app.config.Configuration;
 import dev.holdfast.app.exit.CommandFailed;
 import dev.holdfast.app.exit.ExitCode;
-import dev.holdfast.app.page.Access;
-import dev.holdfast.app.page.Answers;
-import dev.holdfast.app.page.LocalAccess;
-import dev.holdfast.app.page.Pages;
-import dev.holdfast.app.page.ReviewEndpoint;
 import dev.holdfast.app.page.Snapshot;
-import dev.holdfast.app.page.TokenAccess;
-import dev.holdfast.cluster.live.ClusterClient;
-import dev.holdfast.cluster.storage.Profiles;
-import dev.holdfast.dryrun.preset.Presets;
-import dev.holdfast.eviction.Eviction;
+import dev.holdfast.controller.event.PodEvents;
+import dev.holdfast.controller.metrics.PolicyCensus;
 import dev.holdfast.extender.Extender;
-import dev.holdfast.serving.Endpoint;
 import dev.holdfast.serving.Limits;
-import dev.holdfast.serving.ListenAt;
+import dev.holdfast.serving.OldGeneration;
 import dev.holdfast.serving.Shell;
+import dev.holdfast.serving.WarmUp;
+import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.ViewState;
-import java.time.Duration;
-import java.time.Instant;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Clock;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,143 +29,32 @@ import org.slf4j.LoggerFactory;
 public final class Service implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Service.class);
 
-    /** How old the page's answers may be. */
-    private static final Duration FRESH = Duration.ofSeconds(5);
-
     private final Configuration configuration;
     private final Shell shell;
     private final ClusterSource source;
-    private final PolicyCensus census;
-    private final WarmUp warmUp;
-    private final SamplingWatch sampling;
-    private final OldGeneration old;
-    private final int extenderPort;
-    private final Optional<Integer> admissionPort;
-    private final Optional<Integer> pagePort;
     private final Snapshot.Source clusters;
-    private final int probesPort;
+    private final Ports ports;
+    private final OpenResources chores;
+    private final OpenResources watches;
 
-    private final Optional<Guarding> guarding;
+    private record Ports(
+            int probes, int extender, Optional<Integer> admission, Optional<Integer> page) {}
 
-    private Service(Configuration configuration, Shell shell, ClusterSource source, int probesPort)
-            throws Shell.OpenFailed {
+    private Service(
+            Configuration configuration,
+            Shell shell,
+            ClusterSource source,
+            Snapshot.Source clusters,
+            Ports ports,
+            OpenResources chores,
+            OpenResources watches) {
         this.configuration = configuration;
         this.shell = shell;
         this.source = source;
-        this.probesPort = probesPort;
-        this.guarding =
-                configuration
-                        .admission()
-                        .flatMap(_ -> source.client())
-                        .map(client -> new Guarding(source, client, configuration));
-        Extender extender =
-                new Extender(
-                        guarding.<Supplier<ViewState>>map(guard -> guard::withRecentBindings)
-                                .orElse(source::state),
-                        ExtenderEndpoints::decide,
-                        (view, victims) -> Eviction.mayPreempt(view, victims, Instant.now()),
-                        configuration.extender().failurePolicy());
-        this.sampling = SamplingWatch.start(source.events(), shell.registry());
-        List<Endpoint> endpoints = ExtenderEndpoints.of(extender, sampling::saw, shell.registry());
-        this.extenderPort =
-                shell.openCalls(
-                        extenderAddress(),
-                        configuration.extender().limits(),
-                        "extender",
-                        endpoints);
-        this.admissionPort =
-                configuration.admission().isPresent()
-                        ? Optional.of(openAdmission(configuration.admission().get()))
-                        : Optional.empty();
-        this.clusters = new ServedClusters(source);
-        this.pagePort =
-                configuration.dryRun().isPresent()
-                        ? Optional.of(openPage(configuration.dryRun().get()))
-                        : Optional.empty();
-        this.census = PolicyCensus.start(source::state, shell.registry());
-        this.warmUp =
-                WarmUp.start(configuration.warmUp(), source::state, shell, rehearsals(extender));
-        this.old = OldGeneration.watch();
-        shell.health().require("view", source::notReady);
-        shell.health().require("warm-up", warmUp::notReady);
-    }
-
-    private List<WarmUp.Rehearsal> rehearsals(Extender extender) {
-        List<WarmUp.Rehearsal> all = new ArrayList<>(ExtenderEndpoints.rehearsing(extender));
-        configuration
-                .admission()
-                .ifPresent(_ ->
-                        all.addAll(
-                                AdmissionEndpoints.rehearsing(
-                                        source::state, source::schedulers, guarding)));
-        return all;
-    }
-
-    private int openAdmission(Configuration.Admission admission) throws Shell.OpenFailed {
-        ListenAt listen = admission.listen();
-        boolean own = listen.tls().isEmpty();
-        return shell.openCalls(
-                own ? managed(listen, false) : listen,
-                admission.limits(),
-                AdmissionEndpoints.SERVICE,
-                AdmissionEndpoints.of(source::state, source::schedulers, guarding),
-                own
-                        ? source.certificates().orElseThrow().hookKey()::open
-                        : UnaryOperator.identity());
-    }
-
-    private int openPage(Configuration.DryRun dryRun) throws Shell.OpenFailed {
-        ListenAt listen = dryRun.isManaged() ? managed(dryRun.listen(), false) : dryRun.listen();
-        Access access =
-                source.client()
-                        .<Access>map(client ->
-                                new TokenAccess(
-                                        ClusterClient.impatient(client),
-                                        listen.tls().isPresent(),
-                                        cookieKey()))
-                        .orElseGet(LocalAccess::new);
-        List<Endpoint> endpoints =
-                new ArrayList<>(Pages.of(access, new Answers(clusters, FRESH, System::nanoTime)));
-        endpoints.add(
-                ReviewEndpoint.of(
-                        access,
-                        clusters,
-                        new Reviews(
-                                Profiles.with(configuration.source().profiles()),
-                                Presets.builtIn())));
-        endpoints.addAll(AnswerEndpoints.of(access, clusters));
-        try {
-            return shell.openCalls(listen, dryRun.limits(), Pages.SERVICE, endpoints);
-        } catch (Shell.OpenFailed e) {
-            if (!listen.equals(Configuration.DryRun.DEFAULT.listen())) {
-                throw e;
-            }
-            // A script that starts several instances may set only the other ports.
-            LOG.warn("{}; the page takes a free port", e.getMessage());
-            ListenAt free = new ListenAt(listen.host(), 0, listen.tls());
-            return shell.openCalls(free, dryRun.limits(), Pages.SERVICE, endpoints);
-        }
-    }
-
-    /** Without an authority this instance is the only one that knows who signed in. */
-    private Supplier<String> cookieKey() {
-        String own = UUID.randomUUID().toString().replace("-", "");
-        return () ->
-                source.certificates()
-                        .flatMap(tls -> tls.secretFor("cookies of the page"))
-                        .orElse(own);
-    }
-
-    private ListenAt extenderAddress() {
-        ListenAt listen = configuration.extender().listen();
-        return configuration.certificates().extender() ? managed(listen, true) : listen;
-    }
-
-    /** The same address with certificates of our own authority. */
-    private ListenAt managed(ListenAt listen, boolean ofClients) {
-        ManagedTls.Listener tls = source.certificates().orElseThrow().listener(ofClients);
-        shell.health().require("authority", tls::notReady);
-        return new ListenAt(listen.host(), listen.port(), Optional.of(tls));
+        this.clusters = clusters;
+        this.ports = ports;
+        this.chores = chores;
+        this.watches = watches;
     }
 
     /**
@@ -184,54 +64,110 @@ public final class Service implements AutoCloseable {
      * @throws CommandFailed when an address is taken, or a file cannot be read
      */
     public static Service start(Configuration configuration) throws CommandFailed {
-        Shell shell = new Shell();
         configuration.extender().doubt().ifPresent(LOG::warn);
+        Shell shell = new Shell();
+        // Chores end before the last requests are answered, watches after.
+        OpenResources chores = new OpenResources();
+        OpenResources watches = new OpenResources();
         try {
-            shell.health().require("start", () -> Optional.of("the service starts"));
-            int probes = shell.openProbes(configuration.probes(), Limits.DEFAULT);
-            ClusterSource source = ClusterSource.open(configuration, shell.registry());
-            Service service = opened(configuration, shell, source, probes);
-            shell.health().require("start", Optional::empty);
-            LOG.atInfo()
-                    .addKeyValue("extender", service.extenderPort)
-                    .addKeyValue("admission", service.admissionPort.orElse(0))
-                    .addKeyValue("page", service.pagePort.orElse(0))
-                    .addKeyValue("probes", service.probesPort)
-                    .log("listening");
-            return service;
+            return start(configuration, shell, chores, watches);
         } catch (Shell.OpenFailed e) {
-            shell.close();
+            close(chores, shell, watches);
             throw CommandFailed.because(ExitCode.UNAVAILABLE, e);
         } catch (CommandFailed | RuntimeException e) {
-            shell.close();
+            close(chores, shell, watches);
             throw e;
         }
     }
 
-    private static Service opened(
-            Configuration configuration, Shell shell, ClusterSource source, int probes)
-            throws Shell.OpenFailed {
-        try {
-            return new Service(configuration, shell, source, probes);
-        } catch (Shell.OpenFailed | RuntimeException e) {
-            source.close();
-            throw e;
-        }
+    private static Service start(
+            Configuration configuration, Shell shell, OpenResources chores, OpenResources watches)
+            throws CommandFailed, Shell.OpenFailed {
+        MeterRegistry registry = shell.registry();
+        shell.health().require("start", () -> Optional.of("the service starts"));
+        int probesPort = shell.openProbes(configuration.probes(), Limits.DEFAULT);
+
+        ClusterSource source = ClusterSource.open(configuration, registry, watches);
+        Optional<Guarding> guarding =
+                source.live()
+                        .filter(_ -> configuration.admission().isPresent())
+                        .map(live -> chores.add(new Guarding(live, configuration)));
+        Supplier<ViewState> views =
+                guarding.isPresent() ? guarding.get()::withRecentBindings : source::state;
+        Extender extender =
+                new Extender(
+                        views, InstantSource.system(), configuration.extender().failurePolicy());
+        Optional<PodEvents> events =
+                source.client()
+                        .map(client -> new PodEvents(client, Instance.NAME, Clock.systemUTC()));
+        SamplingWatch sampling = chores.add(SamplingWatch.start(events, registry));
+        Snapshot.Source clusters = new ServedClusters(source);
+
+        Listeners listeners = new Listeners(configuration, shell, source);
+        Ports ports =
+                new Ports(
+                        probesPort,
+                        listeners.openExtender(
+                                ExtenderEndpoints.of(extender, sampling::saw, registry)),
+                        listeners.openAdmission(guarding),
+                        configuration.dryRun().isPresent()
+                                ? Optional.of(
+                                        listeners.openPage(configuration.dryRun().get(), clusters))
+                                : Optional.empty());
+
+        chores.add(PolicyCensus.start(source::state, registry));
+        chores.add(OldGeneration.watch());
+        WarmUp warmUp = chores.add(warmUp(configuration, shell, source, extender, guarding));
+        shell.health().require("view", source::notReady);
+        shell.health().require("warm-up", warmUp::notReady);
+        shell.health().require("start", Optional::empty);
+        LOG.atInfo()
+                .addKeyValue("extender", ports.extender())
+                .addKeyValue("admission", ports.admission().orElse(0))
+                .addKeyValue("page", ports.page().orElse(0))
+                .addKeyValue("probes", ports.probes())
+                .log("listening");
+        return new Service(configuration, shell, source, clusters, ports, chores, watches);
+    }
+
+    /** Asks about the cluster's own members, as soon as there is a view. */
+    private static WarmUp warmUp(
+            Configuration configuration,
+            Shell shell,
+            ClusterSource source,
+            Extender extender,
+            Optional<Guarding> guarding) {
+        Function<ClusterView, List<WarmUp.Rehearsal>> rehearsals =
+                view -> {
+                    List<WarmUp.Rehearsal> all =
+                            new ArrayList<>(ExtenderEndpoints.rehearsals(extender, view));
+                    if (configuration.admission().isPresent()) {
+                        all.addAll(
+                                AdmissionEndpoints.rehearsals(
+                                        view, source::state, source::schedulers, guarding));
+                    }
+                    return all;
+                };
+        return WarmUp.start(
+                shell,
+                configuration.warmUp().requests(),
+                configuration.warmUp().limit(),
+                () -> source.readyView().map(rehearsals));
     }
 
     /** The extender's port. */
     public int extenderPort() {
-        return extenderPort;
+        return ports.extender();
     }
 
     /** The port of the API server's hooks; empty when none are served. */
     public Optional<Integer> admissionPort() {
-        return admissionPort;
+        return ports.admission();
     }
 
     /** The port of the page and the dry-run API; empty when they are not served. */
     public Optional<Integer> pagePort() {
-        return pagePort;
+        return ports.page();
     }
 
     /** The cluster as the page shows it. */
@@ -241,7 +177,7 @@ public final class Service implements AutoCloseable {
 
     /** The port of probes and metrics. */
     public int probesPort() {
-        return probesPort;
+        return ports.probes();
     }
 
     /** Why the service is not ready, by what it waits for; empty when it is. */
@@ -256,23 +192,19 @@ public final class Service implements AutoCloseable {
 
     /** Ends gracefully: not ready at once, requests that have begun are finished. */
     public void drain() {
-        stopChores();
+        chores.close();
         shell.drain(configuration.drain().grace(), configuration.drain().limit());
-        source.close();
+        watches.close();
     }
 
     @Override
     public void close() {
-        stopChores();
-        shell.close();
-        source.close();
+        close(chores, shell, watches);
     }
 
-    private void stopChores() {
-        warmUp.close();
-        census.close();
-        sampling.close();
-        old.close();
-        guarding.ifPresent(Guarding::close);
+    private static void close(OpenResources chores, Shell shell, OpenResources watches) {
+        chores.close();
+        shell.close();
+        watches.close();
     }
 }

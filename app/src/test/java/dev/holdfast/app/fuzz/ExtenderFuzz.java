@@ -1,19 +1,17 @@
 package dev.holdfast.app.fuzz;
 
-import dev.holdfast.eviction.Eviction;
-import dev.holdfast.extender.Answer;
 import dev.holdfast.extender.Extender;
+import dev.holdfast.extender.ExtenderAnswer;
 import dev.holdfast.extender.FailurePolicy;
-import dev.holdfast.placement.Placement;
 import dev.holdfast.view.ViewState;
+import java.time.InstantSource;
 
 /** Bodies of kube-scheduler's calls. */
 public final class ExtenderFuzz {
     private static final Extender EXTENDER =
             new Extender(
                     () -> new ViewState.Ready(Cluster.VIEW),
-                    (view, pod) -> Placement.decide(view, pod, Cluster.NOW),
-                    (view, victims) -> Eviction.mayPreempt(view, victims, Cluster.NOW),
+                    InstantSource.fixed(Cluster.NOW),
                     FailurePolicy.Fail);
 
     private ExtenderFuzz() {}
@@ -25,7 +23,7 @@ public final class ExtenderFuzz {
         check(EXTENDER.preempt(body));
     }
 
-    private static void check(Answer answer) {
+    private static void check(ExtenderAnswer answer) {
         Cluster.check(answer.status(), answer.body());
     }
 }

@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.holdfast.app.Run;
 import dev.holdfast.app.config.Configuration;
 import dev.holdfast.app.exit.ExitCode;
+import dev.holdfast.certs.Authority;
 import dev.holdfast.certs.CertifiedKey;
 import dev.holdfast.controller.LeaderTask;
 import dev.holdfast.controller.LeaderWork;
+import dev.holdfast.controller.certificate.OwnCertificates;
 import dev.holdfast.controller.certificate.SecretStore;
 import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.ControlPlane;
@@ -60,12 +62,10 @@ class CertificatesKT {
 
     private final Cluster cluster;
     private final String namespace;
-    private final Configuration.Certificates wanted;
 
     CertificatesKT(Cluster cluster) {
         this.cluster = cluster;
         this.namespace = cluster.namespace();
-        this.wanted = new Configuration.Certificates(SECRET, List.of(cluster.hostAddress()), true);
     }
 
     /** The data of a Secret as text; empty when there is none. */
@@ -130,16 +130,17 @@ class CertificatesKT {
         AtomicReference<Optional<String>> readBack = new AtomicReference<>(Optional.empty());
         AtomicInteger calls = new AtomicInteger();
         try (Shell shell = new Shell()) {
-            ManagedTls tls =
-                    ManagedTls.of(
+            OwnCertificates tls =
+                    OwnCertificates.of(
                             cluster.client(),
-                            namespace,
-                            List.of("holdfast." + namespace + ".svc", "127.0.0.1"),
-                            wanted,
-                            Optional.of(readBack::get),
-                            shell.registry());
-            ManagedTls.Listener listener = tls.listener(false);
-            assertThat(listener.notReady().orElseThrow()).contains("no certificate yet");
+                            new OwnCertificates.Settings(
+                                    namespace,
+                                    SECRET,
+                                    List.of("holdfast." + namespace + ".svc", "127.0.0.1"),
+                                    true),
+                            Optional.of(readBack::get));
+            ManagedTls listener = new ManagedTls(tls, false);
+            assertThat(tls.notReady().orElseThrow()).contains("no certificate yet");
             int port =
                     shell.openCalls(
                             new ListenAt(cluster.hostAddress(), 0, Optional.of(listener)),
@@ -148,7 +149,7 @@ class CertificatesKT {
                             List.of(allowing(calls)));
             LeaderTask webhooks =
                     _ -> {
-                        Optional<String> bundle = tls.bundle();
+                        Optional<String> bundle = tls.authority().map(Authority::bundle);
                         if (bundle.isPresent() && !bundle.equals(readBack.get())) {
                             cluster.client()
                                     .resource(hook(port, bundle.get()))
@@ -176,7 +177,7 @@ class CertificatesKT {
         }
     }
 
-    private void rotateUnderLoad(ManagedTls.Listener listener) throws Exception {
+    private void rotateUnderLoad(ManagedTls listener) throws Exception {
         Queue<String> errors = new ConcurrentLinkedQueue<>();
         AtomicInteger requests = new AtomicInteger();
         Semaphore free = new Semaphore(8);

@@ -100,7 +100,9 @@ final class DemoIT {
                                 Configuration.DryRun.at(
                                         new ListenAt("0.0.0.0", 0, Optional.empty()))));
 
-        assertThatThrownBy(() -> ClusterSource.open(everywhere, new SimpleMeterRegistry()))
+        assertThatThrownBy(() ->
+                        ClusterSource.open(
+                                everywhere, new SimpleMeterRegistry(), new OpenResources()))
                 .hasMessageContaining("nobody can check the tokens");
     }
 

@@ -4,11 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.app.Verdicts;
 import dev.holdfast.cluster.Dump;
-import dev.holdfast.eviction.Eviction;
-import dev.holdfast.extender.Answer;
 import dev.holdfast.extender.Extender;
+import dev.holdfast.extender.ExtenderAnswer;
 import dev.holdfast.extender.FailurePolicy;
-import dev.holdfast.placement.Placement;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.ViewState;
 import java.io.IOException;
@@ -16,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -82,14 +81,13 @@ final class RecordedConversationsTest {
         ClusterView view = read.view();
         return new Extender(
                 () -> new ViewState.Ready(view),
-                (now, pod) -> Placement.decide(now, pod, Instant.ofEpochSecond(pod.created())),
-                (now, victims) -> Eviction.mayPreempt(now, victims, Instant.EPOCH),
+                InstantSource.fixed(Instant.EPOCH),
                 FailurePolicy.Fail);
     }
 
     private static String ask(Extender extender, String verb, String request) {
         byte[] body = request.getBytes(StandardCharsets.UTF_8);
-        Answer answer =
+        ExtenderAnswer answer =
                 switch (verb) {
                     case "filter" -> extender.filter(body);
                     case "prioritize" -> extender.prioritize(body);

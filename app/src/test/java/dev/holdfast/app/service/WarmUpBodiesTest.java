@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.cluster.Dump;
 import dev.holdfast.serving.Caller;
 import dev.holdfast.serving.Request;
+import dev.holdfast.serving.WarmUp;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.Schedulers;
 import dev.holdfast.view.ViewState;
@@ -20,15 +21,18 @@ final class WarmUpBodiesTest {
         ClusterView view = Dump.read(Path.of("../manifests/examples/demo/cluster")).view();
         ViewState state = new ViewState.Ready(view);
         List<WarmUp.Rehearsal> rehearsals =
-                AdmissionEndpoints.rehearsing(
-                        () -> state, () -> Schedulers.of("holdfast-scheduler"), Optional.empty());
+                AdmissionEndpoints.rehearsals(
+                        view,
+                        () -> state,
+                        () -> Schedulers.of("holdfast-scheduler"),
+                        Optional.empty());
 
         assertThat(rehearsals)
                 .extracting(each -> each.endpoint().name())
                 .containsExactly("pods", "policies");
         for (WarmUp.Rehearsal each : rehearsals) {
-            assertThat(each.bodies().apply(view)).isNotEmpty();
-            for (byte[] body : each.bodies().apply(view)) {
+            assertThat(each.bodies()).isNotEmpty();
+            for (byte[] body : each.bodies()) {
                 Request request =
                         new Request(
                                 body,

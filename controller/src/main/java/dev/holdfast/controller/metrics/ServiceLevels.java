@@ -1,4 +1,4 @@
-package dev.holdfast.app.service;
+package dev.holdfast.controller.metrics;
 
 import dev.holdfast.controller.LeaderTask;
 import dev.holdfast.policy.PolicyStatus;
@@ -26,7 +26,7 @@ import java.util.function.LongSupplier;
  * <p>Every instance has every counter, at 0 from the start. Prometheus counts only what is added
  * after it has first read a counter, so a short outage at the start of a new leader would be lost.
  */
-final class ServiceLevels implements LeaderTask {
+public final class ServiceLevels implements LeaderTask {
     private static final String READ = "read";
     private static final String WRITE = "write";
     private static final String GOALS = "goals";
@@ -45,7 +45,7 @@ final class ServiceLevels implements LeaderTask {
      * @param judged what was found of a policy last, by its key
      * @param nanos a clock that only goes forward
      */
-    ServiceLevels(
+    public ServiceLevels(
             Function<String, Optional<PolicyStatus>> judged,
             MeterRegistry registry,
             LongSupplier nanos) {

@@ -1,27 +1,45 @@
 package dev.holdfast.serving;
 
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelConfig;
 import io.netty.channel.MaxMessagesRecvByteBufAllocator;
 import io.netty.channel.nio.AbstractNioChannel;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.impl.HttpServerConnection;
+import io.vertx.core.internal.buffer.BufferInternal;
 
 /**
- * How much is read of a connection. Vert.x has no say in it, so this speaks to Netty's channel
- * below.
+ * Every use of Vert.x's internal API and of the Netty below it. The public API cannot limit how
+ * much of a connection is read, and it copies every body. {@code VertxInternalsTest} fails when an
+ * upgrade changes what this class relies on.
  */
-final class Intake {
+final class VertxInternals {
     /**
      * Reads of one connection, of at most 64 KiB each, before the event loop turns to the others.
-     * Netty's default is 16: who sends fast makes all others wait for a megabyte each time.
+     * Netty's default is 16: a fast sender then makes all others wait for a megabyte each time.
      */
     private static final int READS = 2;
 
-    private Intake() {}
+    private VertxInternals() {}
+
+    /** A buffer that shares these bytes. */
+    static Buffer wrap(byte[] bytes) {
+        return BufferInternal.buffer(Unpooled.wrappedBuffer(bytes));
+    }
+
+    /** The bytes of a chunk; no copy where it has an array of its own, as what Vert.x reads has. */
+    static byte[] arrayOf(Buffer chunk) {
+        ByteBuf bytes = ((BufferInternal) chunk).getByteBuf();
+        return bytes.hasArray() && bytes.array().length == chunk.length()
+                ? bytes.array()
+                : chunk.getBytes();
+    }
 
     /** Lets a new connection take turns with the others. */
-    static void inTurns(HttpConnection connection) {
+    static void readInTurns(HttpConnection connection) {
         if (config(connection).getRecvByteBufAllocator()
                 instanceof MaxMessagesRecvByteBufAllocator allocator) {
             allocator.maxMessagesPerRead(READS);
@@ -29,20 +47,20 @@ final class Intake {
     }
 
     /** Reads nothing more; what is still to come stays with the caller. */
-    static void stop(HttpConnection connection) {
+    static void stopReading(HttpConnection connection) {
         config(connection).setAutoRead(false);
     }
 
-    /** Reads on. */
-    static void goOn(HttpConnection connection) {
+    /** Undoes {@link #stopReading}. */
+    static void resumeReading(HttpConnection connection) {
         config(connection).setAutoRead(true);
     }
 
     /**
-     * Takes in all who have connected to the listener of this connection, and nobody more. To close
-     * it alone would reset those who wait to be taken in, with the calls that they have sent.
+     * Accepts the backlog of this connection's listener, then closes the listener. Closing alone
+     * would reset the connections in the backlog, and lose the calls that they have sent.
      */
-    static void end(HttpConnection connection) {
+    static void acceptWaitingAndClose(HttpConnection connection) {
         Channel listener = channel(connection).parent();
         listener.eventLoop()
                 .execute(() -> {

@@ -1,4 +1,4 @@
-package dev.holdfast.app.service;
+package dev.holdfast.controller.metrics;
 
 import dev.holdfast.cluster.live.SourceState;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /** Tells how old what each watched resource and each storage system said is; they come and go. */
-final class SourceGauges implements AutoCloseable {
+public final class SourceGauges implements AutoCloseable {
     private static final Duration PERIOD = Duration.ofSeconds(2);
 
     private final Supplier<List<SourceState>> sources;
@@ -34,7 +34,8 @@ final class SourceGauges implements AutoCloseable {
                         .register(registry);
     }
 
-    static SourceGauges start(Supplier<List<SourceState>> sources, MeterRegistry registry) {
+    /** Reads the sources now, and then every two seconds. */
+    public static SourceGauges start(Supplier<List<SourceState>> sources, MeterRegistry registry) {
         SourceGauges gauges = new SourceGauges(sources, registry);
         var _ =
                 gauges.executor.scheduleWithFixedDelay(

@@ -3,15 +3,15 @@ package dev.holdfast.extender;
 import java.util.Locale;
 
 /** How a call ended, for metrics and logs. */
-public enum Outcome {
+public enum ExtenderOutcome {
     /** Some node was left. */
     OK,
-    /** No policy speaks for the pod: every node passed as it came. */
+    /** No policy applies to the pod: every node passed as it came. */
     NO_POLICY,
     /** Nodes were offered and none was left. */
     REFUSED_ALL,
     /**
-     * What is known does not suffice and the failurePolicy is lenient: every node passed without a
+     * What is known does not suffice and the failurePolicy is Ignore: every node passed without a
      * look.
      */
     UNCHECKED,

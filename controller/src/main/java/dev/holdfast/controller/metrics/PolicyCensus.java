@@ -1,4 +1,4 @@
-package dev.holdfast.app.service;
+package dev.holdfast.controller.metrics;
 
 import dev.holdfast.policy.check.Finding;
 import dev.holdfast.policy.check.PolicyValidator;
@@ -26,19 +26,19 @@ import org.slf4j.event.Level;
  * Looks at the policies from time to time, says in the log what is wrong with each once it changes,
  * and counts them by state: a policy that cannot hold is not found out by a refused pod first.
  */
-final class PolicyCensus implements AutoCloseable {
+public final class PolicyCensus implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PolicyCensus.class);
     private static final long PERIOD_SECONDS = 5;
 
-    /** What a look at a policy can come to. */
-    private enum Standing {
+    /** The values of the label {@code state}. */
+    private enum Validity {
         ACCEPTED,
         WARNED,
         REFUSED
     }
 
     private final Supplier<ViewState> views;
-    private final Map<Standing, AtomicInteger> counts = new EnumMap<>(Standing.class);
+    private final Map<Validity, AtomicInteger> counts = new EnumMap<>(Validity.class);
     private final ScheduledExecutorService executor =
             Executors.newSingleThreadScheduledExecutor(
                     Thread.ofPlatform().name("holdfast-policies").daemon().factory());
@@ -47,18 +47,18 @@ final class PolicyCensus implements AutoCloseable {
 
     private PolicyCensus(Supplier<ViewState> views, MeterRegistry registry) {
         this.views = views;
-        for (Standing standing : Standing.values()) {
+        for (Validity validity : Validity.values()) {
             AtomicInteger count = new AtomicInteger();
-            counts.put(standing, count);
+            counts.put(validity, count);
             Gauge.builder("holdfast.policies", count, AtomicInteger::get)
                     .description("Policies, by whether anything is wrong with them")
-                    .tag("state", standing.name().toLowerCase(Locale.ROOT))
+                    .tag("state", validity.name().toLowerCase(Locale.ROOT))
                     .register(registry);
         }
     }
 
     /** Looks now, and then every five seconds when something changed. */
-    static PolicyCensus start(Supplier<ViewState> views, MeterRegistry registry) {
+    public static PolicyCensus start(Supplier<ViewState> views, MeterRegistry registry) {
         PolicyCensus census = new PolicyCensus(views, registry);
         var _ =
                 census.executor.scheduleWithFixedDelay(
@@ -83,16 +83,16 @@ final class PolicyCensus implements AutoCloseable {
         view.forEachPolicy(members -> found.put(members.policy().key(), review.of(members)));
         found.forEach(this::tell);
         told = found;
-        Map<Standing, Integer> counted = new EnumMap<>(Standing.class);
-        found.values().forEach(each -> counted.merge(standing(each), 1, Integer::sum));
-        counts.forEach((standing, count) -> count.set(counted.getOrDefault(standing, 0)));
+        Map<Validity, Integer> counted = new EnumMap<>(Validity.class);
+        found.values().forEach(each -> counted.merge(validity(each), 1, Integer::sum));
+        counts.forEach((validity, count) -> count.set(counted.getOrDefault(validity, 0)));
     }
 
-    private static Standing standing(List<Finding> findings) {
+    private static Validity validity(List<Finding> findings) {
         if (findings.isEmpty()) {
-            return Standing.ACCEPTED;
+            return Validity.ACCEPTED;
         }
-        return PolicyValidator.refused(findings) ? Standing.REFUSED : Standing.WARNED;
+        return PolicyValidator.refused(findings) ? Validity.REFUSED : Validity.WARNED;
     }
 
     private void tell(String policy, List<Finding> findings) {

@@ -1,4 +1,4 @@
-package dev.holdfast.app.service;
+package dev.holdfast.serving;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;

@@ -1,4 +1,4 @@
-package dev.holdfast.app.service;
+package dev.holdfast.serving;
 
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
@@ -16,7 +16,7 @@ import java.util.Locale;
  * Calls to a listener of this process over one connection, HTTP/1.1. The JDK's client would take
  * longer to start, with TLS and its authorities, than all the calls.
  */
-final class OwnCalls implements Closeable {
+final class LoopbackClient implements Closeable {
     private static final String LENGTH = "content-length:";
 
     private final Socket socket;
@@ -27,7 +27,7 @@ final class OwnCalls implements Closeable {
      *
      * @param limit for each wait for an answer's bytes
      */
-    OwnCalls(int port, Duration limit) throws IOException {
+    LoopbackClient(int port, Duration limit) throws IOException {
         socket = new Socket(InetAddress.getLoopbackAddress(), port);
         socket.setTcpNoDelay(true);
         socket.setSoTimeout((int) limit.toMillis());

@@ -16,10 +16,10 @@ import java.util.Optional;
  * @param refused how many nodes were refused, by the code of the reason
  * @param sampling what the request tells about kube-scheduler's choice of nodes, if anything
  */
-public record Answer(
+public record ExtenderAnswer(
         int status,
         byte[] body,
-        Outcome outcome,
+        ExtenderOutcome outcome,
         String problem,
         String pod,
         int offered,
@@ -31,14 +31,14 @@ public record Answer(
      */
     static final int READABLE = 100;
 
-    public Answer {
+    public ExtenderAnswer {
         refused = Map.copyOf(refused);
     }
 
-    Answer(
+    ExtenderAnswer(
             int status,
             byte[] body,
-            Outcome outcome,
+            ExtenderOutcome outcome,
             String problem,
             String pod,
             int offered,
@@ -46,24 +46,24 @@ public record Answer(
         this(status, body, outcome, problem, pod, offered, refused, Optional.empty());
     }
 
-    Answer with(Optional<Sampling> seen) {
-        return new Answer(status, body, outcome, problem, pod, offered, refused, seen);
+    ExtenderAnswer with(Optional<Sampling> seen) {
+        return new ExtenderAnswer(status, body, outcome, problem, pod, offered, refused, seen);
     }
 
-    Answer because(String mistake) {
-        return new Answer(status, body, outcome, mistake, pod, offered, refused, sampling);
+    ExtenderAnswer because(String mistake) {
+        return new ExtenderAnswer(status, body, outcome, mistake, pod, offered, refused, sampling);
     }
 
-    static Answer json(Outcome outcome, byte[] body, String pod, int offered) {
-        return new Answer(200, body, outcome, "", pod, offered, Map.of());
+    static ExtenderAnswer json(ExtenderOutcome outcome, byte[] body, String pod, int offered) {
+        return new ExtenderAnswer(200, body, outcome, "", pod, offered, Map.of());
     }
 
-    static Answer badRequest(String verb, BadRequest problem) {
+    static ExtenderAnswer badRequest(String verb, BadRequest problem) {
         String text = "holdfast: " + verb + ": " + problem.getMessage() + "\n";
-        return new Answer(
+        return new ExtenderAnswer(
                 400,
                 text.getBytes(StandardCharsets.UTF_8),
-                Outcome.BAD_REQUEST,
+                ExtenderOutcome.BAD_REQUEST,
                 problem.kind().label(),
                 "",
                 0,

@@ -1,8 +1,7 @@
-package dev.holdfast.app.service;
+package dev.holdfast.controller.webhook;
 
 import dev.holdfast.certs.Authority;
 import dev.holdfast.certs.CertifiedKey;
-import dev.holdfast.controller.webhook.HookAccess;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.Duration;
@@ -16,7 +15,7 @@ import java.util.function.Supplier;
  * the webhook configurations have, and only administrators can read these. So the path begins with
  * a secret. All instances derive it from the root that signs now, and it changes with that root.
  */
-final class HookKey {
+public final class HookKey {
     /** After a new root signs, the leader writes the webhook configurations anew. */
     private static final Duration HANDOVER = Duration.ofMinutes(5);
 
@@ -34,13 +33,13 @@ final class HookKey {
     /**
      * @param authority as it is stored
      */
-    HookKey(Supplier<Optional<Authority>> authority, InstantSource clock) {
+    public HookKey(Supplier<Optional<Authority>> authority, InstantSource clock) {
         this.authority = authority;
         this.clock = clock;
     }
 
     /** For the webhook configurations; empty while there is no authority. */
-    Optional<HookAccess> access() {
+    public Optional<HookAccess> access() {
         Keys known = keys();
         return known.from().map(from -> new HookAccess(from.bundle(), "/" + known.now()));
     }
@@ -49,7 +48,7 @@ final class HookKey {
      * The path without the key: {@code /KEY/admission/pods} is {@code /admission/pods}. Empty when
      * the key is wrong. Another instance may know the next root first.
      */
-    String open(String path) {
+    public String open(String path) {
         int end = path.indexOf('/', 1);
         if (end < 0) {
             return "";
@@ -87,7 +86,7 @@ final class HookKey {
         return root.secretFor("path of the admission hooks");
     }
 
-    /** In a time that tells nothing; no key is empty. */
+    /** Compares in constant time. An empty key matches nothing. */
     private static boolean equal(String said, String key) {
         return !key.isEmpty()
                 && MessageDigest.isEqual(

@@ -1,0 +1,48 @@
+package dev.holdfast.app.service;
+
+import dev.holdfast.app.exit.CommandFailed;
+import dev.holdfast.app.exit.ExitCode;
+import dev.holdfast.cluster.Dump;
+import dev.holdfast.cluster.Finding;
+import dev.holdfast.cluster.document.UnreadableDocumentException;
+import dev.holdfast.cluster.storage.StorageProfile;
+import dev.holdfast.view.Schedulers;
+import dev.holdfast.view.ViewState;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A cluster that was read once, from files. */
+record DumpSource(ViewState state, Instant now, Schedulers schedulers) implements ClusterSource {
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterSource.class);
+
+    static DumpSource read(List<Path> state, List<StorageProfile> profiles, Schedulers schedulers)
+            throws CommandFailed {
+        try {
+            Dump.Result read =
+                    Dump.read(state, new Dump.Options(profiles, Set.of(), Dump.MAX_BYTES));
+            Finding.lines(read.warnings()).forEach(warning -> LOG.atWarn().log("{}", warning));
+            if (!read.errors().isEmpty()) {
+                throw CommandFailed.unreadable(read.errors());
+            }
+            if (read.view().nodeCount() == 0) {
+                LOG.atWarn().log("the state has no nodes");
+            }
+            return new DumpSource(
+                    new ViewState.Ready(read.view()),
+                    read.newest().orElseGet(Instant::now),
+                    schedulers);
+        } catch (UnreadableDocumentException e) {
+            throw new CommandFailed(ExitCode.DATA, e.getMessage());
+        }
+    }
+
+    @Override
+    public Optional<LiveSource> live() {
+        return Optional.empty();
+    }
+}

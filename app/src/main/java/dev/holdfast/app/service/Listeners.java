@@ -1,0 +1,128 @@
+package dev.holdfast.app.service;
+
+import dev.holdfast.app.ask.AnswerEndpoints;
+import dev.holdfast.app.ask.Reviews;
+import dev.holdfast.app.config.Configuration;
+import dev.holdfast.app.page.Access;
+import dev.holdfast.app.page.Answers;
+import dev.holdfast.app.page.LocalAccess;
+import dev.holdfast.app.page.Pages;
+import dev.holdfast.app.page.ReviewEndpoint;
+import dev.holdfast.app.page.Snapshot;
+import dev.holdfast.app.page.TokenAccess;
+import dev.holdfast.cluster.live.ClusterClient;
+import dev.holdfast.cluster.storage.Profiles;
+import dev.holdfast.controller.certificate.OwnCertificates;
+import dev.holdfast.dryrun.preset.Presets;
+import dev.holdfast.serving.Endpoint;
+import dev.holdfast.serving.ListenAt;
+import dev.holdfast.serving.Shell;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Opens the listeners for calls, each with its endpoints and its certificate. */
+final class Listeners {
+    private static final Logger LOG = LoggerFactory.getLogger(Service.class);
+
+    /** How old the page's answers may be. */
+    private static final Duration FRESH = Duration.ofSeconds(5);
+
+    private final Configuration configuration;
+    private final Shell shell;
+    private final ClusterSource source;
+
+    Listeners(Configuration configuration, Shell shell, ClusterSource source) {
+        this.configuration = configuration;
+        this.shell = shell;
+        this.source = source;
+    }
+
+    /** Opens the listener for kube-scheduler, and returns its port. */
+    int openExtender(List<Endpoint> endpoints) throws Shell.OpenFailed {
+        ListenAt listen = configuration.extender().listen();
+        return shell.openCalls(
+                configuration.certificates().extender() ? managed(listen, true) : listen,
+                configuration.extender().limits(),
+                ExtenderEndpoints.SERVICE,
+                endpoints);
+    }
+
+    /** Opens the listener for the API server, if hooks are served, and returns its port. */
+    Optional<Integer> openAdmission(Optional<Guarding> guarding) throws Shell.OpenFailed {
+        if (configuration.admission().isEmpty()) {
+            return Optional.empty();
+        }
+        Configuration.Admission admission = configuration.admission().get();
+        ListenAt listen = admission.listen();
+        UnaryOperator<String> paths = UnaryOperator.identity();
+        if (listen.tls().isEmpty()) {
+            listen = managed(listen, false);
+            paths = source.live().flatMap(live -> live.hooks().key()).orElseThrow()::open;
+        }
+        List<Endpoint> endpoints =
+                AdmissionEndpoints.of(source::state, source::schedulers, guarding);
+        return Optional.of(
+                shell.openCalls(
+                        listen, admission.limits(), AdmissionEndpoints.SERVICE, endpoints, paths));
+    }
+
+    /** Opens the listener for the page and the dry-run API, and returns its port. */
+    int openPage(Configuration.DryRun dryRun, Snapshot.Source clusters) throws Shell.OpenFailed {
+        ListenAt listen = dryRun.isManaged() ? managed(dryRun.listen(), false) : dryRun.listen();
+        Access access =
+                source.client()
+                        .<Access>map(client ->
+                                new TokenAccess(
+                                        ClusterClient.impatient(client),
+                                        listen.tls().isPresent(),
+                                        cookieKey()))
+                        .orElseGet(LocalAccess::new);
+        List<Endpoint> endpoints =
+                new ArrayList<>(Pages.of(access, new Answers(clusters, FRESH, System::nanoTime)));
+        endpoints.add(
+                ReviewEndpoint.of(
+                        access,
+                        clusters,
+                        new Reviews(
+                                Profiles.with(configuration.source().profiles()),
+                                Presets.builtIn())));
+        endpoints.addAll(AnswerEndpoints.of(access, clusters));
+        try {
+            return shell.openCalls(listen, dryRun.limits(), Pages.SERVICE, endpoints);
+        } catch (Shell.OpenFailed e) {
+            if (!listen.equals(Configuration.DryRun.DEFAULT.listen())) {
+                throw e;
+            }
+            // A script that starts several instances may set only the other ports.
+            LOG.warn("{}; the page takes a free port", e.getMessage());
+            ListenAt free = new ListenAt(listen.host(), 0, listen.tls());
+            return shell.openCalls(free, dryRun.limits(), Pages.SERVICE, endpoints);
+        }
+    }
+
+    /** Without an authority this instance is the only one that knows who signed in. */
+    private Supplier<String> cookieKey() {
+        String own = UUID.randomUUID().toString().replace("-", "");
+        return () ->
+                source.certificates()
+                        .flatMap(tls -> tls.secretFor("cookies of the page"))
+                        .orElse(own);
+    }
+
+    /** The same address with certificates of our own authority. */
+    private ListenAt managed(ListenAt listen, boolean verifiesClients) {
+        OwnCertificates certificates = source.certificates().orElseThrow();
+        shell.health().require("authority", certificates::notReady);
+        return new ListenAt(
+                listen.host(),
+                listen.port(),
+                Optional.of(new ManagedTls(certificates, verifiesClients)));
+    }
+}

@@ -1,0 +1,78 @@
+package dev.holdfast.app.service;
+
+import dev.holdfast.app.config.Configuration;
+import dev.holdfast.app.exit.CommandFailed;
+import dev.holdfast.app.kubeconfig.Kubeconfig;
+import dev.holdfast.cluster.live.LiveCluster;
+import dev.holdfast.cluster.live.LiveOptions;
+import dev.holdfast.cluster.live.LiveView;
+import dev.holdfast.cluster.live.ViewListener;
+import dev.holdfast.controller.metrics.ControllerMetrics;
+import dev.holdfast.controller.metrics.SourceGauges;
+import dev.holdfast.view.Schedulers;
+import dev.holdfast.view.ViewState;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Instant;
+import java.util.Optional;
+
+/** A cluster that is watched through its API server. */
+record LiveSource(
+        KubernetesClient apiServer,
+        LiveCluster cluster,
+        Hooks hooks,
+        WatchedSchedulers watchedSchedulers)
+        implements ClusterSource {
+    /**
+     * Starts the watch, and stands for election if the configuration says so.
+     *
+     * @param resources gets what is started
+     * @throws CommandFailed when the kubeconfig cannot be read
+     */
+    static LiveSource watch(
+            LiveOptions options,
+            Configuration configuration,
+            MeterRegistry registry,
+            OpenResources resources)
+            throws CommandFailed {
+        KubernetesClient client =
+                resources.add(
+                        Kubeconfig.of(configuration.source().kubeconfig(), Optional.empty())
+                                .client());
+        LiveCluster cluster = new LiveCluster(options);
+        Hooks hooks = Hooks.of(client, configuration, registry);
+        WatchedSchedulers schedulers =
+                resources.add(WatchedSchedulers.start(client, configuration, registry));
+        ViewListener listener = ViewListener.NONE;
+        if (configuration.leader().elect()) {
+            Leader leader =
+                    Leader.start(
+                            client, configuration.leader(), cluster, hooks, schedulers, registry);
+            listener = resources.add(leader).listener();
+        }
+        LiveView view = resources.add(cluster.start(client, listener));
+        ControllerMetrics.register(view, registry);
+        resources.add(SourceGauges.start(view::sources, registry));
+        return new LiveSource(client, cluster, hooks, schedulers);
+    }
+
+    @Override
+    public ViewState state() {
+        return cluster.state();
+    }
+
+    @Override
+    public Instant now() {
+        return Instant.now();
+    }
+
+    @Override
+    public Schedulers schedulers() {
+        return watchedSchedulers.get();
+    }
+
+    @Override
+    public Optional<LiveSource> live() {
+        return Optional.of(this);
+    }
+}

@@ -1,0 +1,112 @@
+package dev.holdfast.controller.metrics;
+
+import dev.holdfast.cluster.live.LiveView;
+import dev.holdfast.controller.Leadership;
+import dev.holdfast.controller.PodRequeuer;
+import dev.holdfast.controller.certificate.OwnCertificates;
+import dev.holdfast.controller.nominate.Nominations;
+import dev.holdfast.controller.placeholder.Placeholders;
+import dev.holdfast.controller.status.PolicyStatuses;
+import dev.holdfast.controller.webhook.HookProbe;
+import dev.holdfast.policy.PolicyStatus.Result;
+import dev.holdfast.policy.document.OldName;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.function.ToDoubleFunction;
+
+/** Gives names to the values that the view and the leader's tasks keep themselves. */
+public final class ControllerMetrics {
+    private ControllerMetrics() {}
+
+    /** The view's age and size. */
+    public static void register(LiveView live, MeterRegistry registry) {
+        Gauge.builder(
+                        "holdfast.view.silence.seconds",
+                        live,
+                        view -> view.silence().toMillis() / 1e3)
+                .description(
+                        "Since the API server, or a resource that every rule needs, was last heard")
+                .register(registry);
+        Gauge.builder("holdfast.view.nodes", live, view -> view.view().nodeCount())
+                .description("Nodes in the view")
+                .register(registry);
+        Gauge.builder("holdfast.view.refused.objects", live, view -> view.refused().size())
+                .description("Objects that could not be read, policies among them")
+                .register(registry);
+    }
+
+    /** Whether the authority fails. */
+    public static void register(OwnCertificates certificates, MeterRegistry registry) {
+        Gauge.builder(
+                        "holdfast.authority.failing",
+                        certificates,
+                        each -> each.problem().isPresent() ? 1 : 0)
+                .description("1 while something is wrong with the certificate authority")
+                .register(registry);
+    }
+
+    /** Whether this instance leads. */
+    public static void register(Leadership leadership, MeterRegistry registry) {
+        Gauge.builder("holdfast.leader", leadership, each -> each.leads() ? 1 : 0)
+                .description("1 while this instance writes to the cluster for all")
+                .register(registry);
+    }
+
+    /** The requeued pods, also under the deprecated name. */
+    public static void register(PodRequeuer requeuer, MeterRegistry registry) {
+        FunctionCounter.builder("holdfast.pods.requeued", requeuer, PodRequeuer::requeued)
+                .description("Waiting pods woken because they may run on some node now")
+                .register(registry);
+        FunctionCounter.builder(OldName.PODS_KICKED.old(), requeuer, PodRequeuer::requeued)
+                .description(OldName.PODS_KICKED.warning())
+                .register(registry);
+    }
+
+    /** The policies by their result. */
+    public static void register(PolicyStatuses statuses, MeterRegistry registry) {
+        for (Result result : Result.values()) {
+            Gauge.builder("holdfast.databases", statuses, each -> each.count(result))
+                    .description("Policies by whether their goals hold; the leader counts them")
+                    .tag("result", result.toString())
+                    .register(registry);
+        }
+    }
+
+    /** Whether the API server reaches the hooks. */
+    public static void register(HookProbe probe, MeterRegistry registry) {
+        Gauge.builder("holdfast.hooks.unreachable", probe, each -> each.fails() ? 1 : 0)
+                .description("1 while the leader's probes of the hooks fail")
+                .register(registry);
+    }
+
+    /** The placeholder pods. */
+    public static void register(Placeholders placeholders, MeterRegistry registry) {
+        Gauge.builder("holdfast.placeholders", placeholders, Placeholders::count)
+                .description("Placeholder pods that ask for a node; the leader counts them")
+                .register(registry);
+        FunctionCounter.builder("holdfast.placeholders.made", placeholders, Placeholders::created)
+                .description("Placeholder pods made for members that wait for a node")
+                .register(registry);
+        FunctionCounter.builder("holdfast.placeholders.errors", placeholders, Placeholders::failed)
+                .description("Times that placeholder pods could not be read, made or deleted")
+                .register(registry);
+    }
+
+    /** The nominations that were written and taken back. */
+    public static void register(Nominations nominations, MeterRegistry registry) {
+        count("written", nominations, Nominations::nominated, registry);
+        count("taken-back", nominations, Nominations::takenBack, registry);
+    }
+
+    private static void count(
+            String result,
+            Nominations nominations,
+            ToDoubleFunction<Nominations> count,
+            MeterRegistry registry) {
+        FunctionCounter.builder("holdfast.nominations", nominations, count)
+                .description("Nodes nominated for waiting members, and nominations taken back")
+                .tag("result", result)
+                .register(registry);
+    }
+}
