@@ -21,6 +21,9 @@ public record PolicyStatus(
         @Doc("How many members there are, of how many expected, for people: `6/6`.")
                 @Schema.Size(max = 32)
                 Optional<String> members,
+        @Doc("How many members are ready, of how many expected, for people: `4/6`.")
+                @Schema.Size(max = 32)
+                Optional<String> ready,
         @Doc("The roles, in the order of the spec.") @Schema.Size(max = 16) @Schema.MapKey("name")
                 List<RoleStatus> roles,
         @Doc("Conditions in the Kubernetes form.") @Schema.Size(max = 32) @Schema.MapKey("type")
@@ -34,7 +37,7 @@ public record PolicyStatus(
     /** The same, judged at another time. */
     public PolicyStatus checkedAt(Optional<String> time) {
         return new PolicyStatus(
-                observedGeneration, time, state, safe, why, members, roles, conditions);
+                observedGeneration, time, state, safe, why, members, ready, roles, conditions);
     }
 
     /** Whether a goal holds, spelt as everywhere in Holdfast's answers. */
@@ -67,6 +70,8 @@ public record PolicyStatus(
             @Doc("The role's name.") @Schema.Required @Schema.Size(min = 1, max = 63) String name,
             @Doc("Members that match the role.") @Schema.Default("0") int matched,
             @Doc("Members that there should be, where it is known.") Optional<Integer> expected,
+            @Doc("Members that are Ready, on a node that is Ready, and not terminating.")
+                    Optional<Integer> ready,
             @Doc("The goals, by their position in `survive`.")
                     @Schema.Size(max = 16)
                     @Schema.MapKey("index")

@@ -94,7 +94,7 @@ class PolicyCrdKT {
         create(namespace, "{selector: {}, roles: [{replication: {factor: 3}}]}").orThrow();
         String status =
                 """
-                {"status": {"observedGeneration": 1, "checkedAt": "2026-01-01T00:00:00Z", "state": "hold", "safe": "yes", "members": "3/3", "why": "survives",
+                {"status": {"observedGeneration": 1, "checkedAt": "2026-01-01T00:00:00Z", "state": "hold", "safe": "yes", "members": "3/3", "ready": "2/3", "why": "survives",
                  "roles": [{"name": "members", "goals": [{"index": 0, "now": {"result": "hold", "margin": 0}}]}],
                  "conditions": [{"type": "Ready", "status": "True", "reason": "Fine", "message": "",
                    "lastTransitionTime": "2026-01-01T00:00:00Z"}]}}
@@ -111,8 +111,8 @@ class PolicyCrdKT {
                         status)
                 .orThrow();
         assertThat(cluster.kubectl("get", "dpp", "-n", namespace).orThrow().output())
-                .containsPattern("SAFE +MEMBERS +MODE +CHECKED +WHY")
-                .containsPattern("p +yes +3/3 +Warn +[0-9]+[a-z0-9]+ +survives");
+                .containsPattern("SAFE +MEMBERS +READY +MODE +CHECKED +WHY")
+                .containsPattern("p +yes +3/3 +2/3 +Warn +[0-9]+[a-z0-9]+ +survives");
     }
 
     @ParameterizedTest

@@ -10,29 +10,15 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes Events, each at most once per object, reason and {@link #AGAIN}, and no more than {@link
- * #BURST} at once. Owned by one thread; a write that fails is logged and lost, as Events are.
+ * Writes Events within {@link EventLimits}. Owned by one thread; a write that fails is logged and
+ * lost, as Events are.
  */
 final class EventWriter {
-    /** Between two events of one reason about one object. */
-    static final Duration AGAIN = Duration.ofMinutes(5);
-
-    /** So many events at once, then one per {@link #PACE}. */
-    static final int BURST = 10;
-
-    /** What one event costs of the burst. */
-    static final Duration PACE = Duration.ofSeconds(5);
-
-    /** Objects whose events are remembered. */
-    private static final int MEMORY = 10_000;
-
     /** The API server refuses longer notes. */
     private static final int LONGEST = 1024;
 
@@ -43,10 +29,7 @@ final class EventWriter {
     private final KubernetesClient client;
     private final String instance;
     private final Clock clock;
-    private final Map<String, Long> told = new LinkedHashMap<>();
-
-    /** When the burst would be whole again; time that has passed since gives events back. */
-    private long wholeAt;
+    private final EventLimits limits = new EventLimits();
 
     /** The client stays the caller's. */
     EventWriter(KubernetesClient client, String instance, Clock clock) {
@@ -70,9 +53,12 @@ final class EventWriter {
      *
      * @param key of the object that it is about, unique among those of this writer
      * @param regarding that object; asked for only when the event is to be written
+     * @param pause how long the next event of this reason about this object has to wait
      */
-    boolean write(String key, Supplier<ObjectReference> regarding, Text text) {
-        if (!isTime(key + "/" + text.reason, clock.millis())) {
+    boolean write(String key, Supplier<ObjectReference> regarding, Text text, Duration pause) {
+        String topic = key + "/" + text.reason;
+        long now = clock.millis();
+        if (!limits.take(topic, now, pause)) {
             return false;
         }
         try {
@@ -80,27 +66,12 @@ final class EventWriter {
             client.resource(event).inNamespace(event.getMetadata().getNamespace()).create();
             return true;
         } catch (KubernetesClientException e) {
+            limits.failed(topic, now, pause);
             LOG.atWarn()
                     .addKeyValue("object", key)
                     .log("could not write an event: {}", e.getMessage());
             return false;
         }
-    }
-
-    private boolean isTime(String key, long now) {
-        long last = told.getOrDefault(key, Long.MIN_VALUE / 2);
-        // The clock may have been set back.
-        wholeAt = Math.clamp(wholeAt, now, now + BURST * PACE.toMillis());
-        boolean paced = wholeAt - now > (BURST - 1) * PACE.toMillis();
-        if ((now >= last && now - last < AGAIN.toMillis()) || paced) {
-            return false;
-        }
-        wholeAt += PACE.toMillis();
-        told.put(key, now);
-        if (told.size() > MEMORY) {
-            told.remove(told.keySet().iterator().next());
-        }
-        return true;
     }
 
     private Event event(ObjectReference regarding, Text text) {

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PodEvents {
     /** Between two events of one reason about one pod. */
-    public static final Duration AGAIN = EventWriter.AGAIN;
+    public static final Duration AGAIN = Duration.ofMinutes(5);
 
     private final KubernetesClient client;
     private final EventWriter writer;
@@ -64,7 +64,7 @@ public final class PodEvents {
     }
 
     private boolean write(String key, Supplier<ObjectReference> pod, Warning warning) {
-        return writer.write(key, pod, warning.text());
+        return writer.write(key, pod, warning.text(), AGAIN);
     }
 
     private static ObjectReference reference(String namespace, String name, String uid) {

@@ -7,13 +7,20 @@ import io.fabric8.kubernetes.api.model.ObjectReference;
 import io.fabric8.kubernetes.api.model.ObjectReferenceBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Clock;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes Events about policies: that data is at risk, that it is safe again, and refusals. Each at
- * most once per policy and five minutes. Owned by one thread.
+ * Writes Events about policies: that data is at risk, that it is safe again, and refusals. Owned by
+ * one thread.
  */
 public final class PolicyEvents {
+    /**
+     * Between two events that say that the data is safe again. A risk does not wait, or the last
+     * event would call data safe that is not. Risk and safety take turns, so this bounds both.
+     */
+    static final Duration SAFE_AGAIN = Duration.ofMinutes(1);
+
     private final KubernetesClient client;
     private final EventWriter writer;
 
@@ -30,7 +37,7 @@ public final class PolicyEvents {
     /**
      * Writes that a failure would lose data or a quorum now, or that none of those does any more
      * which the policy names; false when it was not written, for example because there was one a
-     * short time ago.
+     * short time ago. The caller tells a risk only once, until it has told its end.
      *
      * @param note for people, cut at 1 kB
      */
@@ -40,12 +47,17 @@ public final class PolicyEvents {
                 () -> reference(namespace, name),
                 atRisk
                         ? new EventWriter.Text("Warning", "DataAtRisk", "Judge", note)
-                        : new EventWriter.Text("Normal", "DataSafeAgain", "Judge", note));
+                        : new EventWriter.Text("Normal", "DataSafeAgain", "Judge", note),
+                atRisk ? Duration.ZERO : SAFE_AGAIN);
     }
 
     /** Writes a warning about a policy, unless that was done a short time ago. */
     void warn(String namespace, String name, PodEvents.Warning warning) {
-        writer.write(namespace + "/" + name, () -> reference(namespace, name), warning.text());
+        writer.write(
+                namespace + "/" + name,
+                () -> reference(namespace, name),
+                warning.text(),
+                PodEvents.AGAIN);
     }
 
     /** With the uid, by which {@code kubectl describe} finds the events of an object. */

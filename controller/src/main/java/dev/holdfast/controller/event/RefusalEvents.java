@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 /**
  * Writes a warning on the pod and on its policies when the guard does not let a pod go. An
  * autoscaler or an operator that is refused shows that to nobody. Any thread may tell of refusals,
- * and none waits; the limits of {@link EventWriter} hold.
+ * and none waits; the limits of {@link EventLimits} hold.
  */
 public final class RefusalEvents implements AutoCloseable {
     /** More refusals than these are not told. Those who were refused ask again. */

@@ -7,7 +7,6 @@ import dev.holdfast.policy.PolicyStatus.GoalStatus;
 import dev.holdfast.policy.PolicyStatus.Judgement;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.policy.PolicyStatus.RoleStatus;
-import dev.holdfast.policy.Replication;
 import dev.holdfast.policy.check.Finding;
 import dev.holdfast.policy.check.PolicyValidator;
 import dev.holdfast.reason.Severity;
@@ -25,6 +24,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** What the status of policies is to say, by one view. */
 final class Assessment {
@@ -61,6 +61,7 @@ final class Assessment {
         long generation = members.policy().generation();
         List<Finding> findings = review.of(members);
         List<RoleReport> roles = Survival.of(view, members);
+        MemberCounts counts = MemberCounts.of(view, members, roles);
         Result state = worst(roles);
         String why = Why.of(roles, state);
         if (state == Result.HOLD && unreadable.isPresent()) {
@@ -72,9 +73,10 @@ final class Assessment {
             why = messages(findings, Severity.Refused);
         }
         Conditions conditions = new Conditions(before, generation, now);
-        safe(state, state == Result.FAIL ? why + whatToDo(members) : why, conditions);
-        held(members, conditions);
-        accepted(findings, unreadable, conditions);
+        String whatToDo = state == Result.FAIL ? whatToDo(members, counts.down()) : "";
+        addSafe(state, why + whatToDo, conditions);
+        addHeld(members, conditions);
+        addAccepted(findings, unreadable, conditions);
         readiness.addTo(conditions, members);
         for (RoleReport role : roles) {
             role.conditions().forEach(text -> odd(text, conditions));
@@ -85,8 +87,11 @@ final class Assessment {
                 Optional.of(state),
                 Optional.of(safe(state)),
                 Optional.of(cut(why, LONGEST_WHY)),
-                Optional.of(count(members, roles)),
-                roles.stream().map(role -> status(members, role)).toList(),
+                Optional.of(counts.all().matched() + "/" + counts.all().expected()),
+                Optional.of(counts.all().ready() + "/" + counts.all().expected()),
+                IntStream.range(0, roles.size())
+                        .mapToObj(role -> status(roles.get(role), counts.roles().get(role)))
+                        .toList(),
                 conditions.all());
     }
 
@@ -102,7 +107,7 @@ final class Assessment {
                                 + " Holdfast's log says why");
         long generation = before.map(PolicyStatus::observedGeneration).orElse(0L);
         Conditions conditions = new Conditions(before, generation, now);
-        safe(Result.UNKNOWN, why, conditions);
+        addSafe(Result.UNKNOWN, why, conditions);
         String reason = unreadable.isPresent() ? "Unreadable" : "NotListed";
         conditions.add("Accepted", Status.False, reason, why);
         conditions.add(Readiness.READY, Status.False, reason, why);
@@ -112,6 +117,7 @@ final class Assessment {
                 Optional.of(Result.UNKNOWN),
                 Optional.of(safe(Result.UNKNOWN)),
                 Optional.of(cut(why, LONGEST_WHY)),
+                Optional.empty(),
                 Optional.empty(),
                 List.of(),
                 conditions.all());
@@ -126,7 +132,7 @@ final class Assessment {
     }
 
     /** For {@code kubectl wait --for=condition=Safe}. */
-    private static void safe(Result state, String why, Conditions conditions) {
+    private static void addSafe(Result state, String why, Conditions conditions) {
         switch (state) {
             case HOLD -> conditions.add("Safe", Status.True, "GoalsHold", why);
             case FAIL -> conditions.add("Safe", Status.False, "GoalFails", why);
@@ -134,23 +140,17 @@ final class Assessment {
         }
     }
 
-    private String whatToDo(PolicyMembers members) {
-        Set<String> down = new TreeSet<>();
-        for (int role = 0; role < members.roles().size(); role++) {
-            down.addAll(Survival.down(view, members, role));
+    private static String whatToDo(PolicyMembers members, Set<String> down) {
+        String namespace = members.policy().namespace();
+        if (down.isEmpty()) {
+            return ". All members run; \"holdfast advise -n %s\" says what helps"
+                    .formatted(namespace);
         }
-        String namespace = " -n " + members.policy().namespace();
-        return down.isEmpty()
-                ? ". All members run; \"holdfast advise" + namespace + "\" says what helps"
-                : ". Not running: "
-                        + names(down)
-                        + "; \"kubectl describe pod "
-                        + down.iterator().next()
-                        + namespace
-                        + "\" says why";
+        return ". Not running: %s; \"kubectl describe pod %s -n %s\" says why"
+                .formatted(names(down), down.iterator().next(), namespace);
     }
 
-    private void held(PolicyMembers members, Conditions conditions) {
+    private void addHeld(PolicyMembers members, Conditions conditions) {
         HeldMembers held = HeldMembers.of(view, List.of(members));
         if (held.nodes().isEmpty()) {
             return;
@@ -167,7 +167,7 @@ final class Assessment {
         conditions.add(UNREACHABLE, Status.True, "MembersHeld", held.problem() + fence);
     }
 
-    private static void accepted(
+    private static void addAccepted(
             List<Finding> findings, Optional<String> unreadable, Conditions conditions) {
         if (unreadable.isPresent()) {
             String message = "the version before still applies, because this one cannot be read: ";
@@ -210,41 +210,14 @@ final class Assessment {
                 .orElse(Result.UNKNOWN);
     }
 
-    /** A member with two roles is one member. */
-    private static String count(PolicyMembers members, List<RoleReport> roles) {
-        Set<String> there = new TreeSet<>();
-        members.roles().forEach(role -> role.all().forEach((name, _) -> there.add(name)));
-        Set<String> all = new TreeSet<>(there);
-        int most = 0;
-        for (RoleReport role : roles) {
-            all.addAll(role.missing());
-            most = Math.max(most, expected(members, role));
-        }
-        return there.size() + "/" + Math.max(all.size(), most);
-    }
-
-    private static int expected(PolicyMembers members, RoleReport report) {
-        Replication replication =
-                members.roles().stream()
-                        .filter(role -> role.role().name().equals(report.name()))
-                        .findFirst()
-                        .orElseThrow()
-                        .role()
-                        .replication();
-        int one =
-                replication.unitsPerMember() == 1
-                        ? replication.factor() - replication.external()
-                        : 1;
-        return Math.max(report.members() + report.missing().size(), one);
-    }
-
-    private static RoleStatus status(PolicyMembers members, RoleReport role) {
+    private static RoleStatus status(RoleReport role, MemberCounts.Count count) {
         Set<String> unknown = new TreeSet<>();
         role.goals().forEach(goal -> unknown.addAll(goal.unknown()));
         return new RoleStatus(
                 role.name(),
-                role.members(),
-                Optional.of(expected(members, role)),
+                count.matched(),
+                Optional.of(count.expected()),
+                Optional.of(count.ready()),
                 role.goals().stream().map(Assessment::status).toList(),
                 Optional.of(status(role.exposure(), role.members() + role.missing().size() > 0)),
                 unknown.stream().limit(MOST_UNKNOWN).map(text -> cut(text, LONGEST_WHY)).toList());

@@ -31,11 +31,20 @@ final class Risks {
     private final Teller teller;
     private final LongSupplier nanos;
 
-    /** Whether the last event of a policy said that its data is at risk. */
-    private final Map<String, Boolean> told = new HashMap<>();
+    private final Map<String, Told> told = new HashMap<>();
 
     /** Policies of which something may be to tell. */
     private final Map<String, News> news = new HashMap<>();
+
+    /** What the events of a policy have said last. */
+    private enum Told {
+        SAFE,
+        AT_RISK,
+        /** Nothing: the database had no member, and not all of them have been ready since. */
+        STARTING,
+        /** Nothing, but the database has been safe since it started. */
+        STARTED
+    }
 
     /** What was found last, and since when it is so. */
     private record News(PolicyStatus status, long since) {
@@ -64,12 +73,21 @@ final class Risks {
      * @param before the status that stood in the cluster
      */
     void judged(String policy, Optional<PolicyStatus> before, PolicyStatus now) {
-        told.putIfAbsent(
-                policy, before.flatMap(PolicyStatus::state).equals(Optional.of(Result.FAIL)));
+        told.computeIfAbsent(policy, _ -> before.map(Risks::toldOf).orElse(Told.SAFE));
+        if (now.state().equals(Optional.of(Result.HOLD))) {
+            told.replace(policy, Told.STARTING, Told.STARTED);
+        }
         @Nullable News last = news.get(policy);
         long since =
                 last != null && last.state().equals(now.state()) ? last.since : nanos.getAsLong();
         news.put(policy, new News(now, since));
+    }
+
+    private static Told toldOf(PolicyStatus status) {
+        if (!status.state().equals(Optional.of(Result.FAIL))) {
+            return Told.SAFE;
+        }
+        return hasNoMember(status) ? Told.STARTING : Told.AT_RISK;
     }
 
     void forget(String policy) {
@@ -89,26 +107,43 @@ final class Risks {
     }
 
     private boolean isDone(String policy, News found) {
-        Result state = found.state().orElse(Result.UNKNOWN);
-        boolean atRisk = state == Result.FAIL;
-        if (state == Result.UNKNOWN || told.getOrDefault(policy, false) == atRisk) {
+        Told last = told.getOrDefault(policy, Told.SAFE);
+        Told next = next(last, found.status);
+        if (next == last) {
             return true;
         }
         if (nanos.getAsLong() - found.since < SETTLED.toNanos()) {
             return false;
         }
-        int slash = policy.indexOf('/');
-        // Where nobody holds data yet nothing is at risk; that it is safe then is news.
-        if ((atRisk && hasNoMember(found.status))
-                || teller.tell(
-                        policy.substring(0, slash),
-                        policy.substring(slash + 1),
-                        atRisk,
-                        note(found.status))) {
-            told.put(policy, atRisk);
-            return true;
+        if (next != Told.STARTING && !tell(policy, next == Told.AT_RISK, found.status)) {
+            return false;
         }
-        return false;
+        told.put(policy, next);
+        return true;
+    }
+
+    private static Told next(Told last, PolicyStatus status) {
+        return switch (status.state().orElse(Result.UNKNOWN)) {
+            case UNKNOWN -> last;
+            case HOLD -> Told.SAFE;
+            case FAIL -> isStarting(last, status) ? Told.STARTING : Told.AT_RISK;
+        };
+    }
+
+    /** Where nobody holds data yet nothing is at risk. How the start ends is news. */
+    private static boolean isStarting(Told last, PolicyStatus status) {
+        return switch (last) {
+            case AT_RISK -> false;
+            case SAFE, STARTED -> hasNoMember(status);
+            case STARTING ->
+                    status.roles().stream().anyMatch(role -> !role.ready().equals(role.expected()));
+        };
+    }
+
+    private boolean tell(String policy, boolean atRisk, PolicyStatus status) {
+        int slash = policy.indexOf('/');
+        return teller.tell(
+                policy.substring(0, slash), policy.substring(slash + 1), atRisk, note(status));
     }
 
     private static boolean hasNoMember(PolicyStatus status) {

@@ -682,12 +682,12 @@ class UpkeepKT {
             apply(policy(namespace, name, "Warn"));
         }
 
-        awaitLine(namespace, "safe", "safe yes 3/3 Warn \\S+ survives the loss of any 1 zone");
+        awaitLine(namespace, "safe", "safe yes 3/3 3/3 Warn \\S+ survives the loss of any 1 zone");
         awaitLine(
                 namespace,
                 "close",
-                "close NO 3/3 Warn \\S+ without zone c, data cannot be read or written");
-        awaitLine(namespace, "blind", "blind unknown 3/3 Warn \\S+ .*zone.*");
+                "close NO 3/3 3/3 Warn \\S+ without zone c, data cannot be read or written");
+        awaitLine(namespace, "blind", "blind unknown 3/3 3/3 Warn \\S+ .*zone.*");
         assertThat(statuses.count(Result.FAIL)).isPositive();
         cluster.await(
                 () ->
@@ -711,7 +711,7 @@ class UpkeepKT {
                 .orThrow();
 
         cluster.failZone("a");
-        awaitLine(namespace, "safe", "safe NO 3/3 Warn \\S+ without zone ., data cannot .*");
+        awaitLine(namespace, "safe", "safe NO 3/3 2/3 Warn \\S+ .*zone .*");
         awaitEvent(namespace, "safe", "DataAtRisk");
         cluster.healZone("a");
         awaitLine(namespace, "safe", "safe yes .*");

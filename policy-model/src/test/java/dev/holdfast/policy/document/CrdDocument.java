@@ -71,6 +71,7 @@ public final class CrdDocument {
                                 ".status.safe",
                                 "Whether the data survives what the policy asks for."),
                         column("Members", "string", ".status.members", "Members, of expected."),
+                        column("Ready", "string", ".status.ready", "Ready members, of expected."),
                         column("Mode", "string", ".spec.enforcement", "Warn or Enforce."),
                         column(
                                 "Checked",

@@ -1,0 +1,57 @@
+package dev.holdfast.controller.event;
+
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Whether an event may be written now. A topic, which is one reason about one object, pauses after
+ * each event. All topics share a burst. Times are in milliseconds. Owned by one thread.
+ */
+final class EventLimits {
+    /** So many events at once, then one per {@link #PACE}. */
+    static final int BURST = 10;
+
+    /** What one event costs of the burst. */
+    static final Duration PACE = Duration.ofSeconds(5);
+
+    /** The least pause after a write that failed. */
+    static final Duration RETRY = Duration.ofMinutes(1);
+
+    /** Topics whose pauses are remembered. */
+    private static final int MEMORY = 10_000;
+
+    private final Map<String, Pause> pauses = new LinkedHashMap<>();
+
+    /** When the burst would be whole again; time that has passed since gives events back. */
+    private long wholeAt;
+
+    /** It has a start, because the clock may be set back. */
+    private record Pause(long from, long until) {
+        boolean covers(long time) {
+            return time >= from && time < until;
+        }
+    }
+
+    /** Counts an event and begins the pause of its topic; false if the event has to wait. */
+    boolean take(String topic, long now, Duration pause) {
+        wholeAt = Math.clamp(wholeAt, now, now + BURST * PACE.toMillis());
+        boolean burstIsSpent = wholeAt - now > (BURST - 1) * PACE.toMillis();
+        @Nullable Pause last = pauses.get(topic);
+        if (burstIsSpent || (last != null && last.covers(now))) {
+            return false;
+        }
+        wholeAt += PACE.toMillis();
+        pauses.put(topic, new Pause(now, now + pause.toMillis()));
+        if (pauses.size() > MEMORY) {
+            pauses.remove(pauses.keySet().iterator().next());
+        }
+        return true;
+    }
+
+    /** The event that was just taken could not be written. */
+    void failed(String topic, long now, Duration pause) {
+        pauses.replace(topic, new Pause(now, now + Math.max(pause.toMillis(), RETRY.toMillis())));
+    }
+}
