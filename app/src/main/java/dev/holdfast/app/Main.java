@@ -17,6 +17,7 @@ import dev.holdfast.app.command.ServeCommand;
 import dev.holdfast.app.exit.CommandFailed;
 import dev.holdfast.app.exit.ExitCode;
 import dev.holdfast.cluster.storage.Profiles;
+import dev.holdfast.dryrun.Unanswerable;
 import dev.holdfast.dryrun.preset.Presets;
 import dev.holdfast.serving.log.LogQueue;
 import java.io.PrintWriter;
@@ -210,6 +211,12 @@ public final class Main implements Callable<Integer> {
             if (e instanceof CommandFailed failed) {
                 err.println("holdfast: " + failed.getMessage());
                 return failed.exitCode();
+            }
+            if (e instanceof Unanswerable none) {
+                err.println("holdfast: " + none.getMessage());
+                return none.reason() == Unanswerable.Cause.MALFORMED
+                        ? ExitCode.USAGE
+                        : ExitCode.DATA;
             }
             return bug(e, err);
         }

@@ -1,5 +1,6 @@
 /**
- * The questions that people ask about their databases, and the answers as records, JSON and text.
+ * The door to every question that people ask about their databases: {@link
+ * dev.holdfast.dryrun.Questions}. Each question has a package of its own.
  */
 @NullMarked
 package dev.holdfast.dryrun;

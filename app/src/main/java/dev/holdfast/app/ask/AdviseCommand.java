@@ -2,9 +2,9 @@ package dev.holdfast.app.ask;
 
 import dev.holdfast.app.exit.CommandFailed;
 import dev.holdfast.app.exit.ExitCode;
-import dev.holdfast.dryrun.Advice;
-import dev.holdfast.dryrun.Lint;
-import dev.holdfast.dryrun.advice.Budget;
+import dev.holdfast.dryrun.Printout;
+import dev.holdfast.dryrun.Questions;
+import dev.holdfast.dryrun.Unanswerable;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true)
 public final class AdviseCommand implements Callable<Integer> {
     @Spec private CommandSpec spec;
-    @Mixin private Question question = new Question();
+    @Mixin private ClusterOptions source = new ClusterOptions();
     @Mixin private Output output = new Output();
 
     @Parameters(
@@ -38,18 +38,12 @@ public final class AdviseCommand implements Callable<Integer> {
     private List<Path> files = new ArrayList<>();
 
     @Override
-    public Integer call() throws CommandFailed {
+    public Integer call() throws CommandFailed, Unanswerable {
         PrintWriter err = spec.commandLine().getErr();
-        Question.Cluster cluster = question.complete(files, Optional.empty(), err);
-        Budget budget = Budget.of(SurviveCommand.FOR_ADVICE, System::nanoTime);
-        Advice answer = Advice.of(cluster.view(), cluster.now(), budget);
+        Questions cluster = source.judged(files, Optional.empty(), ExitCode.DATA, err);
         return output.print(
                 spec.commandLine().getOut(),
                 err,
-                new Output.Answer(
-                        answer::tree,
-                        answer::text,
-                        Lint.of(cluster.view()).without(cluster.databases().known().keySet()),
-                        ExitCode.OK));
+                Printout.of(cluster.advise(), cluster.findings()));
     }
 }

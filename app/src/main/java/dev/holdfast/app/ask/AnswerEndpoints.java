@@ -2,24 +2,23 @@ package dev.holdfast.app.ask;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.holdfast.app.ask.Question.PodName;
-import dev.holdfast.app.exit.CommandFailed;
-import dev.holdfast.app.exit.ExitCode;
 import dev.holdfast.app.page.Access;
 import dev.holdfast.app.page.Failure;
 import dev.holdfast.app.page.Pages;
 import dev.holdfast.app.page.Query;
 import dev.holdfast.app.page.Snapshot;
-import dev.holdfast.dryrun.Situation;
-import dev.holdfast.dryrun.Survive.Detail;
+import dev.holdfast.dryrun.Format;
+import dev.holdfast.dryrun.PodName;
+import dev.holdfast.dryrun.Printout;
+import dev.holdfast.dryrun.Questions;
+import dev.holdfast.dryrun.Unanswerable;
+import dev.holdfast.dryrun.survive.Survive.Detail;
 import dev.holdfast.serving.Endpoint;
 import dev.holdfast.serving.Endpoint.Runs;
 import dev.holdfast.serving.Reply;
 import dev.holdfast.serving.Request;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpMethod;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
@@ -47,11 +46,11 @@ public final class AnswerEndpoints {
     private record Asked(String namespace, Answering answering) {}
 
     private interface Answering {
-        Output.Answer answer(Question.Cluster cluster) throws CommandFailed;
+        Printout answer(Questions cluster) throws Unanswerable;
     }
 
     private interface Command {
-        Asked asked(Query query) throws CommandFailed;
+        Asked asked(Query query) throws Unanswerable;
     }
 
     /** All of them. */
@@ -64,15 +63,14 @@ public final class AnswerEndpoints {
                         query -> {
                             PodName pod = PodName.of(query.get("pod"));
                             return new Asked(
-                                    pod.namespace(), cluster -> WhyCommand.answer(cluster, pod));
+                                    pod.namespace(), cluster -> Printout.of(cluster.why(pod)));
                         }),
                 endpoints.endpoint(
                         "drain-check",
                         query -> {
                             PodName pod = PodName.of(query.get("pod"));
                             return new Asked(
-                                    pod.namespace(),
-                                    cluster -> DrainCheckCommand.answer(cluster, pod));
+                                    pod.namespace(), cluster -> Printout.of(cluster.evict(pod)));
                         }));
     }
 
@@ -80,7 +78,7 @@ public final class AnswerEndpoints {
         String namespace = query.get("namespace");
         Set<Detail> details = EnumSet.allOf(Detail.class);
         details.removeIf(detail -> query.get(detail.name().toLowerCase(Locale.ROOT)).isEmpty());
-        return new Asked(namespace, cluster -> SurviveCommand.answer(cluster, namespace, details));
+        return new Asked(namespace, cluster -> Printout.of(cluster.survive(namespace), details));
     }
 
     private Endpoint endpoint(String name, Command command) {
@@ -96,25 +94,20 @@ public final class AnswerEndpoints {
 
     private Reply answer(Request request, Command command) {
         try {
-            Asked asked = command.asked(Query.of(request.query()));
+            Query query = Query.of(request.query());
+            Asked asked = command.asked(query);
             Optional<Reply> refusal = access.refusal(request, Optional.of(asked.namespace));
             if (refusal.isPresent()) {
                 return refusal.get();
             }
-            Snapshot now = source.read();
-            Situation situation = now.situation();
             return reply(
                     format(request),
-                    asked.answering.answer(
-                            new Question.Cluster(
-                                    now.databases(),
-                                    situation.now(),
-                                    situation.everyPod(),
-                                    situation.unread())));
+                    !query.get("color").isEmpty(),
+                    asked.answering.answer(source.read().questions()));
         } catch (IllegalArgumentException _) {
             return Failure.BAD_REQUEST.reply("the query of the URL cannot be decoded");
-        } catch (CommandFailed e) {
-            return e.exitCode() == ExitCode.USAGE
+        } catch (Unanswerable e) {
+            return e.reason() == Unanswerable.Cause.MALFORMED
                     ? Failure.BAD_REQUEST.reply(String.valueOf(e.getMessage()))
                     : Failure.NOT_FOUND.reply(
                             e.getMessage()
@@ -124,24 +117,20 @@ public final class AnswerEndpoints {
         }
     }
 
-    private static Output.Format format(Request request) {
+    private static Format format(Request request) {
         String accept = request.header("accept").orElse("");
         return accept.contains("yaml")
-                ? Output.Format.yaml
-                : accept.contains("json") ? Output.Format.json : Output.Format.table;
+                ? Format.yaml
+                : accept.contains("json") ? Format.json : Format.table;
     }
 
-    private static Reply reply(Output.Format format, Output.Answer answer) {
-        StringWriter text = new StringWriter();
-        StringWriter findings = new StringWriter();
-        int exitCode =
-                new Output(format).print(new PrintWriter(text), new PrintWriter(findings), answer);
-        String body = text.toString() + findings;
+    private static Reply reply(Format format, boolean coloured, Printout answer) {
+        String body = answer.in(format, coloured) + answer.warnings(format);
         return new Reply(200, format.mediaType(), body.getBytes(UTF_8), "ok", "")
                 .with(
                         Map.of(
                                 EXIT_CODE,
-                                Integer.toString(exitCode),
+                                Integer.toString(answer.exitCode()),
                                 "Cache-Control",
                                 "no-store",
                                 "X-Content-Type-Options",

@@ -2,9 +2,13 @@ package dev.holdfast.app.ask;
 
 import dev.holdfast.app.exit.CommandFailed;
 import dev.holdfast.app.exit.ExitCode;
-import dev.holdfast.dryrun.DrainCheck;
+import dev.holdfast.dryrun.PodName;
+import dev.holdfast.dryrun.Printout;
+import dev.holdfast.dryrun.Questions;
+import dev.holdfast.dryrun.Unanswerable;
+import dev.holdfast.dryrun.drain.DrainCheck;
+import dev.holdfast.view.ClusterView;
 import java.io.PrintWriter;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,7 +35,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true)
 public final class DrainCheckCommand implements Callable<Integer> {
     @Spec private CommandSpec spec;
-    @Mixin private Question question = new Question();
+    @Mixin private ClusterOptions source = new ClusterOptions();
     @Mixin private Output output = new Output();
     @Mixin private Watch watch = new Watch();
     @Mixin private Server server = new Server();
@@ -49,42 +53,42 @@ public final class DrainCheckCommand implements Callable<Integer> {
     private Optional<String> storageNode = Optional.empty();
 
     @Override
-    public Integer call() throws CommandFailed {
+    public Integer call() throws CommandFailed, Unanswerable {
         return watch.ask(
                 this::answer,
-                question.isLive(List.of()),
+                source.isLive(List.of()),
                 output,
                 spec.commandLine().getOut(),
                 spec.commandLine().getErr());
     }
 
-    private int answer(PrintWriter out, PrintWriter err) throws CommandFailed {
+    private int answer(PrintWriter out, PrintWriter err) throws CommandFailed, Unanswerable {
         if (server.isAsked()) {
             if (storageNode.isPresent() || isNode()) {
                 throw new CommandFailed(
                         ExitCode.USAGE,
                         "--server answers for pods only: it does not watch all namespaces");
             }
-            Map<String, String> query = Map.of("pod", question.podName(name).toString());
-            return server.ask(question, List.of(), "/drain-check", query, output, out);
+            Map<String, String> query = Map.of("pod", source.podName(name).toString());
+            return server.ask(source, List.of(), "/drain-check", query, output, out);
         }
-        if (storageNode.isPresent()) {
-            Question.Cluster cluster = everywhere(storageNode.get(), err);
-            DrainCheck answer =
-                    DrainCheck.ofStorage(
-                            cluster.databases(), name, storageNode.get(), cluster.now());
-            return output.print(out, err, answer(cluster, answer));
+        return output.print(out, err, Printout.of(check(err)));
+    }
+
+    private DrainCheck check(PrintWriter err) throws CommandFailed, Unanswerable {
+        if (storageNode.isPresent() || isNode()) {
+            // All namespaces, for a node has pods of any.
+            Questions cluster =
+                    source.cluster(List.of(), Optional.of(""), ExitCode.CANNOT_TELL, err);
+            return storageNode.isPresent()
+                    ? cluster.evictStorage(name, storageNode.get())
+                    : cluster.drain(name);
         }
-        if (isNode()) {
-            Question.Cluster cluster = everywhere(name, err);
-            DrainCheck answer = DrainCheck.ofNode(cluster.databases(), name, cluster.now());
-            return output.print(out, err, answer(cluster, answer));
-        }
-        Question.PodName pod = question.podName(name);
-        Question.Cluster cluster =
-                question.judged(List.of(), Optional.of(pod.namespace()), ExitCode.CANNOT_TELL, err);
-        if (cluster.view().pod(pod.namespace(), pod.name()) == null
-                && cluster.view().nodeId(pod.name()) >= 0) {
+        PodName pod = source.podName(name);
+        Questions cluster =
+                source.judged(List.of(), Optional.of(pod.namespace()), ExitCode.CANNOT_TELL, err);
+        ClusterView view = cluster.situation().view();
+        if (view.pod(pod.namespace(), pod.name()) == null && view.nodeId(pod.name()) >= 0) {
             throw new CommandFailed(
                     ExitCode.DATA,
                     "there is no pod "
@@ -92,45 +96,10 @@ public final class DrainCheckCommand implements Callable<Integer> {
                             + "; for the node, ask without a namespace: holdfast drain-check "
                             + pod.name());
         }
-        return output.print(out, err, answer(cluster, pod));
+        return cluster.evict(pod);
     }
 
     private boolean isNode() {
-        return name.indexOf('/') < 0 && question.namespace().isEmpty();
-    }
-
-    /** Whether a pod may be evicted. */
-    static Output.Answer answer(Question.Cluster cluster, Question.PodName pod)
-            throws CommandFailed {
-        return answer(cluster, DrainCheck.of(cluster.databases(), cluster.pod(pod), cluster.now()));
-    }
-
-    private static Output.Answer answer(Question.Cluster cluster, DrainCheck found) {
-        DrainCheck answer = found.knowingLess(cluster.unread());
-        int exitCode =
-                switch (answer.answer().result()) {
-                    case ALLOWED -> ExitCode.OK;
-                    case REFUSED -> ExitCode.NO;
-                    case UNKNOWN, NO_POLICY -> ExitCode.CANNOT_TELL;
-                };
-        return new Output.Answer(answer::tree, answer::text, answer.findings(), exitCode);
-    }
-
-    /** All namespaces, for a node has pods of any. */
-    private Question.Cluster everywhere(String node, PrintWriter err) throws CommandFailed {
-        Question.Cluster cluster =
-                question.cluster(List.of(), Optional.of(""), ExitCode.CANNOT_TELL, err);
-        if (cluster.view().nodeId(node) < 0) {
-            throw new CommandFailed(
-                    ExitCode.DATA, "there is no node " + node + "; a pod is named NAMESPACE/POD");
-        }
-        if (cluster.everyPod()) {
-            return cluster;
-        }
-        List<String> unread = new ArrayList<>(cluster.unread());
-        unread.add(
-                "pods of other namespaces may be missing: the state has none of kube-system; read it"
-                        + " with kubectl get -A");
-        return new Question.Cluster(cluster.databases(), cluster.now(), false, unread);
+        return name.indexOf('/') < 0 && source.namespace().isEmpty();
     }
 }

@@ -2,7 +2,8 @@ package dev.holdfast.app.ask;
 
 import dev.holdfast.app.exit.CommandFailed;
 import dev.holdfast.app.exit.ExitCode;
-import dev.holdfast.dryrun.Init;
+import dev.holdfast.dryrun.Questions;
+import dev.holdfast.dryrun.Unanswerable;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,7 +30,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true)
 public final class InitCommand implements Callable<Integer> {
     @Spec private CommandSpec spec;
-    @Mixin private Question question = new Question();
+    @Mixin private ClusterOptions source = new ClusterOptions();
 
     @Parameters(
             arity = "0..*",
@@ -38,10 +39,11 @@ public final class InitCommand implements Callable<Integer> {
     private List<Path> files = new ArrayList<>();
 
     @Override
-    public Integer call() throws CommandFailed {
+    public Integer call() throws CommandFailed, Unanswerable {
         PrintWriter out = spec.commandLine().getOut();
         PrintWriter err = spec.commandLine().getErr();
-        Question.Cluster cluster = question.complete(files, Optional.empty(), err);
+        Questions cluster = source.judged(files, Optional.empty(), ExitCode.DATA, err);
+        String policies = cluster.init();
         if (!cluster.databases().unknown().isEmpty()) {
             err.println(
                     "holdfast: these may be databases, but no preset knows them: "
@@ -50,7 +52,7 @@ public final class InitCommand implements Callable<Integer> {
         if (cluster.databases().known().isEmpty()) {
             err.println("holdfast: every database that a preset knows has a policy");
         }
-        out.print(Init.text(cluster.databases()));
+        out.print(policies);
         out.flush();
         return ExitCode.OK;
     }

@@ -2,15 +2,13 @@ package dev.holdfast.app.ask;
 
 import dev.holdfast.app.exit.CommandFailed;
 import dev.holdfast.app.exit.ExitCode;
-import dev.holdfast.dryrun.Lint;
+import dev.holdfast.dryrun.lint.Lint;
 import dev.holdfast.reason.PolicyCode;
 import dev.holdfast.reason.Severity;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -65,6 +63,9 @@ public final class LintCommand implements Callable<Integer> {
 
     @Mixin private Output output = new Output();
 
+    /** The answer for programs. */
+    record Json(List<String> policies, List<Lint.Json> findings) {}
+
     /** What makes the command end with 1. */
     enum FailOn {
         error,
@@ -80,10 +81,8 @@ public final class LintCommand implements Callable<Integer> {
         LintedPolicies linted = LintedPolicies.read(policies, state, options, err);
         Lint findings = linted.findings();
         if (output.forPrograms()) {
-            Map<String, Object> tree = new LinkedHashMap<>();
-            tree.put("policies", linted.names());
-            tree.put("findings", findings.tree());
-            output.print(out, tree);
+            out.print(output.format().write(new Json(linted.names(), findings.json())));
+            out.flush();
         } else {
             print(out, linted.names(), findings);
         }
@@ -110,7 +109,7 @@ public final class LintCommand implements Callable<Integer> {
     }
 
     private static void print(PrintWriter out, List<String> names, Lint findings) {
-        out.print(Colours.forTerminal(findings.text()));
+        out.print(Colours.forTerminal(findings.lines()));
         out.println(
                 "%s, %s, %s"
                         .formatted(

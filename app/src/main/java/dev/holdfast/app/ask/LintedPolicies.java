@@ -4,7 +4,7 @@ import dev.holdfast.app.exit.CommandFailed;
 import dev.holdfast.app.exit.ExitCode;
 import dev.holdfast.cluster.Dump;
 import dev.holdfast.cluster.Finding;
-import dev.holdfast.dryrun.Lint;
+import dev.holdfast.dryrun.lint.Lint;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;

@@ -7,11 +7,9 @@ import dev.holdfast.app.page.Answers;
 import dev.holdfast.app.page.LocalAccess;
 import dev.holdfast.app.page.Pages;
 import dev.holdfast.app.page.Snapshot;
-import dev.holdfast.dryrun.Situation;
+import dev.holdfast.dryrun.Questions;
 import dev.holdfast.serving.ListenAt;
 import dev.holdfast.serving.Shell;
-import dev.holdfast.view.Change;
-import dev.holdfast.view.ClusterView;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Path;
@@ -42,7 +40,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true)
 public final class PageCommand implements Callable<Integer> {
     @Spec private CommandSpec spec;
-    @Mixin private Question question = new Question();
+    @Mixin private ClusterOptions source = new ClusterOptions();
 
     @Parameters(
             arity = "0..*",
@@ -83,20 +81,10 @@ public final class PageCommand implements Callable<Integer> {
     }
 
     private Snapshot read(PrintWriter err) throws CommandFailed {
-        Situation read = question.situation(files, Optional.empty(), ExitCode.DATA, err);
-        ClusterView view = read.view();
-        for (Change change : question.candidates(view, err)) {
-            view = view.apply(change);
-        }
+        Questions read = source.cluster(files, Optional.empty(), ExitCode.DATA, err);
         return Snapshot.of(
-                new Situation(
-                        view,
-                        read.presets(),
-                        read.resources(),
-                        read.now(),
-                        read.everyPod(),
-                        read.unread()),
-                read.everyPod() ? "" : "Pods of some namespaces are not in it.");
+                read.situation(),
+                read.situation().everyPod() ? "" : "Pods of some namespaces are not in it.");
     }
 
     /** Files are read once; a running cluster is listed again for whoever looks. */
@@ -110,7 +98,7 @@ public final class PageCommand implements Callable<Integer> {
 
         @Override
         public Snapshot read() throws Snapshot.NotKnown {
-            if (!question.isLive(files) || System.nanoTime() - readAt < Watch.PAUSE.toNanos()) {
+            if (!source.isLive(files) || System.nanoTime() - readAt < Watch.PAUSE.toNanos()) {
                 return first;
             }
             try {

@@ -3,13 +3,14 @@ package dev.holdfast.app.ask;
 import dev.holdfast.app.exit.CommandFailed;
 import dev.holdfast.app.exit.ExitCode;
 import dev.holdfast.cluster.Applied;
-import dev.holdfast.dryrun.Lint;
-import dev.holdfast.dryrun.PlacementReview;
-import dev.holdfast.dryrun.PlacementReview.Result;
-import dev.holdfast.dryrun.PlacementReview.Spec;
-import dev.holdfast.dryrun.PlacementReview.Subject;
-import dev.holdfast.dryrun.PlacementText;
-import dev.holdfast.dryrun.Situation;
+import dev.holdfast.dryrun.Printout;
+import dev.holdfast.dryrun.Questions;
+import dev.holdfast.dryrun.plan.PlacementReview;
+import dev.holdfast.dryrun.plan.PlacementReview.Result;
+import dev.holdfast.dryrun.plan.PlacementReview.Spec;
+import dev.holdfast.dryrun.plan.PlacementReview.Status;
+import dev.holdfast.dryrun.plan.PlacementReview.Subject;
+import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.policy.document.Problem;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.StatefulSetState;
@@ -44,7 +45,7 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true)
 public final class PlanCommand implements Callable<Integer> {
     @picocli.CommandLine.Spec private CommandSpec command;
-    @Mixin private Question question = new Question();
+    @Mixin private ClusterOptions source = new ClusterOptions();
     @Mixin private Output output = new Output();
     @Mixin private Server server = new Server();
 
@@ -92,37 +93,40 @@ public final class PlanCommand implements Callable<Integer> {
                         replicas,
                         drain,
                         lose);
-        return print(server.isAsked() ? asked(spec) : answered(spec, applied));
+        Status answer = server.isAsked() ? asked(spec) : answered(spec, applied);
+        return output.print(
+                command.commandLine().getOut(),
+                command.commandLine().getErr(),
+                Printout.of(answer));
     }
 
-    private Result.Answered answered(Spec spec, Applied applied) throws CommandFailed {
+    private Status answered(Spec spec, Applied applied) throws CommandFailed {
         PrintWriter err = command.commandLine().getErr();
         Situation situation =
-                question.situation(List.of(), Optional.of(""), ExitCode.CANNOT_TELL, err);
-        List<Change> changes = new ArrayList<>(question.candidates(situation.view(), err));
+                source.situation(List.of(), Optional.of(""), ExitCode.CANNOT_TELL, err);
+        List<Change> changes = new ArrayList<>(source.candidates(situation.view(), err));
         changes.addAll(applied.changes());
-        return switch (PlacementReview.answer(situation, changes, spec)) {
-            case Result.Answered answered -> answered;
+        return switch (new Questions(situation, System::nanoTime).plan(changes, spec)) {
+            case Result.Answered answered -> answered.status();
             case Result.Refused refused -> throw refused(refused.problems());
         };
     }
 
-    private Result.Answered asked(Spec spec) throws CommandFailed {
+    private Status asked(Spec spec) throws CommandFailed {
         PlacementReview review =
                 new PlacementReview(
                         PlacementReview.API_VERSION, PlacementReview.KIND, Map.of(), spec);
-        return new Result.Answered(
-                server.ask(
-                                question,
-                                PlacementReview.PATH,
-                                PlacementReview.DOCUMENT.write(review),
-                                PlacementReview.ANSWER)
-                        .status());
+        return server.ask(
+                        source,
+                        PlacementReview.PATH,
+                        PlacementReview.DOCUMENT.write(review),
+                        PlacementReview.ANSWER)
+                .status();
     }
 
     private Applied applied() throws CommandFailed {
-        Applied objects = new Applied(question.namespace().orElse("default"));
-        question.feed(manifests, objects);
+        Applied objects = new Applied(source.namespace().orElse("default"));
+        source.feed(manifests, objects);
         if (!objects.errors().isEmpty()) {
             throw CommandFailed.unreadable(objects.errors());
         }
@@ -148,7 +152,7 @@ public final class PlanCommand implements Callable<Integer> {
         String plain = argument.replaceFirst("^(sts|statefulsets?)(\\.apps)?/", "");
         int slash = plain.indexOf('/');
         return slash < 0
-                ? new Subject(question.namespace().orElse("default"), plain)
+                ? new Subject(source.namespace().orElse("default"), plain)
                 : new Subject(plain.substring(0, slash), plain.substring(slash + 1));
     }
 
@@ -156,22 +160,5 @@ public final class PlanCommand implements Callable<Integer> {
         return new CommandFailed(
                 ExitCode.DATA,
                 String.join("\nholdfast: ", problems.stream().map(Problem::message).toList()));
-    }
-
-    private int print(Result.Answered answer) {
-        int exitCode =
-                switch (answer.status().verdict()) {
-                    case YES -> ExitCode.OK;
-                    case NO -> ExitCode.NO;
-                    case UNKNOWN -> ExitCode.CANNOT_TELL;
-                };
-        return output.print(
-                command.commandLine().getOut(),
-                command.commandLine().getErr(),
-                new Output.Answer(
-                        answer::tree,
-                        () -> PlacementText.of(answer.status()),
-                        new Lint(List.of()),
-                        exitCode));
     }
 }

@@ -1,5 +1,7 @@
 package dev.holdfast.app.ask;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.holdfast.app.page.Failure;
 import dev.holdfast.app.page.ReviewEndpoint;
 import dev.holdfast.cluster.Applied;
@@ -9,11 +11,14 @@ import dev.holdfast.cluster.document.Documents;
 import dev.holdfast.cluster.document.ObjectSink;
 import dev.holdfast.cluster.document.UnreadableDocumentException;
 import dev.holdfast.cluster.storage.StorageProfile;
-import dev.holdfast.dryrun.PlacementReview;
-import dev.holdfast.dryrun.PlacementReview.Result;
-import dev.holdfast.dryrun.PlacementReview.Spec;
-import dev.holdfast.dryrun.Situation;
+import dev.holdfast.dryrun.Format;
+import dev.holdfast.dryrun.Printout;
+import dev.holdfast.dryrun.Questions;
+import dev.holdfast.dryrun.plan.PlacementReview;
+import dev.holdfast.dryrun.plan.PlacementReview.Result;
+import dev.holdfast.dryrun.plan.PlacementReview.Spec;
 import dev.holdfast.dryrun.preset.Preset;
+import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.policy.document.Problem;
 import dev.holdfast.serving.Reply;
 import dev.holdfast.view.Change;
@@ -35,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * Answers {@link PlacementReview}s as JSON, without side effects. Equal questions about equal
  * clusters get equal bytes. Safe for concurrent use.
  */
-public final class Reviews implements ReviewEndpoint.Questions {
+public final class Reviews implements ReviewEndpoint.Reviewer {
     private final List<StorageProfile> profiles;
     private final List<Preset> presets;
 
@@ -81,8 +86,11 @@ public final class Reviews implements ReviewEndpoint.Questions {
                 var _ = live.apply(Optional.of(named));
             }
         }
-        return switch (PlacementReview.answer(situation, applied.changes(), spec)) {
-            case Result.Answered answered -> Reply.json(Output.bytes(answered.tree()), "ok");
+        return switch (new Questions(situation, System::nanoTime).plan(applied.changes(), spec)) {
+            case Result.Answered answered ->
+                    Reply.json(
+                            Printout.of(answered.status()).in(Format.json, false).getBytes(UTF_8),
+                            "ok");
             case Result.Refused refused -> Failure.INVALID.reply(refused.problems());
         };
     }

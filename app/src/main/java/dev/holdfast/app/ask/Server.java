@@ -7,6 +7,7 @@ import dev.holdfast.app.exit.ExitCode;
 import dev.holdfast.app.kubeconfig.Kubeconfig;
 import dev.holdfast.cluster.live.Causes;
 import dev.holdfast.cluster.live.ClusterClient;
+import dev.holdfast.dryrun.Format;
 import dev.holdfast.policy.document.RecordDocument;
 import dev.holdfast.serving.ListenAt;
 import io.fabric8.kubernetes.client.Config;
@@ -71,7 +72,7 @@ final class Server {
      * @throws CommandFailed when it has no answer
      */
     int ask(
-            Question question,
+            ClusterOptions source,
             List<Path> files,
             String path,
             Map<String, String> query,
@@ -85,14 +86,14 @@ final class Server {
                         .collect(Collectors.joining("&"));
         HttpResponse<String> answer =
                 answer(
-                        question,
+                        source,
                         files,
-                        path + "?" + encoded,
+                        path + "?" + encoded + (output.coloured() ? "&color=true" : ""),
                         request -> request.header("Accept", output.format().mediaType()));
         try {
             int exitCode =
                     Integer.parseInt(String.valueOf(answer.header(AnswerEndpoints.EXIT_CODE)));
-            out.print(output.coloured(answer.body()));
+            out.print(answer.body());
             out.flush();
             return exitCode;
         } catch (NumberFormatException _) {
@@ -107,14 +108,17 @@ final class Server {
      * @throws CommandFailed when it has no answer
      */
     <R extends Record> R ask(
-            Question question, String path, Map<String, Object> document, RecordDocument<R> answers)
+            ClusterOptions source,
+            String path,
+            Map<String, Object> document,
+            RecordDocument<R> answers)
             throws CommandFailed {
         HttpResponse<String> answer =
                 answer(
-                        question,
+                        source,
                         List.of(),
                         path,
-                        request -> request.post("application/json", Output.bytes(document)));
+                        request -> request.post("application/json", Format.json.write(document)));
         try {
             @Nullable R read =
                     answers.read(
@@ -135,14 +139,14 @@ final class Server {
     }
 
     private HttpResponse<String> answer(
-            Question question,
+            ClusterOptions source,
             List<Path> files,
             String path,
             UnaryOperator<HttpRequest.Builder> asking)
             throws CommandFailed {
-        question.checkForServer(files);
+        source.checkForServer(files);
         URI url = server.orElseThrow();
-        try (KubernetesClient client = ClusterClient.of(config(url, question))) {
+        try (KubernetesClient client = ClusterClient.of(config(url, source))) {
             HttpClient http = client.getHttpClient();
             HttpRequest request =
                     asking.apply(
@@ -171,7 +175,7 @@ final class Server {
     }
 
     /** The kubeconfig gives a token and an authority, and is read only if no option does. */
-    private Config config(URI url, Question question) throws CommandFailed {
+    private Config config(URI url, ClusterOptions source) throws CommandFailed {
         boolean local = url.getHost() != null && ListenAt.isLoopback(url.getHost());
         if (!"https".equals(url.getScheme()) && !(local && "http".equals(url.getScheme()))) {
             throw new CommandFailed(
@@ -185,12 +189,12 @@ final class Server {
         if (authority.isPresent()) {
             config.setCaCertData(read(authority.get()));
         } else if ("https".equals(url.getScheme())) {
-            question.kubeconfig().flatMap(Kubeconfig::authority).ifPresent(config::setCaCertData);
+            source.kubeconfig().flatMap(Kubeconfig::authority).ifPresent(config::setCaCertData);
         }
         if (tokenFile.isPresent()) {
             config.setOauthToken(read(tokenFile.get()).strip());
         } else {
-            Optional<Kubeconfig> kubeconfig = question.kubeconfig();
+            Optional<Kubeconfig> kubeconfig = source.kubeconfig();
             if (kubeconfig.isPresent()) {
                 kubeconfig.get().token().ifPresent(config::setOauthToken);
             }

@@ -2,13 +2,13 @@ package dev.holdfast.app.ask;
 
 import dev.holdfast.app.exit.CommandFailed;
 import dev.holdfast.app.exit.ExitCode;
-import dev.holdfast.dryrun.Survive;
-import dev.holdfast.dryrun.Survive.Detail;
-import dev.holdfast.dryrun.advice.Budget;
+import dev.holdfast.dryrun.Printout;
+import dev.holdfast.dryrun.Unanswerable;
+import dev.holdfast.dryrun.survive.Survive;
+import dev.holdfast.dryrun.survive.Survive.Detail;
 import dev.holdfast.policy.document.OldName;
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -41,11 +41,8 @@ import picocli.CommandLine.Spec;
         },
         mixinStandardHelpOptions = true)
 public final class SurviveCommand implements Callable<Integer> {
-    /** The time for changes that are tried to make failing goals hold. */
-    static final Duration FOR_ADVICE = Duration.ofSeconds(2);
-
     @Spec private CommandSpec spec;
-    @Mixin private Question question = new Question();
+    @Mixin private ClusterOptions source = new ClusterOptions();
     @Mixin private Output output = new Output();
     @Mixin private Watch watch = new Watch();
     @Mixin private Server server = new Server();
@@ -68,20 +65,20 @@ public final class SurviveCommand implements Callable<Integer> {
     private Optional<Path> rates = Optional.empty();
 
     @Override
-    public Integer call() throws CommandFailed {
+    public Integer call() throws CommandFailed, Unanswerable {
         if (rates.isPresent()) {
             spec.commandLine().getErr().println("holdfast: warning: " + OldName.RATES.warning());
             spec.commandLine().getErr().flush();
         }
         return watch.ask(
                 this::answer,
-                question.isLive(files),
+                source.isLive(files),
                 output,
                 spec.commandLine().getOut(),
                 spec.commandLine().getErr());
     }
 
-    private int answer(PrintWriter out, PrintWriter err) throws CommandFailed {
+    private int answer(PrintWriter out, PrintWriter err) throws CommandFailed, Unanswerable {
         Set<Detail> details = EnumSet.noneOf(Detail.class);
         if (advice) {
             details.add(Detail.ADVICE);
@@ -91,38 +88,15 @@ public final class SurviveCommand implements Callable<Integer> {
         }
         if (server.isAsked()) {
             Map<String, String> query = new LinkedHashMap<>();
-            query.put("namespace", question.namespace().orElse(""));
+            query.put("namespace", source.namespace().orElse(""));
             details.forEach(detail -> query.put(detail.name().toLowerCase(Locale.ROOT), "true"));
-            return server.ask(question, files, "/survive", query, output, out);
+            return server.ask(source, files, "/survive", query, output, out);
         }
         // A dump is read whole, and -n chooses from the answer.
-        Optional<String> place = question.isLive(files) ? Optional.empty() : Optional.of("");
-        Question.Cluster cluster = question.judged(files, place, ExitCode.DATA, err);
-        return output.print(out, err, answer(cluster, question.namespace().orElse(""), details));
-    }
-
-    /**
-     * The answer.
-     *
-     * @param namespace empty for all that the cluster has
-     */
-    static Output.Answer answer(Question.Cluster cluster, String namespace, Set<Detail> details)
-            throws CommandFailed {
-        Budget budget = Budget.of(FOR_ADVICE, System::nanoTime);
+        Optional<String> place = source.isLive(files) ? Optional.empty() : Optional.of("");
         Survive answer =
-                Survive.in(namespace, cluster.databases(), cluster.now(), budget)
-                        .knowingLess(cluster.unread());
-        if (answer.roles().isEmpty() && answer.unknown().isEmpty()) {
-            throw new CommandFailed(
-                    ExitCode.DATA,
-                    "there is no database"
-                            + (namespace.isEmpty() ? "" : " in namespace " + namespace));
-        }
-        String more =
-                details.isEmpty()
-                        ? "\nMore: --advice (other fixes)  --exposure (numbers)  -o json\n"
-                        : "";
-        return new Output.Answer(
-                answer::tree, () -> answer.text(details) + more, answer.findings(), ExitCode.OK);
+                source.judged(files, place, ExitCode.DATA, err)
+                        .survive(source.namespace().orElse(""));
+        return output.print(out, err, Printout.of(answer, details));
     }
 }

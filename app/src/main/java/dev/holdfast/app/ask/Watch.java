@@ -2,6 +2,7 @@ package dev.holdfast.app.ask;
 
 import dev.holdfast.app.exit.CommandFailed;
 import dev.holdfast.app.exit.ExitCode;
+import dev.holdfast.dryrun.Unanswerable;
 import java.io.Console;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -35,7 +36,7 @@ final class Watch {
     @FunctionalInterface
     interface Asked {
         /** Prints the answer, and returns the exit code. */
-        int answer(PrintWriter out, PrintWriter err) throws CommandFailed;
+        int answer(PrintWriter out, PrintWriter err) throws CommandFailed, Unanswerable;
     }
 
     /** Waits between two questions. */
@@ -50,7 +51,7 @@ final class Watch {
      * @param live whether the question is about a running cluster
      */
     int ask(Asked asked, boolean live, Output output, PrintWriter out, PrintWriter err)
-            throws CommandFailed {
+            throws CommandFailed, Unanswerable {
         if (!watch) {
             return asked.answer(out, err);
         }
@@ -78,7 +79,7 @@ final class Watch {
             Pause pause,
             PrintWriter out,
             PrintWriter err)
-            throws CommandFailed, InterruptedException {
+            throws CommandFailed, Unanswerable, InterruptedException {
         String last = "";
         while (true) {
             StringWriter answer = new StringWriter();

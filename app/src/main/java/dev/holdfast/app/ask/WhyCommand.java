@@ -2,7 +2,10 @@ package dev.holdfast.app.ask;
 
 import dev.holdfast.app.exit.CommandFailed;
 import dev.holdfast.app.exit.ExitCode;
-import dev.holdfast.dryrun.Why;
+import dev.holdfast.dryrun.PodName;
+import dev.holdfast.dryrun.Printout;
+import dev.holdfast.dryrun.Questions;
+import dev.holdfast.dryrun.Unanswerable;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +28,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true)
 public final class WhyCommand implements Callable<Integer> {
     @Spec private CommandSpec spec;
-    @Mixin private Question question = new Question();
+    @Mixin private ClusterOptions source = new ClusterOptions();
     @Mixin private Output output = new Output();
     @Mixin private Server server = new Server();
 
@@ -33,24 +36,16 @@ public final class WhyCommand implements Callable<Integer> {
     private String name = "";
 
     @Override
-    public Integer call() throws CommandFailed {
+    public Integer call() throws CommandFailed, Unanswerable {
         PrintWriter out = spec.commandLine().getOut();
         PrintWriter err = spec.commandLine().getErr();
-        Question.PodName pod = question.podName(name);
+        PodName pod = source.podName(name);
         if (server.isAsked()) {
             Map<String, String> query = Map.of("pod", pod.toString());
-            return server.ask(question, List.of(), "/why", query, output, out);
+            return server.ask(source, List.of(), "/why", query, output, out);
         }
-        return output.print(
-                out,
-                err,
-                answer(question.complete(List.of(), Optional.of(pod.namespace()), err), pod));
-    }
-
-    /** The answer. */
-    static Output.Answer answer(Question.Cluster cluster, Question.PodName pod)
-            throws CommandFailed {
-        Why answer = Why.of(cluster.databases(), cluster.pod(pod), cluster.now());
-        return new Output.Answer(answer::tree, answer::text, answer.findings(), ExitCode.OK);
+        Questions cluster =
+                source.judged(List.of(), Optional.of(pod.namespace()), ExitCode.DATA, err);
+        return output.print(out, err, Printout.of(cluster.why(pod)));
     }
 }

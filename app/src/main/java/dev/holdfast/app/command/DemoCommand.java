@@ -6,14 +6,14 @@ import dev.holdfast.app.exit.CommandFailed;
 import dev.holdfast.app.exit.ExitCode;
 import dev.holdfast.app.page.Snapshot;
 import dev.holdfast.app.service.Service;
-import dev.holdfast.dryrun.Survive;
-import dev.holdfast.dryrun.advice.Budget;
+import dev.holdfast.dryrun.Unanswerable;
+import dev.holdfast.dryrun.survive.SurviveText;
+import dev.holdfast.dryrun.text.Lines;
 import dev.holdfast.serving.ListenAt;
 import dev.holdfast.serving.Shell;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -32,7 +32,6 @@ import picocli.CommandLine.Spec;
         footer = {"  holdfast demo"},
         mixinStandardHelpOptions = true)
 public final class DemoCommand implements Callable<Integer> {
-    private static final Duration FOR_ADVICE = Duration.ofSeconds(2);
 
     @Spec private CommandSpec spec;
 
@@ -108,16 +107,11 @@ public final class DemoCommand implements Callable<Integer> {
                 });
     }
 
-    private static String survive(Service service) {
+    private static Lines survive(Service service) {
         try {
-            Snapshot cluster = service.clusters().read();
-            return Survive.of(
-                            cluster.databases(),
-                            cluster.situation().now(),
-                            Budget.of(FOR_ADVICE, System::nanoTime))
-                    .text(Set.of());
-        } catch (Snapshot.NotKnown e) {
-            throw new IllegalStateException("a dump is always known", e);
+            return SurviveText.of(service.clusters().read().questions().survive(""), Set.of());
+        } catch (Snapshot.NotKnown | Unanswerable e) {
+            throw new IllegalStateException("the example is always known, and has databases", e);
         }
     }
 

@@ -1,6 +1,6 @@
 package dev.holdfast.app.command;
 
-import dev.holdfast.dryrun.Lines;
+import dev.holdfast.dryrun.text.Lines;
 import java.nio.file.Path;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;

@@ -1,8 +1,7 @@
 package dev.holdfast.app.page;
 
-import dev.holdfast.dryrun.Overview;
-import dev.holdfast.dryrun.Survive;
-import dev.holdfast.dryrun.advice.Budget;
+import dev.holdfast.dryrun.overview.Overview;
+import dev.holdfast.dryrun.survive.Survive;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -11,9 +10,6 @@ import org.jspecify.annotations.Nullable;
 
 /** What the page shows. A cluster is read and judged once for all who look at the same time. */
 public final class Answers {
-    /** The time for changes that are tried to help one database. */
-    private static final Duration FOR_ADVICE = Duration.ofSeconds(1);
-
     private final Snapshot.Source source;
     private final Duration fresh;
     private final LongSupplier clock;
@@ -34,15 +30,7 @@ public final class Answers {
     record Known(Snapshot snapshot, Overview overview, Map<String, Survive> details) {
         /** What one database survives, and what to do about the rest. */
         Survive survive(String policy) {
-            return details.computeIfAbsent(
-                    policy,
-                    _ ->
-                            Survive.of(
-                                            snapshot.databases(),
-                                            policy,
-                                            snapshot.situation().now(),
-                                            Budget.of(FOR_ADVICE, System::nanoTime))
-                                    .knowingLess(snapshot.situation().unread()));
+            return details.computeIfAbsent(policy, snapshot.questions()::surviveBy);
         }
     }
 
@@ -58,11 +46,10 @@ public final class Answers {
         if (known == null || now - readAt > fresh.toNanos()) {
             Snapshot snapshot = source.read();
             if (known == null || known.snapshot() != snapshot) {
-                Overview overview = Overview.of(snapshot.databases(), snapshot.situation().now());
                 known =
                         new Known(
                                 snapshot,
-                                overview.knowingLess(snapshot.situation().unread()),
+                                snapshot.questions().overview(),
                                 new ConcurrentHashMap<>());
             }
             last = known;

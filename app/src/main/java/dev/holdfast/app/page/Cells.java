@@ -1,6 +1,6 @@
 package dev.holdfast.app.page;
 
-import dev.holdfast.dryrun.Health;
+import dev.holdfast.dryrun.survive.Health;
 import dev.holdfast.eviction.EvictionResult;
 import dev.holdfast.policy.PolicyStatus.Result;
 

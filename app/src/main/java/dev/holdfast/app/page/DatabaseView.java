@@ -1,21 +1,21 @@
 package dev.holdfast.app.page;
 
-import dev.holdfast.dryrun.GoalAnswer;
-import dev.holdfast.dryrun.Health;
-import dev.holdfast.dryrun.Overview;
-import dev.holdfast.dryrun.Overview.Database;
-import dev.holdfast.dryrun.Overview.Member;
-import dev.holdfast.dryrun.Survive;
-import dev.holdfast.dryrun.Why;
+import dev.holdfast.dryrun.PodName;
+import dev.holdfast.dryrun.Unanswerable;
 import dev.holdfast.dryrun.advice.GoalAdvice;
+import dev.holdfast.dryrun.overview.Overview;
+import dev.holdfast.dryrun.overview.Overview.Database;
+import dev.holdfast.dryrun.overview.Overview.Member;
+import dev.holdfast.dryrun.survive.GoalAnswer;
+import dev.holdfast.dryrun.survive.Health;
+import dev.holdfast.dryrun.survive.Survive;
+import dev.holdfast.dryrun.why.Why;
 import dev.holdfast.policy.PolicyStatus.Result;
-import dev.holdfast.view.PodState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One database: its members on their nodes, what it survives, why, and what to do.
@@ -247,14 +247,15 @@ record DatabaseView(Answers.Known known, Database database, String lost) {
     private Html waiting() {
         List<Why> waiting = new ArrayList<>();
         for (Member member : database.members()) {
-            @Nullable PodState pod =
-                    known.snapshot().databases().view().pod(namespace(), member.pod());
-            if (pod != null && pod.node().isEmpty() && waiting.size() < EXPLAINED) {
-                waiting.add(
-                        Why.of(
-                                known.snapshot().databases(),
-                                pod,
-                                known.snapshot().situation().now()));
+            if (member.node().isEmpty() && waiting.size() < EXPLAINED) {
+                try {
+                    waiting.add(
+                            known.snapshot()
+                                    .questions()
+                                    .why(new PodName(namespace(), member.pod())));
+                } catch (Unanswerable _) {
+                    // The pod does not exist, or something was not read. The page says both above.
+                }
             }
         }
         return Html.all(waiting.stream().map(DatabaseView::why));

@@ -1,8 +1,8 @@
 package dev.holdfast.app.page;
 
-import dev.holdfast.dryrun.DrainCheck;
-import dev.holdfast.dryrun.Overview;
-import dev.holdfast.dryrun.Overview.OfNode;
+import dev.holdfast.dryrun.drain.DrainCheck;
+import dev.holdfast.dryrun.overview.Overview;
+import dev.holdfast.dryrun.overview.Overview.OfNode;
 import dev.holdfast.reason.Reason;
 
 /**

@@ -1,8 +1,8 @@
 package dev.holdfast.app.page;
 
-import dev.holdfast.dryrun.Health;
-import dev.holdfast.dryrun.Overview;
-import dev.holdfast.dryrun.Overview.Database;
+import dev.holdfast.dryrun.overview.Overview;
+import dev.holdfast.dryrun.overview.Overview.Database;
+import dev.holdfast.dryrun.survive.Health;
 import dev.holdfast.policy.PolicyStatus.Result;
 import java.util.ArrayList;
 import java.util.List;

@@ -120,7 +120,8 @@ public final class Pages {
                 known -> {
                     NodesView view =
                             new NodesView(
-                                    known.overview(), known.snapshot().situation().everyPod());
+                                    known.overview(),
+                                    known.snapshot().questions().situation().everyPod());
                     return layout.page(
                             Layout.Tab.NODES, view.answer(), view.content(), about(known));
                 });

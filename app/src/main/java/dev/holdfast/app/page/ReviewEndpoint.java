@@ -1,7 +1,7 @@
 package dev.holdfast.app.page;
 
-import dev.holdfast.dryrun.PlacementReview;
-import dev.holdfast.dryrun.Situation;
+import dev.holdfast.dryrun.plan.PlacementReview;
+import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.serving.Endpoint;
 import dev.holdfast.serving.Endpoint.Runs;
 import dev.holdfast.serving.Reply;
@@ -19,9 +19,9 @@ public final class ReviewEndpoint {
 
     private final Access access;
     private final Snapshot.Source source;
-    private final Questions questions;
+    private final Reviewer questions;
 
-    private ReviewEndpoint(Access access, Snapshot.Source source, Questions questions) {
+    private ReviewEndpoint(Access access, Snapshot.Source source, Reviewer questions) {
         this.access = access;
         this.source = source;
         this.questions = questions;
@@ -29,7 +29,7 @@ public final class ReviewEndpoint {
 
     /** Answers questions. */
     @FunctionalInterface
-    public interface Questions {
+    public interface Reviewer {
         /**
          * The answer to one question, or why there is none.
          *
@@ -41,7 +41,7 @@ public final class ReviewEndpoint {
     }
 
     /** The endpoint. */
-    public static Endpoint of(Access access, Snapshot.Source source, Questions questions) {
+    public static Endpoint of(Access access, Snapshot.Source source, Reviewer questions) {
         ReviewEndpoint endpoint = new ReviewEndpoint(access, source, questions);
         return new Endpoint(
                 Pages.SERVICE,
@@ -73,7 +73,7 @@ public final class ReviewEndpoint {
     private Situation live(Request request, Optional<String> namespace) {
         require(request, Optional.of(namespace.orElse("")));
         try {
-            return source.read().situation();
+            return source.read().questions().situation();
         } catch (Snapshot.NotKnown e) {
             throw new Refused(Failure.UNAVAILABLE.reply(String.valueOf(e.getMessage())));
         }

@@ -1,7 +1,7 @@
 package dev.holdfast.app.page;
 
-import dev.holdfast.dryrun.Situation;
-import dev.holdfast.dryrun.preset.Databases;
+import dev.holdfast.dryrun.Questions;
+import dev.holdfast.dryrun.situation.Situation;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
@@ -9,10 +9,10 @@ import java.util.Locale;
 /**
  * A cluster as it was read at some time.
  *
- * @param databases the same, with policies for databases that have none
+ * @param questions answers what is asked about it
  * @param about where it comes from and what it leaves out, in whole sentences
  */
-public record Snapshot(Situation situation, Databases databases, String about) {
+public record Snapshot(Questions questions, String about) {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("d MMM uuuu, HH:mm:ss", Locale.ENGLISH)
                     .withZone(ZoneOffset.UTC);
@@ -24,8 +24,7 @@ public record Snapshot(Situation situation, Databases databases, String about) {
      */
     public static Snapshot of(Situation situation, String more) {
         return new Snapshot(
-                situation,
-                situation.databases(situation.view()),
+                new Questions(situation, System::nanoTime),
                 "The cluster as of "
                         + TIME.format(situation.now())
                         + " UTC."

@@ -1,10 +1,10 @@
 package dev.holdfast.app.service;
 
 import dev.holdfast.app.page.Snapshot;
-import dev.holdfast.dryrun.Situation;
 import dev.holdfast.dryrun.preset.Preset;
 import dev.holdfast.dryrun.preset.Presets;
 import dev.holdfast.dryrun.preset.Resources;
+import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.ViewState;
 import java.time.Instant;
@@ -39,7 +39,9 @@ final class ServedClusters implements Snapshot.Source {
     private Snapshot read(ClusterView view) {
         Instant now = source.now();
         @Nullable Judged known = last;
-        if (known != null && known.view == view && known.snapshot.situation().now().equals(now)) {
+        if (known != null
+                && known.view == view
+                && known.snapshot.questions().situation().now().equals(now)) {
             return known.snapshot;
         }
         boolean isLive = source.client().isPresent();

@@ -3,7 +3,7 @@ package dev.holdfast.app.ask;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.cluster.Dump;
-import dev.holdfast.dryrun.Situation;
+import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.serving.Reply;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

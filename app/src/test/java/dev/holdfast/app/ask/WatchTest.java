@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import dev.holdfast.app.Run;
 import dev.holdfast.app.exit.CommandFailed;
 import dev.holdfast.app.exit.ExitCode;
+import dev.holdfast.dryrun.Unanswerable;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.Iterator;
@@ -20,7 +21,7 @@ final class WatchTest {
     private final StringWriter err = new StringWriter();
 
     /** Asks until there are no more answers. */
-    private void watch(boolean redraw, String... answers) throws CommandFailed {
+    private void watch(boolean redraw, String... answers) throws CommandFailed, Unanswerable {
         Iterator<String> row = List.of(answers).iterator();
         Watch.Asked asked =
                 (answer, _) -> {
@@ -55,7 +56,7 @@ final class WatchTest {
     }
 
     @Test
-    void answerIsPrintedWhenItChanged() throws CommandFailed {
+    void answerIsPrintedWhenItChanged() throws CommandFailed, Unanswerable {
         watch(false, "safe", "safe", "at risk", "safe");
 
         assertThat(printed())
@@ -63,14 +64,14 @@ final class WatchTest {
     }
 
     @Test
-    void terminalIsDrawnAnew() throws CommandFailed {
+    void terminalIsDrawnAnew() throws CommandFailed, Unanswerable {
         watch(true, "safe", "safe");
 
         assertThat(printed()).isEqualTo("\u001b[H\u001b[2JAs of TIME:\nsafe\n");
     }
 
     @Test
-    void lostClusterIsSaidOnceAndAskedAgain() throws CommandFailed {
+    void lostClusterIsSaidOnceAndAskedAgain() throws CommandFailed, Unanswerable {
         watch(false, "safe", LOST, LOST, "safe");
 
         assertThat(printed()).isEqualTo("As of TIME:\nsafe\nAs of TIME:\nsafe\n");

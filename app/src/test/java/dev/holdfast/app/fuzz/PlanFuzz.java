@@ -2,8 +2,8 @@ package dev.holdfast.app.fuzz;
 
 import dev.holdfast.app.ask.Reviews;
 import dev.holdfast.cluster.Dump;
-import dev.holdfast.dryrun.Situation;
 import dev.holdfast.dryrun.preset.Resources;
+import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.serving.Reply;
 import java.util.List;
 

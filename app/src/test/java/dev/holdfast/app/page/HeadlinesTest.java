@@ -2,10 +2,10 @@ package dev.holdfast.app.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.dryrun.DrainCheck;
-import dev.holdfast.dryrun.Health;
-import dev.holdfast.dryrun.Lint;
-import dev.holdfast.dryrun.Overview;
+import dev.holdfast.dryrun.drain.DrainCheck;
+import dev.holdfast.dryrun.lint.Lint;
+import dev.holdfast.dryrun.overview.Overview;
+import dev.holdfast.dryrun.survive.Health;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.EvictionResult;
 import dev.holdfast.policy.PolicyStatus.Result;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.app.page.Access.Decision;
 import dev.holdfast.cluster.document.UnreadableDocumentException;
-import dev.holdfast.dryrun.PlacementReview;
+import dev.holdfast.dryrun.plan.PlacementReview;
 import dev.holdfast.serving.Request;
 import dev.holdfast.serving.Shell;
 import java.io.IOException;

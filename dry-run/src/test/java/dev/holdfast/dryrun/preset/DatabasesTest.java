@@ -4,8 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.holdfast.dryrun.Init;
-import dev.holdfast.dryrun.Lint;
+import dev.holdfast.dryrun.lint.Lint;
 import dev.holdfast.dryrun.preset.Resources.Answer;
 import dev.holdfast.policy.document.Committed;
 import dev.holdfast.policy.document.Decoded;
@@ -138,7 +137,7 @@ final class DatabasesTest {
                         ok -> {
                             ClusterView applied = view.apply(new Change.PolicyPut(ok.policy()));
                             assertThat(Lint.of(applied).count(Severity.Refused))
-                                    .as(printed + Lint.of(applied).text())
+                                    .as(printed + Lint.of(applied).lines().text())
                                     .isZero();
                             assertThat(
                                             Databases.of(applied, Presets.builtIn(), Resources.NONE)

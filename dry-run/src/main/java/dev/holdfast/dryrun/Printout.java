@@ -1,0 +1,106 @@
+package dev.holdfast.dryrun;
+
+import dev.holdfast.dryrun.advice.Advice;
+import dev.holdfast.dryrun.advice.AdviceJson;
+import dev.holdfast.dryrun.advice.AdviceText;
+import dev.holdfast.dryrun.drain.DrainCheck;
+import dev.holdfast.dryrun.drain.DrainCheckJson;
+import dev.holdfast.dryrun.lint.Lint;
+import dev.holdfast.dryrun.plan.PlacementReview;
+import dev.holdfast.dryrun.plan.PlacementText;
+import dev.holdfast.dryrun.survive.Survive;
+import dev.holdfast.dryrun.survive.SurviveJson;
+import dev.holdfast.dryrun.survive.SurviveText;
+import dev.holdfast.dryrun.text.Lines;
+import dev.holdfast.dryrun.why.Why;
+import dev.holdfast.dryrun.why.WhyJson;
+import dev.holdfast.policy.PolicyStatus.Result;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * An answer in all its forms, for the command line and the API alike. Only the form that is printed
+ * is made.
+ *
+ * @param findings what is doubtful about the policies
+ * @param verdict of a question that asks yes or no; {@code HOLD} for the others
+ */
+public record Printout(Supplier<?> json, Supplier<Lines> text, Lint findings, Result verdict) {
+    /** The answer of {@code survive}. */
+    public static Printout of(Survive answer, Set<Survive.Detail> details) {
+        return new Printout(
+                () -> SurviveJson.of(answer),
+                () -> withHint(SurviveText.of(answer, details), details),
+                answer.findings(),
+                Result.HOLD);
+    }
+
+    private static Lines withHint(Lines text, Set<Survive.Detail> details) {
+        return details.isEmpty()
+                ? text.gap().add("", "More: --advice (other fixes)  --exposure (numbers)  -o json")
+                : text;
+    }
+
+    /** The answer of {@code why}. */
+    public static Printout of(Why answer) {
+        return new Printout(
+                () -> WhyJson.of(answer), answer::lines, answer.findings(), Result.HOLD);
+    }
+
+    /** The answer of {@code advise}. */
+    public static Printout of(Advice answer, Lint findings) {
+        return new Printout(
+                () -> AdviceJson.of(answer), () -> AdviceText.of(answer), findings, Result.HOLD);
+    }
+
+    /** The answer of {@code drain-check}. */
+    public static Printout of(DrainCheck answer) {
+        return new Printout(
+                () -> DrainCheckJson.of(answer),
+                answer::lines,
+                answer.findings(),
+                answer.verdict());
+    }
+
+    /** The answer of {@code plan}. */
+    public static Printout of(PlacementReview.Status answer) {
+        return new Printout(
+                () ->
+                        PlacementReview.ANSWER.write(
+                                new PlacementReview.Answer(
+                                        PlacementReview.API_VERSION, PlacementReview.KIND, answer)),
+                () -> PlacementText.of(answer),
+                new Lint(List.of()),
+                answer.verdict().result());
+    }
+
+    /** What the command ends with: 0 for yes, 1 for no and 2 for unknown. */
+    public int exitCode() {
+        return switch (verdict) {
+            case HOLD -> 0;
+            case FAIL -> 1;
+            case UNKNOWN -> 2;
+        };
+    }
+
+    /** The answer itself, with the end of its last line. Only a table can be coloured. */
+    public String in(Format format, boolean coloured) {
+        return switch (format) {
+            case table -> coloured ? text.get().coloured() : text.get().text();
+            case json, yaml -> format.write(json.get());
+        };
+    }
+
+    /** A line for each finding that the answer does not hold in this format. */
+    public String warnings(Format format) {
+        return format != Format.table
+                ? ""
+                : findings.items().stream()
+                        .map(item ->
+                                "holdfast: policy %s: %s %s\n"
+                                        .formatted(item.policy(), item.severity(), item.finding()))
+                        .collect(Collectors.joining());
+    }
+}

@@ -1,0 +1,189 @@
+package dev.holdfast.dryrun;
+
+import dev.holdfast.dryrun.Unanswerable.Cause;
+import dev.holdfast.dryrun.advice.Advice;
+import dev.holdfast.dryrun.advice.Budget;
+import dev.holdfast.dryrun.drain.DrainCheck;
+import dev.holdfast.dryrun.lint.Lint;
+import dev.holdfast.dryrun.overview.Overview;
+import dev.holdfast.dryrun.plan.PlacementReview;
+import dev.holdfast.dryrun.preset.Databases;
+import dev.holdfast.dryrun.preset.Init;
+import dev.holdfast.dryrun.situation.Situation;
+import dev.holdfast.dryrun.survive.Survive;
+import dev.holdfast.dryrun.why.Why;
+import dev.holdfast.view.Change;
+import dev.holdfast.view.PodState;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Answers questions about one state of a cluster. The command line, the page and the API all ask
+ * here, so they give one answer. No answer is yes while something could not be read. Safe for
+ * concurrent use.
+ */
+public final class Questions {
+    /** The time for changes that are tried to make failing goals hold. */
+    private static final Duration FOR_ADVICE = Duration.ofSeconds(2);
+
+    private static final String OTHER_NAMESPACES =
+            "pods of other namespaces may be missing: the state has none of kube-system; read it with kubectl get -A";
+
+    private final Situation situation;
+    private final LongSupplier clock;
+    private @Nullable Databases databases;
+
+    /**
+     * @param clock nanoseconds from any origin, as {@link System#nanoTime}; it limits the search
+     *     for advice only
+     */
+    public Questions(Situation situation, LongSupplier clock) {
+        this.situation = situation;
+        this.clock = clock;
+    }
+
+    /** The cluster that is asked about. */
+    public Situation situation() {
+        return situation;
+    }
+
+    /** The same, with policies of presets for databases that have none. */
+    public synchronized Databases databases() {
+        if (databases == null) {
+            databases = situation.databases(situation.view());
+        }
+        return databases;
+    }
+
+    /**
+     * Which failures the databases of a namespace survive; all databases when it is empty.
+     *
+     * @throws Unanswerable when there is none
+     */
+    public Survive survive(String namespace) throws Unanswerable {
+        Survive answer = Survive.in(namespace, databases(), situation.now(), budget());
+        if (answer.roles().isEmpty() && answer.unknown().isEmpty()) {
+            throw new Unanswerable(
+                    Cause.NOT_FOUND,
+                    "there is no database"
+                            + (namespace.isEmpty() ? "" : " in namespace " + namespace));
+        }
+        return answer.knowingLess(situation.causes());
+    }
+
+    /** The same for one policy, {@code namespace/name}; without roles when there is none. */
+    public Survive surviveBy(String policy) {
+        return Survive.of(databases(), policy, situation.now(), budget())
+                .knowingLess(situation.causes());
+    }
+
+    /**
+     * What becomes of every database without each zone and each node, and which nodes may be
+     * drained.
+     */
+    public Overview overview() {
+        return Overview.of(databases(), situation.now())
+                .knowingLess(situation.causes(), causesForNodes());
+    }
+
+    /** On which nodes a pod may run, and why not on the others. */
+    public Why why(PodName pod) throws Unanswerable {
+        requireComplete();
+        return Why.of(databases(), pod(pod), situation.now());
+    }
+
+    /** What would make failing goals hold, and which members the data can do without. */
+    public Advice advise() throws Unanswerable {
+        requireComplete();
+        return Advice.of(databases().view(), situation.now(), budget());
+    }
+
+    /** What is doubtful about the policies that people wrote. */
+    public Lint findings() {
+        return Lint.of(databases().view()).without(databases().known().keySet());
+    }
+
+    /** Policies for the databases that have none, as YAML. */
+    public String init() throws Unanswerable {
+        requireComplete();
+        return Init.text(databases());
+    }
+
+    /** Whether a pod may be evicted now. */
+    public DrainCheck evict(PodName pod) throws Unanswerable {
+        return DrainCheck.of(databases(), pod(pod), situation.now())
+                .knowingLess(situation.causes());
+    }
+
+    /**
+     * Whether a storage system's pod may be evicted now: the copies on its node go with it.
+     *
+     * @param pod what the answer calls it; it need not be in the cluster
+     */
+    public DrainCheck evictStorage(String pod, String node) throws Unanswerable {
+        requireNode(node);
+        return DrainCheck.ofStorage(databases(), pod, node, situation.now())
+                .knowingLess(causesForNodes());
+    }
+
+    /** Whether a node may be drained now. */
+    public DrainCheck drain(String node) throws Unanswerable {
+        requireNode(node);
+        return DrainCheck.ofNode(databases(), node, situation.now()).knowingLess(causesForNodes());
+    }
+
+    /**
+     * Where members would run after a change, and what the data would then survive. Equal questions
+     * about equal clusters get equal answers.
+     *
+     * @param applied the objects of {@code spec.apply}, read by the caller, as is {@code
+     *     spec.state}
+     */
+    public PlacementReview.Result plan(List<Change> applied, PlacementReview.Spec spec) {
+        return PlacementReview.answer(situation, applied, spec);
+    }
+
+    private Budget budget() {
+        return Budget.of(FOR_ADVICE, clock);
+    }
+
+    /** A node has pods of any namespace. */
+    private List<String> causesForNodes() {
+        List<String> causes = new ArrayList<>(situation.causes());
+        if (!situation.everyPod()) {
+            causes.add(OTHER_NAMESPACES);
+        }
+        return causes;
+    }
+
+    private PodState pod(PodName name) throws Unanswerable {
+        @Nullable PodState pod = databases().view().pod(name.namespace(), name.name());
+        if (pod == null) {
+            throw new Unanswerable(Cause.NOT_FOUND, "there is no pod " + name);
+        }
+        return pod;
+    }
+
+    private void requireNode(String node) throws Unanswerable {
+        if (situation.view().nodeId(node) < 0) {
+            throw new Unanswerable(
+                    Cause.NOT_FOUND, "there is no node " + node + "; a pod is named NAMESPACE/POD");
+        }
+    }
+
+    /** For answers that have no way to say "unknown". */
+    private void requireComplete() throws Unanswerable {
+        List<String> missing =
+                situation.unread().stream()
+                        .filter(Situation.Unread::needed)
+                        .map(Situation.Unread::text)
+                        .toList();
+        if (!missing.isEmpty()) {
+            throw new Unanswerable(
+                    Cause.UNREAD, String.join(", ", missing) + ", so the answer could be wrong");
+        }
+    }
+}

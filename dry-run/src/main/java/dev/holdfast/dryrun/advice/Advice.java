@@ -1,0 +1,114 @@
+package dev.holdfast.dryrun.advice;
+
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PolicyMembers;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** What would make failing goals hold, and which members the roles can do without. */
+public record Advice(List<OfRole> roles, Map<OfRole, List<Improvement>> improvements) {
+
+    public Advice {
+        roles = List.copyOf(roles);
+        improvements = Map.copyOf(improvements);
+    }
+
+    /**
+     * Advice about one role.
+     *
+     * @param policy {@code namespace/name}
+     * @param goals the goals that do not hold
+     * @param ranking tries how the role does without each member, which takes time
+     */
+    public record OfRole(
+            String policy, String name, List<GoalAdvice> goals, Supplier<List<Removal>> ranking) {
+        public OfRole {
+            goals = List.copyOf(goals);
+        }
+
+        /** Its members, the one to remove first at the beginning. */
+        public List<Removal> removal() {
+            return ranking.get();
+        }
+
+        private OfRole tried() {
+            List<Removal> removal = removal();
+            return new OfRole(policy, name, goals, () -> removal);
+        }
+
+        /** Members without which all goals hold, each alone. */
+        public List<Removal> redundant() {
+            return goals.isEmpty()
+                    ? removal().stream().filter(Removal::isRedundant).toList()
+                    : List.of();
+        }
+
+        /** The suggestion that makes most goals hold, the least disturbing of those. */
+        public Optional<Suggestion> best() {
+            return goals.stream()
+                    .flatMap(goal -> goal.suggestions().stream())
+                    .filter(one -> one.givesUp().isEmpty())
+                    .max(
+                            Comparator.comparingInt((Suggestion one) -> one.holds().size())
+                                    .thenComparing(Suggestion::kind, Comparator.reverseOrder()));
+        }
+    }
+
+    /**
+     * Advice about every role of every policy, sorted by policy.
+     *
+     * @param now as the engine takes it
+     * @param budget bounds the changes that are tried
+     */
+    public static Advice of(ClusterView view, Instant now, Budget budget) {
+        List<OfRole> roles = new ArrayList<>();
+        List<Supplier<List<Improvement>>> later = new ArrayList<>();
+        for (PolicyMembers policy : policies(view)) {
+            for (int role = 0; role < policy.roles().size(); role++) {
+                int index = role;
+                roles.add(of(view, policy, role, now, budget).tried());
+                later.add(() -> Improvement.of(view, policy, index, now, budget));
+            }
+        }
+        // Goals that hold get the time that is left.
+        Map<OfRole, List<Improvement>> improvements = new HashMap<>();
+        for (int i = 0; i < roles.size(); i++) {
+            improvements.put(roles.get(i), later.get(i).get());
+        }
+        return new Advice(roles, improvements);
+    }
+
+    /** All policies, by namespace and name. */
+    public static List<PolicyMembers> policies(ClusterView view) {
+        List<PolicyMembers> policies = new ArrayList<>();
+        view.forEachPolicy(policies::add);
+        policies.sort(Comparator.comparing(policy -> policy.policy().key()));
+        return policies;
+    }
+
+    /** Advice about one role. */
+    public static OfRole of(
+            ClusterView view, PolicyMembers policy, int role, Instant now, Budget budget) {
+        return of(view, policy, role, GoalAdvice.of(view, policy, role, now, budget), budget);
+    }
+
+    /** The same, with advice about its goals that is there already. */
+    public static OfRole of(
+            ClusterView view,
+            PolicyMembers policy,
+            int role,
+            List<GoalAdvice> goals,
+            Budget budget) {
+        return new OfRole(
+                policy.policy().key(),
+                policy.roles().get(role).role().name(),
+                goals,
+                () -> Removal.ranking(view, policy, role, budget));
+    }
+}

@@ -1,0 +1,132 @@
+package dev.holdfast.dryrun.advice;
+
+import java.util.List;
+import java.util.OptionalInt;
+
+/** {@link Advice} for programs. Released fields keep their names. */
+public record AdviceJson(List<Role> roles) {
+    private static final String ONE_AT_A_TIME = "each was tried alone: remove one, then ask again";
+
+    /** Tries the removal of each member, which takes time. */
+    public static AdviceJson of(Advice advice) {
+        return new AdviceJson(
+                advice.roles().stream()
+                        .map(role ->
+                                Role.of(role, advice.improvements().getOrDefault(role, List.of())))
+                        .toList());
+    }
+
+    record Role(
+            String policy,
+            String name,
+            List<Goal> advice,
+            Redundant redundant,
+            List<Improved> improvements,
+            List<Removed> removal) {
+        static Role of(Advice.OfRole role, List<Improvement> improvements) {
+            return new Role(
+                    role.policy(),
+                    role.name(),
+                    Goal.allOf(role),
+                    Redundant.of(role),
+                    improvements.stream().map(Improved::of).toList(),
+                    role.removal().stream().map(Removed::of).toList());
+        }
+    }
+
+    /** What would make one goal hold. */
+    public record Goal(int goal, String result, List<Suggested> suggestions, List<String> notes) {
+        /** One for each goal of a role that does not hold. */
+        public static List<Goal> allOf(Advice.OfRole role) {
+            return role.goals().stream()
+                    .map(goal ->
+                            new Goal(
+                                    goal.index(),
+                                    goal.result().toString(),
+                                    goal.suggestions().stream().map(Suggested::of).toList(),
+                                    goal.notes()))
+                    .toList();
+        }
+    }
+
+    record Suggested(
+            String kind,
+            String text,
+            List<Action> steps,
+            List<Integer> holds,
+            int margin,
+            List<String> givesUp) {
+        static Suggested of(Suggestion one) {
+            return new Suggested(
+                    one.kind().name(),
+                    one.text(),
+                    one.steps().stream().map(Action::of).toList(),
+                    one.holds(),
+                    one.margin(),
+                    one.givesUp());
+        }
+    }
+
+    record Action(String action, String subject, String from, String to, String note) {
+        static Action of(Step step) {
+            return new Action(
+                    step.action().name(), step.subject(), step.from(), step.to(), step.note());
+        }
+    }
+
+    record Improved(String text, List<Action> steps, List<Raised> raised) {
+        static Improved of(Improvement one) {
+            return new Improved(
+                    one.move().text(),
+                    List.of(Action.of(one.move())),
+                    one.raised().stream()
+                            .map(each -> new Raised(each.goal(), each.from(), each.to()))
+                            .toList());
+        }
+    }
+
+    record Raised(int goal, int from, int to) {}
+
+    /** The members without which all goals hold, each alone. */
+    public record Redundant(List<Spare> items, List<String> notes) {
+        /** Tries the removal of each member, which takes time. */
+        public static Redundant of(Advice.OfRole role) {
+            List<Spare> items = role.redundant().stream().map(Spare::of).toList();
+            return new Redundant(items, items.isEmpty() ? List.of() : List.of(ONE_AT_A_TIME));
+        }
+    }
+
+    record Spare(String kind, List<String> subjects, String text, int margin) {
+        static Spare of(Removal one) {
+            return new Spare(
+                    "Members",
+                    List.of(one.member()),
+                    "all goals hold without " + one.member(),
+                    one.margin().orElse(0));
+        }
+    }
+
+    record Removed(
+            String member,
+            String set,
+            String node,
+            int hold,
+            int fail,
+            int unknown,
+            OptionalInt margin,
+            boolean losesData,
+            List<String> because) {
+        static Removed of(Removal one) {
+            return new Removed(
+                    one.member(),
+                    one.group(),
+                    one.node(),
+                    one.hold(),
+                    one.fail(),
+                    one.unknown(),
+                    one.margin(),
+                    one.losesData(),
+                    one.because());
+        }
+    }
+}

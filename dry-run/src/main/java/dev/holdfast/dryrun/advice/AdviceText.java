@@ -1,0 +1,81 @@
+package dev.holdfast.dryrun.advice;
+
+import dev.holdfast.dryrun.advice.Advice.OfRole;
+import dev.holdfast.dryrun.text.GoalText;
+import dev.holdfast.dryrun.text.Lines;
+import java.util.ArrayList;
+import java.util.List;
+
+/** {@link Advice} for people. */
+public final class AdviceText {
+    private AdviceText() {}
+
+    /** The whole answer. */
+    public static Lines of(Advice advice) {
+        Lines lines = new Lines();
+        for (OfRole role : advice.roles()) {
+            lines.gap().add("", role.policy() + " " + role.name());
+            if (role.goals().isEmpty()) {
+                lines.add("  ", "All goals hold.");
+            }
+            lines(role, lines);
+            for (Improvement one : advice.improvements().getOrDefault(role, List.of())) {
+                lines.add("  ", "For more copies to spare: " + one.move().text());
+            }
+            List<String> redundant = role.redundant().stream().map(Removal::member).toList();
+            if (!redundant.isEmpty()) {
+                lines.add(
+                        "  ",
+                        "All goals hold without any one of: "
+                                + String.join(", ", redundant)
+                                + ". Remove one at a time, then ask again.");
+            }
+            if (!role.removal().isEmpty()) {
+                lines.add("  ", "To remove a member, take the first of these:");
+                lines.table(
+                        List.of("MEMBER", "NODE", "GOALS WITHOUT IT", "BECAUSE"),
+                        3,
+                        role.removal().stream().map(AdviceText::row).toList());
+            }
+        }
+        return lines;
+    }
+
+    /** What to do about the goals of a role that do not hold. */
+    public static void lines(OfRole role, Lines lines) {
+        for (GoalAdvice goal : role.goals()) {
+            lines.add(
+                    "  ",
+                    "To survive `"
+                            + goal.goal().text()
+                            + "`"
+                            + (goal.suggestions().size() > 1 ? ", do one of these:" : ":"));
+            for (Suggestion suggestion : goal.suggestions()) {
+                lines.add("    - ", suggestion.text());
+                suggestion.givesUp().forEach(lost -> lines.add("      ", "But: " + lost));
+            }
+            goal.notes().forEach(note -> lines.add("    ", GoalText.plain(note)));
+        }
+    }
+
+    private static List<String> row(Removal removal) {
+        List<String> goals = new ArrayList<>();
+        if (removal.losesData()) {
+            goals.add("data lost");
+        }
+        count(goals, removal.hold(), "hold");
+        count(goals, removal.fail(), "fail");
+        count(goals, removal.unknown(), "unknown");
+        return List.of(
+                removal.member(),
+                removal.node().isEmpty() ? "-" : removal.node(),
+                String.join(", ", goals),
+                String.join("; ", removal.because()));
+    }
+
+    private static void count(List<String> parts, int count, String word) {
+        if (count > 0) {
+            parts.add(count + " " + word);
+        }
+    }
+}

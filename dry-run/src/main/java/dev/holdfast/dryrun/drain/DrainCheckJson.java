@@ -1,0 +1,39 @@
+package dev.holdfast.dryrun.drain;
+
+import dev.holdfast.dryrun.lint.Lint;
+import dev.holdfast.reason.Reason;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * {@link DrainCheck} for programs, with either a pod or a node. Released fields keep their names.
+ */
+public record DrainCheckJson(
+        Optional<String> pod,
+        Optional<String> node,
+        boolean allowed,
+        String result,
+        List<String> reasons,
+        List<String> warnings,
+        List<String> notes,
+        List<Lint.Json> findings) {
+    /** The same answer. */
+    public static DrainCheckJson of(DrainCheck check) {
+        return new DrainCheckJson(
+                name(check, DrainCheck.Kind.POD),
+                name(check, DrainCheck.Kind.NODE),
+                check.answer().allowed(),
+                check.answer().result().name().toLowerCase(Locale.ROOT),
+                check.answer().reasons().stream().map(Reason::toString).toList(),
+                check.answer().warnings(),
+                check.notes(),
+                check.findings().json());
+    }
+
+    private static Optional<String> name(DrainCheck check, DrainCheck.Kind kind) {
+        return check.subject().kind() == kind
+                ? Optional.of(check.subject().name())
+                : Optional.empty();
+    }
+}

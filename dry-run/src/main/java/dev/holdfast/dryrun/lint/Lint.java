@@ -1,0 +1,103 @@
+package dev.holdfast.dryrun.lint;
+
+import dev.holdfast.dryrun.text.Lines;
+import dev.holdfast.policy.PolicyStatus.Result;
+import dev.holdfast.policy.check.Finding;
+import dev.holdfast.reason.Severity;
+import dev.holdfast.status.PolicyReview;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.PolicyMembers;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+
+/** What is wrong or doubtful about policies; errors first for each policy. */
+public record Lint(List<Item> items) {
+    private static final Comparator<Item> ORDER =
+            Comparator.comparing(Item::policy)
+                    .thenComparing(item -> item.finding().severity())
+                    .thenComparing(item -> item.finding().code())
+                    .thenComparing(item -> item.finding().path());
+
+    public Lint {
+        items = items.stream().sorted(ORDER).toList();
+    }
+
+    /**
+     * One finding.
+     *
+     * @param policy {@code namespace/name}
+     */
+    public record Item(String policy, Finding finding) {
+        /** The word that people and {@code --fail-on} use. */
+        public String severity() {
+            return finding.severity() == Severity.Refused ? "error" : "warning";
+        }
+    }
+
+    /** The findings of all policies of a view. */
+    public static Lint of(ClusterView view) {
+        List<PolicyMembers> policies = new ArrayList<>();
+        view.forEachPolicy(policies::add);
+        return of(view, policies);
+    }
+
+    /** The findings of some policies of a view. */
+    public static Lint of(ClusterView view, List<PolicyMembers> policies) {
+        PolicyReview review = new PolicyReview(view);
+        List<Item> items = new ArrayList<>();
+        for (PolicyMembers policy : policies) {
+            review.of(policy)
+                    .forEach(finding -> items.add(new Item(policy.policy().key(), finding)));
+            SelectedPods.none(view, policy)
+                    .ifPresent(finding -> items.add(new Item(policy.policy().key(), finding)));
+        }
+        return new Lint(items);
+    }
+
+    /** The findings of the policies that cover a pod; of all in its namespace when none does. */
+    public static Lint of(ClusterView view, PodState pod) {
+        List<PolicyMembers> policies = view.policiesOf(pod);
+        return of(view, policies.isEmpty() ? view.policies(pod.namespace()) : policies);
+    }
+
+    /** The findings without those of some policies, named {@code namespace/name}. */
+    public Lint without(Set<String> policies) {
+        return new Lint(items.stream().filter(item -> !policies.contains(item.policy())).toList());
+    }
+
+    /** How many findings are of this severity. */
+    public int count(Severity severity) {
+        return (int) items.stream().filter(item -> item.finding().severity() == severity).count();
+    }
+
+    /** A finding for programs. */
+    public record Json(String code, String severity, String path, String message, String policy) {}
+
+    /** The findings for programs. */
+    public List<Json> json() {
+        return items.stream()
+                .map(item ->
+                        new Json(
+                                item.finding().code(),
+                                item.severity(),
+                                item.finding().path(),
+                                item.finding().message(),
+                                item.policy()))
+                .toList();
+    }
+
+    /** The findings for people. */
+    public Lines lines() {
+        Lines lines = new Lines();
+        for (Item item : items) {
+            lines.verdict(
+                    item.severity(),
+                    item.finding().severity() == Severity.Refused ? Result.FAIL : Result.UNKNOWN,
+                    ": " + item.policy() + " " + item.finding());
+        }
+        return lines;
+    }
+}

@@ -1,0 +1,320 @@
+package dev.holdfast.dryrun.overview;
+
+import dev.holdfast.dryrun.advice.Advice;
+import dev.holdfast.dryrun.drain.DrainCheck;
+import dev.holdfast.dryrun.preset.Databases;
+import dev.holdfast.dryrun.survive.Health;
+import dev.holdfast.dryrun.survive.Remaining;
+import dev.holdfast.dryrun.whatif.WhatIf;
+import dev.holdfast.dryrun.why.VolumeCopies;
+import dev.holdfast.policy.Domain;
+import dev.holdfast.policy.PolicyStatus.Result;
+import dev.holdfast.replica.ExpectedMembers;
+import dev.holdfast.replica.RoleContext;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.NodeState;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.PolicyMembers;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What becomes of every database when a zone or a node is lost, and which nodes may be drained.
+ *
+ * @param zones the values of the zone label, sorted
+ * @param databases the worst first
+ * @param nodes the worst first
+ * @param unknown databases that neither a policy nor a preset knows, {@code namespace/name}
+ */
+public record Overview(
+        List<String> zones, List<Database> databases, List<OfNode> nodes, List<String> unknown) {
+    public Overview {
+        zones = List.copyOf(zones);
+        databases = List.copyOf(databases);
+        nodes = List.copyOf(nodes);
+        unknown = List.copyOf(unknown);
+    }
+
+    /**
+     * One database.
+     *
+     * @param policy {@code namespace/name} of the policy that judges it
+     * @param preset the preset's name for the database, where it has no policy
+     * @param now with everything as it is
+     * @param zones after the loss of each zone, in the order of {@link Overview#zones}
+     * @param anyNode after the loss of the node that hurts most
+     */
+    public record Database(
+            String policy,
+            Optional<String> preset,
+            List<Member> members,
+            Health now,
+            List<Health> zones,
+            Health anyNode) {
+        public Database {
+            members = List.copyOf(members);
+            zones = List.copyOf(zones);
+        }
+
+        /** After the loss of the zone that hurts most. */
+        public Health anyZone() {
+            return zones.stream().reduce(now, Overview::worse);
+        }
+
+        private int weight() {
+            return 100 * now.weight() + 10 * anyZone().weight() + anyNode.weight();
+        }
+
+        /** How many members run. */
+        public long running() {
+            return members.stream().filter(Member::running).count();
+        }
+    }
+
+    /**
+     * One member of a database.
+     *
+     * @param node where it is; empty where it has no node or does not exist
+     * @param zone of that node; empty when unknown
+     */
+    public record Member(String pod, String node, String zone, boolean running) {}
+
+    /**
+     * One node.
+     *
+     * @param zone empty when unknown
+     * @param databases what becomes of the databases that have something there, the worst first
+     */
+    public record OfNode(String name, String zone, List<Hit> databases, DrainCheck drain) {
+        public OfNode {
+            databases = List.copyOf(databases);
+        }
+
+        private int weight() {
+            int hit = databases.isEmpty() ? 0 : databases.getFirst().health().weight();
+            return switch (drain.answer().result()) {
+                case REFUSED -> 20 + hit;
+                case UNKNOWN, NO_POLICY -> 10 + hit;
+                case ALLOWED -> hit;
+            };
+        }
+    }
+
+    /** What the loss of a node does to one database. */
+    public record Hit(String policy, Health health) {}
+
+    /**
+     * The answer for a whole cluster.
+     *
+     * @param now as the engine takes it
+     */
+    public static Overview of(Databases databases, Instant now) {
+        return new Survey(databases).overview(now);
+    }
+
+    /**
+     * This answer where something about the cluster could not be read: nothing is said to work.
+     *
+     * @param causes what could not be read; empty when all could
+     * @param forDrains these, and what only the drain of a node depends on
+     */
+    public Overview knowingLess(List<String> causes, List<String> forDrains) {
+        if (forDrains.isEmpty()) {
+            return this;
+        }
+        return new Overview(
+                zones,
+                databases.stream()
+                        .map(one ->
+                                new Database(
+                                        one.policy,
+                                        one.preset,
+                                        one.members,
+                                        less(one.now, causes),
+                                        one.zones.stream().map(each -> less(each, causes)).toList(),
+                                        less(one.anyNode, causes)))
+                        .toList(),
+                nodes.stream()
+                        .map(node ->
+                                new OfNode(
+                                        node.name,
+                                        node.zone,
+                                        node.databases.stream()
+                                                .map(hit ->
+                                                        new Hit(
+                                                                hit.policy,
+                                                                less(hit.health, causes)))
+                                                .toList(),
+                                        node.drain.knowingLess(forDrains)))
+                        .toList(),
+                unknown);
+    }
+
+    private static Health less(Health health, List<String> causes) {
+        return health.result() == Result.HOLD && !causes.isEmpty()
+                ? Health.unknown(causes)
+                : health;
+    }
+
+    /** The database of a policy, {@code namespace/name}. */
+    public Optional<Database> database(String policy) {
+        return databases.stream().filter(one -> one.policy.equals(policy)).findFirst();
+    }
+
+    private static Health worse(Health one, Health other) {
+        return other.weight() > one.weight() ? other : one;
+    }
+
+    /** Asks the engine the same question of the cluster without one zone or node after another. */
+    private static final class Survey {
+        private final Databases databases;
+        private final ClusterView view;
+        private final Map<String, String> zoneOf = new TreeMap<>();
+        private final List<String> zones;
+
+        Survey(Databases databases) {
+            this.databases = databases;
+            this.view = Remaining.asked(databases.view());
+            for (int id = 0; id < view.nodeBound(); id++) {
+                @Nullable NodeState node = view.node(id);
+                if (node != null) {
+                    zoneOf.put(node.name(), node.labels().getOrDefault(Domain.ZONE.key(), ""));
+                }
+            }
+            TreeSet<String> named = new TreeSet<>(zoneOf.values());
+            named.remove("");
+            this.zones = List.copyOf(named);
+        }
+
+        Overview overview(Instant now) {
+            List<PolicyMembers> policies = Advice.policies(view);
+            Map<String, List<Hit>> hits = new TreeMap<>();
+            Map<String, Health> anyNode = new LinkedHashMap<>();
+            loseNodes(policies, hits, anyNode);
+            List<ClusterView> withoutZone = zones.stream().map(this::withoutZone).toList();
+            List<Database> judged = new ArrayList<>();
+            for (PolicyMembers policy : policies) {
+                String key = policy.policy().key();
+                judged.add(
+                        new Database(
+                                key,
+                                Optional.ofNullable(databases.known().get(key))
+                                        .map(known -> known.preset().database()),
+                                members(policy),
+                                Remaining.NOW.of(view, policy),
+                                withoutZone.stream()
+                                        .map(left -> Remaining.AFTER_ZONE.of(left, policy))
+                                        .toList(),
+                                anyNode.getOrDefault(key, Health.WORKS)));
+            }
+            judged.sort(
+                    Comparator.comparingInt(Database::weight)
+                            .reversed()
+                            .thenComparing(Database::policy));
+            return new Overview(zones, judged, nodes(hits, now), databases.unknown());
+        }
+
+        /** A node without a zone may be in any of them. */
+        private ClusterView withoutZone(String zone) {
+            ClusterView left = view;
+            for (Map.Entry<String, String> node : zoneOf.entrySet()) {
+                if (node.getValue().equals(zone) || node.getValue().isEmpty()) {
+                    left = without(left, node.getKey());
+                }
+            }
+            return left;
+        }
+
+        private static ClusterView without(ClusterView view, String name) {
+            @Nullable NodeState node = view.node(view.nodeId(name));
+            return node == null ? view : WhatIf.lost(view, List.of(node));
+        }
+
+        private void loseNodes(
+                List<PolicyMembers> policies,
+                Map<String, List<Hit>> hits,
+                Map<String, Health> anyNode) {
+            Map<String, List<PolicyMembers>> there = new TreeMap<>();
+            for (PolicyMembers policy : policies) {
+                anyNode.put(policy.policy().key(), Remaining.AFTER_NODE.of(view, policy));
+                places(policy)
+                        .forEach(node ->
+                                there.computeIfAbsent(node, _ -> new ArrayList<>()).add(policy));
+            }
+            there.forEach((node, hit) -> {
+                ClusterView left = without(view, node);
+                List<Hit> found = new ArrayList<>();
+                for (PolicyMembers policy : hit) {
+                    Health health = Remaining.AFTER_NODE.of(left, policy);
+                    found.add(new Hit(policy.policy().key(), health));
+                    anyNode.merge(policy.policy().key(), health, Overview::worse);
+                }
+                found.sort(
+                        Comparator.comparingInt((Hit each) -> each.health().weight())
+                                .reversed()
+                                .thenComparing(Hit::policy));
+                hits.put(node, found);
+            });
+        }
+
+        /** The nodes where a database has a member, or a copy of a volume. */
+        private Set<String> places(PolicyMembers policy) {
+            Set<String> places = new TreeSet<>();
+            policy.roles()
+                    .forEach(role ->
+                            role.all()
+                                    .forEach((_, pod) -> {
+                                        pod.node().ifPresent(places::add);
+                                        VolumeCopies.of(view, pod)
+                                                .forEach(volume -> places.addAll(volume.nodes()));
+                                    }));
+            places.retainAll(zoneOf.keySet());
+            return places;
+        }
+
+        private List<Member> members(PolicyMembers policy) {
+            Map<String, Member> members = new TreeMap<>();
+            for (int role = 0; role < policy.roles().size(); role++) {
+                RoleContext context = RoleContext.now(view, policy, role);
+                context.members()
+                        .all()
+                        .forEach((name, pod) -> members.put(name, member(pod, context.isUp(pod))));
+                ExpectedMembers.of(view, policy, role)
+                        .forEach(pod -> members.putIfAbsent(pod.name(), member(pod, false)));
+            }
+            return List.copyOf(members.values());
+        }
+
+        private Member member(PodState pod, boolean running) {
+            String node = pod.node().orElse("");
+            return new Member(pod.name(), node, zoneOf.getOrDefault(node, ""), running);
+        }
+
+        private List<OfNode> nodes(Map<String, List<Hit>> hits, Instant now) {
+            Map<String, DrainCheck> drains = DrainCheck.ofNodes(databases, now);
+            List<OfNode> nodes = new ArrayList<>();
+            drains.forEach((name, drain) ->
+                    nodes.add(
+                            new OfNode(
+                                    name,
+                                    zoneOf.getOrDefault(name, ""),
+                                    hits.getOrDefault(name, List.of()),
+                                    drain)));
+            nodes.sort(
+                    Comparator.comparingInt(OfNode::weight)
+                            .reversed()
+                            .thenComparing(OfNode::zone)
+                            .thenComparing(OfNode::name));
+            return nodes;
+        }
+    }
+}

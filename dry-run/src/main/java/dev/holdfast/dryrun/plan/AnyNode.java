@@ -1,0 +1,61 @@
+package dev.holdfast.dryrun.plan;
+
+import dev.holdfast.dryrun.whatif.NodeRoom;
+import dev.holdfast.dryrun.whatif.WhatIf;
+import dev.holdfast.view.Change;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.NodeState;
+import dev.holdfast.view.PodState;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tries every node for members of a policy that only warns, because kube-scheduler may use any. For
+ * one question and one thread.
+ */
+final class AnyNode {
+    /** So many places are tried; each costs a millisecond or less. */
+    private static final int MOST = 1_000;
+
+    private final String policy;
+    private final List<NodeState> lost;
+    private int tried;
+
+    /**
+     * @param policy {@code namespace/name}
+     * @param lost nodes that are lost after the members were placed
+     */
+    AnyNode(String policy, List<NodeState> lost) {
+        this.policy = policy;
+        this.lost = lost;
+    }
+
+    /**
+     * Whether the goals hold wherever these members run; false also when there are too many places
+     * to tell.
+     *
+     * @param view all members wait there whose nodes kube-scheduler may choose, of other policies,
+     *     too
+     */
+    boolean isSafe(ClusterView view, List<PodState> members) {
+        if (members.isEmpty()) {
+            return Goals.hold(WhatIf.lost(view, lost), policy, !lost.isEmpty());
+        }
+        PodState member = members.getFirst();
+        NodeRoom room = new NodeRoom(view);
+        boolean fits = false;
+        for (int id = 0; id < view.nodeBound(); id++) {
+            @Nullable NodeState node = view.node(id);
+            // Room that others have now may be free by then.
+            if (node != null && room.lack(member, node).filter(lack -> !lack.taken()).isEmpty()) {
+                fits = true;
+                Change runs = new Change.PodPut(member.runningOn(node.name()));
+                if (++tried > MOST
+                        || !isSafe(view.apply(runs), members.subList(1, members.size()))) {
+                    return false;
+                }
+            }
+        }
+        return fits;
+    }
+}

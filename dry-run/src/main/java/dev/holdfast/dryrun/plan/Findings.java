@@ -1,0 +1,192 @@
+package dev.holdfast.dryrun.plan;
+
+import dev.holdfast.dryrun.plan.PlacementReview.GoalChange;
+import dev.holdfast.dryrun.plan.PlacementReview.Member;
+import dev.holdfast.dryrun.plan.PlacementReview.Move;
+import dev.holdfast.dryrun.plan.PlacementReview.Outcome;
+import dev.holdfast.dryrun.plan.PlacementReview.Status;
+import dev.holdfast.dryrun.plan.PlacementReview.Verdict;
+import dev.holdfast.dryrun.survive.Health;
+import dev.holdfast.policy.PolicyStatus;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Collects what speaks against a yes while a {@link PlacementReview} is answered. */
+final class Findings {
+    private final Set<String> against = new LinkedHashSet<>();
+    private final Set<String> already = new LinkedHashSet<>();
+    private final Set<String> unknown = new LinkedHashSet<>();
+    private final List<String> outages = new ArrayList<>();
+    private final List<String> next = new ArrayList<>();
+    private final List<String> nextIfUnknown = new ArrayList<>();
+    private final Set<String> notModelled = new TreeSet<>();
+    private Optional<String> enforce = Optional.empty();
+    private final Set<String> assumed = new TreeSet<>();
+
+    /**
+     * Something that speaks against a yes.
+     *
+     * @param certain whether it makes the answer no, and not only unknown
+     * @param cause a clause
+     * @param help what to do about it
+     */
+    void add(boolean certain, String cause, Optional<String> help) {
+        (certain ? against : unknown).add(cause);
+        help.ifPresent((certain ? next : nextIfUnknown)::add);
+    }
+
+    /**
+     * Nothing keeps kube-scheduler from nodes where less is survived.
+     *
+     * @param how what makes the answer a yes, if nothing else speaks against it
+     */
+    void warnsOnly(String how) {
+        enforce = Optional.of(how);
+    }
+
+    /** What to do about a no, where nothing better is known. */
+    void help(String what) {
+        next.add(what);
+    }
+
+    /** Something that may exclude nodes and is not looked at. */
+    void notModelled(String what) {
+        notModelled.add(what);
+    }
+
+    /** Something that is taken for granted. */
+    void assume(String sentence) {
+        assumed.add(sentence);
+    }
+
+    /** Counts a goal as it would be. */
+    void judge(GoalChange goal, Outcome after) {
+        if (after.result() == PolicyStatus.Result.UNKNOWN) {
+            add(
+                    false,
+                    "`" + goal.goal() + "` of " + goal.policy() + ": " + after.because(),
+                    Optional.empty());
+        } else if (after.result() == PolicyStatus.Result.FAIL) {
+            if (goal.before().filter(after::equals).isPresent()) {
+                already.add(
+                        "`%s` of %s fails already: %s"
+                                .formatted(goal.goal(), goal.policy(), after.because()));
+            } else {
+                add(true, "in " + goal.policy() + ", " + after.because(), Optional.empty());
+            }
+        }
+    }
+
+    /**
+     * Counts what is left of a database.
+     *
+     * @param policy {@code namespace/name}
+     * @param lose the domains that are lost
+     * @param stuck its members that wait for a node already, or would find none
+     */
+    void judge(String policy, Health left, List<String> lose, Set<String> stuck) {
+        if (left.result() == PolicyStatus.Result.UNKNOWN) {
+            add(false, policy + " without " + named(lose) + ": " + left.text(), Optional.empty());
+        } else if (left.result() == PolicyStatus.Result.FAIL) {
+            add(true, policy + " does not work without " + named(lose), Optional.empty());
+        } else if (!left.lost().isEmpty() && !stuck.isEmpty()) {
+            add(
+                    false,
+                    "%s without %s: %s, and %s may find no node"
+                            .formatted(policy, named(lose), left.text(), String.join(", ", stuck)),
+                    Optional.empty());
+        } else if (!left.lost().isEmpty()) {
+            outages.add("in " + policy + " " + left.text());
+        }
+    }
+
+    /** Whether a goal or a member makes the answer no. */
+    boolean isNo() {
+        return !against.isEmpty() || !already.isEmpty();
+    }
+
+    /**
+     * The whole answer.
+     *
+     * @param who what was asked about
+     * @param lose the domains that are lost
+     * @param databases what presets assume
+     */
+    Status status(
+            String who,
+            List<String> lose,
+            List<Member> members,
+            List<GoalChange> goals,
+            List<String> databases) {
+        List<String> all = new ArrayList<>(databases);
+        all.addAll(assumed);
+        // What the change would break comes first.
+        against.addAll(already);
+        if (!notModelled.isEmpty()) {
+            unknown.add("not looked at: " + String.join(", ", notModelled));
+        }
+        boolean probable = !isNo() && unknown.isEmpty() && enforce.isPresent();
+        Verdict verdict =
+                isNo()
+                        ? Verdict.NO
+                        : unknown.isEmpty() && !probable ? Verdict.YES : Verdict.UNKNOWN;
+        return new Status(
+                verdict,
+                switch (verdict) {
+                    case YES -> "Yes: " + yes(who, lose, members, goals) + ".";
+                    case NO -> "No: " + first(against) + ".";
+                    case UNKNOWN ->
+                            probable
+                                    ? "Probably: "
+                                            + yes(who, lose, members, goals)
+                                            + ". But no policy is enforced, so kube-scheduler may"
+                                            + " choose other nodes. With `enforcement: Enforce`"
+                                            + " it is a yes."
+                                    : "Unknown: " + first(unknown) + ".";
+                },
+                probable ? enforce : (isNo() ? next : nextIfUnknown).stream().findFirst(),
+                members,
+                goals,
+                List.copyOf(notModelled),
+                all);
+    }
+
+    /** The members and goals tell the rest. */
+    private static String first(Set<String> causes) {
+        int more = causes.size() - 1;
+        return causes.iterator().next()
+                + (more == 0
+                        ? ""
+                        : more == 1
+                                ? ". There is 1 more reason"
+                                : ". There are " + more + " more reasons");
+    }
+
+    private static String named(List<String> lose) {
+        return String.join(" and ", lose).replace('=', ' ');
+    }
+
+    private String yes(
+            String who, List<String> lose, List<Member> members, List<GoalChange> goals) {
+        if (!outages.isEmpty()) {
+            return "%s keeps what its policy asks for without %s, but %s"
+                    .formatted(who, named(lose), String.join("; ", outages));
+        }
+        if (!lose.isEmpty()) {
+            return who + " works without " + named(lose);
+        }
+        long placed = members.stream().filter(one -> one.change() != Move.GONE).count();
+        Set<String> survived = new LinkedHashSet<>();
+        goals.stream()
+                .filter(goal -> goal.after().isPresent())
+                .forEach(goal -> survived.add(goal.goal().replaceFirst("^lose ", "any ")));
+        return (placed == 0 ? "" : "every member has a node, and ")
+                + who
+                + " survives the loss of "
+                + String.join(" or ", survived);
+    }
+}

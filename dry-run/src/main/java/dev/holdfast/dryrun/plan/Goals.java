@@ -1,0 +1,110 @@
+package dev.holdfast.dryrun.plan;
+
+import dev.holdfast.dryrun.plan.PlacementReview.GoalChange;
+import dev.holdfast.dryrun.plan.PlacementReview.Outcome;
+import dev.holdfast.dryrun.preset.EmptyStatefulSets;
+import dev.holdfast.dryrun.text.GoalText;
+import dev.holdfast.policy.PolicyStatus.Result;
+import dev.holdfast.policy.Replication;
+import dev.holdfast.status.Survival;
+import dev.holdfast.status.Survival.GoalReport;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PolicyMembers;
+import dev.holdfast.view.RoleMembers;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** The goals of some policies in two states of a cluster. */
+final class Goals {
+    private Goals() {}
+
+    /** One goal; the same goal of the same role has an equal key in both states. */
+    private record Key(String policy, String role, int index, String goal)
+            implements Comparable<Key> {
+        private static final Comparator<Key> ORDER =
+                Comparator.comparing(Key::policy)
+                        .thenComparing(Key::role)
+                        .thenComparingInt(Key::index)
+                        .thenComparing(Key::goal);
+
+        @Override
+        public int compareTo(Key other) {
+            return ORDER.compare(this, other);
+        }
+    }
+
+    /**
+     * How the goals stand.
+     *
+     * @param policies {@code namespace/name}
+     */
+    static List<GoalChange> compare(ClusterView before, ClusterView after, Set<String> policies) {
+        Map<Key, Outcome> then = outcomes(before, policies);
+        Map<Key, Outcome> now = outcomes(after, policies);
+        Set<Key> keys = new TreeSet<>(then.keySet());
+        keys.addAll(now.keySet());
+        return keys.stream()
+                .map(key ->
+                        new GoalChange(
+                                key.policy,
+                                key.role,
+                                key.goal,
+                                Optional.ofNullable(then.get(key)),
+                                Optional.ofNullable(now.get(key))))
+                .toList();
+    }
+
+    /**
+     * Whether all goals of a policy hold.
+     *
+     * @param lost whether something is lost already: then only counts what works without
+     */
+    static boolean hold(ClusterView view, String policy, boolean lost) {
+        return outcomes(view, Set.of(policy)).values().stream()
+                .allMatch(outcome ->
+                        outcome.result() == Result.HOLD
+                                || (lost && outcome.result() == Result.FAIL && outcome.works()));
+    }
+
+    private static Map<Key, Outcome> outcomes(ClusterView view, Set<String> policies) {
+        Map<Key, Outcome> outcomes = new TreeMap<>();
+        List<PolicyMembers> found = new ArrayList<>();
+        view.forEachPolicy(found::add);
+        for (PolicyMembers policy : found) {
+            for (int role = 0; role < policy.roles().size(); role++) {
+                RoleMembers members = policy.roles().get(role);
+                if (policies.contains(policy.policy().key())
+                        && EmptyStatefulSets.isInUse(view, policy, role)) {
+                    for (GoalReport goal : Survival.goals(view, policy, role)) {
+                        outcomes.put(
+                                new Key(
+                                        policy.policy().key(),
+                                        members.role().name(),
+                                        goal.index(),
+                                        GoalText.failure(goal.goal())),
+                                outcome(members, goal));
+                    }
+                }
+            }
+        }
+        return outcomes;
+    }
+
+    private static Outcome outcome(RoleMembers members, GoalReport goal) {
+        Replication replication = members.role().replication();
+        boolean chosen =
+                replication.sharing() == Replication.By.Any
+                        && members.all().size() > replication.factor();
+        boolean works =
+                goal.result() == Result.HOLD
+                        || (goal.result() == Result.FAIL
+                                && !goal.breakingFailure().orElse(List.of()).isEmpty());
+        return new Outcome(goal.result(), works, GoalText.because(chosen, goal));
+    }
+}

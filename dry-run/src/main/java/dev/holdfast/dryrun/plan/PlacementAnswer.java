@@ -1,0 +1,331 @@
+package dev.holdfast.dryrun.plan;
+
+import dev.holdfast.dryrun.drain.NeededCopies;
+import dev.holdfast.dryrun.plan.PlacementReview.Member;
+import dev.holdfast.dryrun.plan.PlacementReview.Move;
+import dev.holdfast.dryrun.plan.PlacementReview.Result;
+import dev.holdfast.dryrun.plan.PlacementReview.Spec;
+import dev.holdfast.dryrun.preset.Databases;
+import dev.holdfast.dryrun.preset.EmptyStatefulSets;
+import dev.holdfast.dryrun.situation.Situation;
+import dev.holdfast.dryrun.whatif.WhatIf;
+import dev.holdfast.eviction.Eviction;
+import dev.holdfast.eviction.EvictionAnswer;
+import dev.holdfast.eviction.EvictionResult;
+import dev.holdfast.eviction.ScaleDown;
+import dev.holdfast.policy.document.Problem;
+import dev.holdfast.reason.Reason;
+import dev.holdfast.view.Change;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.NodeState;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.PolicyMembers;
+import dev.holdfast.view.StatefulSetState;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Answers one {@link PlacementReview}. First the replicas change and nodes are drained, then those
+ * who wait are placed, then domains are lost. For one thread.
+ */
+final class PlacementAnswer {
+    private static final Comparator<PodState> IN_TURN =
+            Comparator.comparing(PodState::namespace)
+                    .thenComparing(pod -> pod.owner().map(PodState.Owner::name).orElse(""))
+                    .thenComparing(pod -> pod.ordinal().orElse(0))
+                    .thenComparing(PodState::name);
+
+    private final Situation situation;
+    private final List<Change> applied;
+    private final Spec spec;
+    private final Databases before;
+    private final Findings findings = new Findings();
+    private final Map<String, Member> members = new LinkedHashMap<>();
+
+    PlacementAnswer(Situation situation, List<Change> applied, Spec spec) {
+        this.situation = situation;
+        this.applied = applied;
+        this.spec = spec;
+        this.before = situation.databases(situation.view());
+    }
+
+    Result result() {
+        ClusterView changed = situation.view();
+        for (Change change : applied) {
+            changed = changed.apply(change);
+        }
+        List<Problem> problems = new ArrayList<>();
+        Scope scope = Scope.of(changed, situation.everyPod(), applied, spec, problems);
+        if (!problems.isEmpty()) {
+            return new Result.Refused(problems);
+        }
+        ClusterView scaled = scaled(changed, scope);
+        Databases databases = scaled == situation.view() ? before : situation.databases(scaled);
+        Set<String> policies = policies(databases, scope);
+        ClusterView placed = place(databases, scope, policies);
+        ClusterView after = WhatIf.lost(placed, scope.lost());
+        replace(databases, after, scope, policies);
+        PlacementStatus status = new PlacementStatus(situation, spec, before, findings, members);
+        return new Result.Answered(status.of(databases, after, scope, policies));
+    }
+
+    /** With the pods that the StatefulSets are to have. */
+    private ClusterView scaled(ClusterView view, Scope scope) {
+        ClusterView scaled = view;
+        for (StatefulSetState statefulSet : scope.statefulSets()) {
+            List<PodState> leaving =
+                    ScaleDown.leaving(scaled, statefulSet, statefulSet.replicas()).stream()
+                            .sorted(IN_TURN)
+                            .toList();
+            if (!leaving.isEmpty()) {
+                leaving.forEach(pod -> members.put(pod.key(), gone(pod)));
+                ClusterView judged = situation.databases(view).view();
+                refuse(
+                        "fewer replicas",
+                        ScaleDown.of(
+                                judged,
+                                ScaleDown.Request.of(statefulSet),
+                                leaving,
+                                situation.now()));
+            }
+            scaled =
+                    WhatIf.scaled(
+                            restarted(scaled, statefulSet), statefulSet, statefulSet.replicas());
+        }
+        return scaled;
+    }
+
+    /** A new template makes every pod anew, and it has to find a node by it. */
+    private ClusterView restarted(ClusterView view, StatefulSetState statefulSet) {
+        @Nullable StatefulSetState now =
+                situation.view().owner(statefulSet.namespace(), statefulSet.name());
+        if (now == null || now.template().equals(statefulSet.template())) {
+            return view;
+        }
+        ClusterView restarted = view;
+        for (int i = 0; i < statefulSet.replicas(); i++) {
+            PodState pod = statefulSet.pod(i);
+            if (view.pod(pod.namespace(), pod.name()) != null) {
+                restarted = restarted.apply(new Change.PodPut(pod));
+            }
+        }
+        return restarted;
+    }
+
+    private void refuse(String what, EvictionAnswer answer) {
+        if (!answer.reasons().isEmpty()) {
+            findings.add(
+                    answer.result() == EvictionResult.REFUSED,
+                    what
+                            + " would take too much away: "
+                            + String.join(
+                                    "; ", answer.reasons().stream().map(Reason::message).toList()),
+                    answer.reasons().getFirst().fixes().stream().findFirst());
+        }
+    }
+
+    private static Member gone(PodState pod) {
+        return new Member(
+                pod.key(),
+                Move.GONE,
+                Optional.empty(),
+                pod.node(),
+                Map.of(),
+                Optional.empty(),
+                List.of());
+    }
+
+    /** The policies that speak for the pods that are asked about. */
+    private Set<String> policies(Databases databases, Scope scope) {
+        ClusterView view = databases.view();
+        Set<String> policies = new TreeSet<>();
+        Set<String> open = new TreeSet<>();
+        List<PodState> pods = new ArrayList<>();
+        view.forEachPod(pods::add);
+        for (StatefulSetState statefulSet : EmptyStatefulSets.of(view)) {
+            pods.add(statefulSet.pod(0));
+            if (!scope.lost().isEmpty()) {
+                doubt(databases, scope, statefulSet.pod(0));
+            }
+        }
+        for (PodState pod : pods) {
+            if (scope.has(pod)) {
+                // A policy without a role for the pod has no goal for its data.
+                List<PolicyMembers> covering =
+                        view.policiesOf(pod).stream()
+                                .filter(policy -> !policy.rolesOf(pod).isEmpty())
+                                .toList();
+                covering.forEach(policy -> policies.add(policy.policy().key()));
+                if (covering.isEmpty()
+                        && !pod.finished()
+                        && !pod.claims().isEmpty()
+                        && !scope.isEverything()) {
+                    open.add(pod.key());
+                }
+            }
+        }
+        if (!scope.statefulSets().isEmpty() && pods.stream().noneMatch(scope::has)) {
+            findings.add(
+                    false,
+                    scope.who() + " has no member to judge with 0 replicas",
+                    Optional.of("ask with 1 replica or more"));
+        } else if (policies.isEmpty() || !open.isEmpty()) {
+            findings.add(
+                    false,
+                    "no policy and no preset says what the data of "
+                            + (open.isEmpty() ? scope.who() : String.join(", ", open))
+                            + " needs",
+                    Optional.of(
+                            "give a policy with the question; holdfast lint says whether its selector matches"));
+        }
+        return policies;
+    }
+
+    /** With a node for everybody who waits, one after the other. */
+    private ClusterView place(Databases databases, Scope scope, Set<String> policies) {
+        ClusterView view = databases.view();
+        List<PodState> evicted = WhatIf.leaving(view, scope.drained());
+        List<PodState> ours = new ArrayList<>();
+        view.forEachPod(pod -> {
+            // Who is down already does not help in a failure.
+            boolean stays = scope.isTrouble() && isWaiting(pod);
+            if (scope.has(pod) && isMember(view, policies, pod) && !stays) {
+                ours.add(pod);
+            }
+        });
+        List<PodState> others = new ArrayList<>();
+        List<PodState> leaving = new ArrayList<>();
+        for (PodState pod : evicted) {
+            if (isMember(view, policies, pod)) {
+                leaving.add(pod);
+                if (!scope.has(pod)) {
+                    ours.add(pod);
+                }
+            } else {
+                others.add(pod);
+                doubt(databases, scope, pod);
+            }
+        }
+        if (!leaving.isEmpty()) {
+            refuse("the drain", Eviction.together(view, leaving, situation.now()));
+        }
+        drainCopies(view, scope, policies, leaving);
+        ours.sort(IN_TURN);
+        ClusterView open = WhatIf.drained(view, scope.drained());
+        Placing placing = new Placing(situation, open, scope.drained(), findings);
+        placing.settle(others);
+        for (PodState pod : ours) {
+            Member member = placing.member(pod.namespace(), pod.name());
+            if (member.change() != Move.KEEP || !scope.isEverything()) {
+                members.put(member.name(), member);
+            }
+            if (member.change() == Move.NEW && isWaiting(pod)) {
+                findings.add(
+                        false,
+                        "kube-scheduler has not placed " + pod.key() + " yet",
+                        Optional.of(
+                                "kubectl describe pod %s -n %s says why"
+                                        .formatted(pod.name(), pod.namespace())));
+            }
+        }
+        tryAnyNode(databases, placing, scope);
+        return placing.view();
+    }
+
+    /** The copies of volumes go with the drained nodes, one node after the other. */
+    private void drainCopies(
+            ClusterView view, Scope scope, Set<String> policies, List<PodState> leaving) {
+        ClusterView left = view;
+        for (NodeState node : scope.drained()) {
+            NeededCopies copies = new NeededCopies(left, policies::contains);
+            refuse("the drain", copies.without(node.name(), leaving, situation.now()));
+            left = copies.after(node.name());
+        }
+    }
+
+    /** Where policies only warn, a yes must hold on whichever nodes the members run. */
+    private void tryAnyNode(Databases databases, Placing placing, Scope scope) {
+        Map<String, List<PodState>> free = new TreeMap<>();
+        ClusterView open = placing.view();
+        for (Placing.Free one : placing.free()) {
+            open = open.apply(new Change.PodPut(WhatIf.waiting(one.pod())));
+            for (PolicyMembers policy : placing.view().policiesOf(one.pod())) {
+                free.computeIfAbsent(policy.policy().key(), _ -> new ArrayList<>()).add(one.pod());
+            }
+        }
+        ClusterView anywhere = open;
+        free.entrySet()
+                .removeIf(each ->
+                        new AnyNode(each.getKey(), scope.lost()).isSafe(anywhere, each.getValue()));
+        if (free.isEmpty()) {
+            return;
+        }
+        for (Placing.Free one : placing.free()) {
+            if (!one.allowed()) {
+                findings.add(
+                        false,
+                        "the policy allows no node that " + one.pod().key() + " can use",
+                        Optional.empty());
+            }
+        }
+        findings.warnsOnly(
+                databases.known().keySet().containsAll(free.keySet())
+                        ? "apply a policy with enforcement: Enforce; holdfast init prints one"
+                        : "set enforcement: Enforce in the policy");
+    }
+
+    /** A database that nobody knows may suffer. */
+    private void doubt(Databases databases, Scope scope, PodState pod) {
+        if (scope.isEverything() && databases.mayBeMember(pod)) {
+            findings.add(
+                    false,
+                    "no policy and no preset says what the data of " + pod.key() + " needs",
+                    Optional.empty());
+        }
+    }
+
+    /** Whether the pod is there already and waits for a node. */
+    private boolean isWaiting(PodState pod) {
+        @Nullable PodState now = situation.view().pod(pod.namespace(), pod.name());
+        return now != null && now.isPending();
+    }
+
+    static boolean isMember(ClusterView view, Set<String> policies, PodState pod) {
+        return !pod.finished()
+                && view.policiesOf(pod).stream()
+                        .anyMatch(policy -> policies.contains(policy.policy().key()));
+    }
+
+    /** Says where the members of lost nodes could start. Only a failover depends on that. */
+    private void replace(Databases databases, ClusterView view, Scope scope, Set<String> policies) {
+        ClusterView open = view;
+        List<PodState> ours = new ArrayList<>();
+        List<PodState> others = new ArrayList<>();
+        for (PodState pod : WhatIf.leaving(view, scope.lost())) {
+            if (situation.view().pod(pod.namespace(), pod.name()) == null) {
+                continue; // Its volumes would be new, and lost with the nodes.
+            }
+            open = open.apply(new Change.PodPut(WhatIf.waiting(pod)));
+            if (isMember(view, policies, pod)) {
+                ours.add(pod);
+            } else {
+                others.add(pod);
+                doubt(databases, scope, pod);
+            }
+        }
+        ours.sort(IN_TURN);
+        Placing placing = new Placing(situation, open, scope.lost(), new Findings());
+        placing.settle(others);
+        for (PodState pod : ours) {
+            members.put(pod.key(), placing.member(pod.namespace(), pod.name()));
+        }
+    }
+}

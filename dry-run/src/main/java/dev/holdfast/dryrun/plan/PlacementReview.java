@@ -1,0 +1,267 @@
+package dev.holdfast.dryrun.plan;
+
+import dev.holdfast.dryrun.situation.Situation;
+import dev.holdfast.policy.Doc;
+import dev.holdfast.policy.PolicyStatus;
+import dev.holdfast.policy.Schema;
+import dev.holdfast.policy.document.Problem;
+import dev.holdfast.policy.document.RecordDocument;
+import dev.holdfast.view.Change;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** A question about places, as a document in the form of Kubernetes objects. Nothing stores it. */
+@Doc(
+        "Asks where the members of databases would run, and what their data would survive. Nothing is stored, and nothing"
+                + " in the cluster changes.")
+public record PlacementReview(
+        @Doc("`review.holdfast.dev/v1alpha1`.")
+                @Schema.Required
+                @Schema.Matches("review\\.holdfast\\.dev/v1alpha1")
+                String apiVersion,
+        @Doc("`PlacementReview`.") @Schema.Required @Schema.Matches("PlacementReview") String kind,
+        @Doc("Not read.") @Schema.Free Map<String, Object> metadata,
+        @Doc("The question.") @Schema.Required Spec spec) {
+    /** The API group and version. */
+    public static final String API_VERSION = "review.holdfast.dev/v1alpha1";
+
+    /** The kind. */
+    public static final String KIND = "PlacementReview";
+
+    /** Where the API takes questions, by POST. */
+    public static final String PATH = "/apis/" + API_VERSION + "/placementreviews";
+
+    /** So many pods of StatefulSets are placed for one question; each costs milliseconds. */
+    static final int MOST_PODS = 1000;
+
+    /** Reads questions. */
+    public static final RecordDocument<PlacementReview> DOCUMENT =
+            RecordDocument.of(PlacementReview.class);
+
+    /** Writes answers. */
+    public static final RecordDocument<Answer> ANSWER = RecordDocument.of(Answer.class);
+
+    /** The question. */
+    @Doc(
+            "The question. `apply`, `replicas` and `drain` come first, then the members that wait are placed, then the domains"
+                    + " in `lose` are lost.")
+    public record Spec(
+            @Doc(
+                            "The database. Without it: the StatefulSets in `apply` or, if there are none, all databases that"
+                                    + " policies or presets know.")
+                    Optional<Subject> subject,
+            @Doc(
+                            "The cluster, as `kubectl get nodes,pods,pv,pvc,storageclasses,statefulsets -A -o"
+                                    + " json` prints it. Without it, the running cluster.")
+                    @Schema.Free
+                    Optional<Map<String, Object>> state,
+            @Doc(
+                            "An object or a List of objects that are taken as applied: StatefulSets, policies, nodes,"
+                                    + " StorageClasses or claims.")
+                    @Schema.Free
+                    Optional<Map<String, Object>> apply,
+            @Doc("Another number of replicas for the StatefulSet.")
+                    @Schema.Range(min = 0, max = MOST_PODS)
+                    Optional<Integer> replicas,
+            @Doc("Nodes that are drained.")
+                    @Schema.Size(max = 100)
+                    @Schema.Each("The name of a node.")
+                    @Schema.Distinct
+                    List<String> drain,
+            @Doc("Failure domains that are lost together, for example `zone=a`.")
+                    @Schema.Size(max = 100)
+                    @Schema.Each(
+                            "`DOMAIN=VALUE`. The domain is `node`, `zone`, a domain of a policy, or the key of a node label.")
+                    @Schema.Distinct
+                    List<String> lose) {
+        public Spec {
+            drain = List.copyOf(drain);
+            lose = List.copyOf(lose);
+        }
+    }
+
+    /** A database. */
+    @Doc("A StatefulSet, or another object that controls pods.")
+    public record Subject(
+            @Doc("Its namespace.") @Schema.Default("\"default\"") @Schema.Size(min = 1, max = 63)
+                    String namespace,
+            @Doc("Its name.") @Schema.Required @Schema.Size(min = 1, max = 253) String name) {
+        @Override
+        public String toString() {
+            return namespace + "/" + name;
+        }
+    }
+
+    /** The document that answers. */
+    @Doc("The answer to a PlacementReview.")
+    public record Answer(
+            @Doc("`review.holdfast.dev/v1alpha1`.") @Schema.Required String apiVersion,
+            @Doc("`PlacementReview`.") @Schema.Required String kind,
+            @Doc("The answer.") @Schema.Required Status status) {}
+
+    /** What comes of a question. */
+    public sealed interface Result {
+        /** It was answered. */
+        record Answered(Status status) implements Result {}
+
+        /** It cannot be answered as it was asked. */
+        record Refused(List<Problem> problems) implements Result {
+            public Refused {
+                problems = List.copyOf(problems);
+            }
+        }
+    }
+
+    /** Whether the answer is yes. */
+    @Doc(
+            "`yes`: every member has a node and every goal holds; with `lose`: the databases go on working. `unknown` when"
+                    + " something that decides it is not known.")
+    public enum Verdict {
+        YES("yes"),
+        NO("no"),
+        UNKNOWN("unknown");
+
+        private final String word;
+
+        Verdict(String word) {
+            this.word = word;
+        }
+
+        /** The same as other questions say it. */
+        public PolicyStatus.Result result() {
+            return switch (this) {
+                case YES -> PolicyStatus.Result.HOLD;
+                case NO -> PolicyStatus.Result.FAIL;
+                case UNKNOWN -> PolicyStatus.Result.UNKNOWN;
+            };
+        }
+
+        @Override
+        public String toString() {
+            return word;
+        }
+    }
+
+    /** The answer. */
+    @Doc("The answer.")
+    public record Status(
+            @Doc("Whether it is well.") @Schema.Required Verdict verdict,
+            @Doc("The answer in a sentence.") @Schema.Required String summary,
+            @Doc("What to do next, where something helps.") Optional<String> next,
+            @Doc("The members. Without a subject only those that do not stay where they are.")
+                    @Schema.Size(max = 100_000)
+                    List<Member> members,
+            @Doc("The goals of their policies, before and after.") @Schema.Size(max = 100_000)
+                    List<GoalChange> goals,
+            @Doc("What the pods use that is not looked at here. It makes a `yes` unknown.")
+                    @Schema.Size(max = 100_000)
+                    @Schema.Each("One thing.")
+                    List<String> notModelled,
+            @Doc("What the answer takes for granted.")
+                    @Schema.Size(max = 100_000)
+                    @Schema.Each("One sentence.")
+                    List<String> assumed) {
+        public Status {
+            members = List.copyOf(members);
+            goals = List.copyOf(goals);
+            notModelled = List.copyOf(notModelled);
+            assumed = List.copyOf(assumed);
+        }
+    }
+
+    /** What happens to a member. */
+    @Doc(
+            "`keep`: it stays. `new`: it gets its first node. `moved`: it gets another node. `none`: it has no node. `gone`:"
+                    + " fewer replicas remove it.")
+    public enum Move {
+        KEEP("keep"),
+        NEW("new"),
+        MOVED("moved"),
+        NONE("none"),
+        GONE("gone");
+
+        private final String word;
+
+        Move(String word) {
+            this.word = word;
+        }
+
+        @Override
+        public String toString() {
+            return word;
+        }
+    }
+
+    /** One member. */
+    @Doc("A member, and where it runs afterwards.")
+    public record Member(
+            @Doc("`NAMESPACE/POD`.") @Schema.Required String name,
+            @Doc("What happens to it.") @Schema.Required Move change,
+            @Doc("The node where it runs afterwards.") Optional<String> node,
+            @Doc("The node where it ran before, if that is another.") Optional<String> from,
+            @Doc("The failure domains of its node, by their names in the policy.")
+                    @Schema.Size(max = 16)
+                    @Schema.Each("The value, for example `a`.")
+                    Map<String, String> domains,
+            @Doc("Why it has no node, for people.") Optional<String> because,
+            @Doc("Why it does not go to the other nodes. Nodes with the same reason are together.")
+                    @Schema.Size(max = 100_000)
+                    List<Refusal> refused) {
+        public Member {
+            refused = List.copyOf(refused);
+        }
+    }
+
+    /** Why some nodes are not used. */
+    @Doc("A reason, and the nodes that it excludes.")
+    public record Refusal(
+            @Doc("The nodes, sorted.")
+                    @Schema.Size(max = 100_000)
+                    @Schema.Each("The name of a node.")
+                    List<String> nodes,
+            @Doc("The code of Holdfast's rule; none where Kubernetes itself excludes the node.")
+                    Optional<String> code,
+            @Doc("The reason in a sentence.") @Schema.Required String message,
+            @Doc("The field of the policy or of the pod that says so.") Optional<String> field,
+            @Doc("What was found there, or what the pod asks for.") Optional<String> observed,
+            @Doc("What would be allowed, or what is left.") Optional<String> limit,
+            @Doc("What helps, most likely first.") @Schema.Size(max = 16) @Schema.Each("One way.")
+                    List<String> fixes) {
+        public Refusal {
+            nodes = List.copyOf(nodes);
+            fixes = List.copyOf(fixes);
+        }
+    }
+
+    /** One goal. */
+    @Doc("A goal of a policy, before and after.")
+    public record GoalChange(
+            @Doc("The policy, `NAMESPACE/NAME`.") @Schema.Required String policy,
+            @Doc("The name of its role.") @Schema.Required String role,
+            @Doc("The goal, for example `lose 1 zone`.") @Schema.Required String goal,
+            @Doc("As it is now; nothing where the policy has no member yet.")
+                    Optional<Outcome> before,
+            @Doc("As it would be; nothing where the policy would be gone.")
+                    Optional<Outcome> after) {}
+
+    /** How a goal stands. */
+    @Doc("Whether a goal holds, and why.")
+    public record Outcome(
+            @Doc("Whether it holds.") @Schema.Required PolicyStatus.Result result,
+            @Doc("Whether the data works then, without a further failure.") @Schema.Required
+                    boolean works,
+            @Doc("Why, for people.") @Schema.Required String because) {}
+
+    /**
+     * Answers a question about a cluster, without side effects. Equal questions about equal
+     * clusters get equal answers.
+     *
+     * @param situation the cluster as it is; {@link Spec#state} was read by the caller, if it is
+     *     there
+     * @param applied the objects of {@link Spec#apply}, read by the caller
+     */
+    public static Result answer(Situation situation, List<Change> applied, Spec spec) {
+        return new PlacementAnswer(situation, applied, spec).result();
+    }
+}

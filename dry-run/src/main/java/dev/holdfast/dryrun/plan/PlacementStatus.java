@@ -1,0 +1,130 @@
+package dev.holdfast.dryrun.plan;
+
+import static dev.holdfast.policy.PolicyStatus.Result.FAIL;
+
+import dev.holdfast.dryrun.advice.Advice;
+import dev.holdfast.dryrun.advice.Budget;
+import dev.holdfast.dryrun.plan.PlacementReview.GoalChange;
+import dev.holdfast.dryrun.plan.PlacementReview.Member;
+import dev.holdfast.dryrun.plan.PlacementReview.Move;
+import dev.holdfast.dryrun.plan.PlacementReview.Spec;
+import dev.holdfast.dryrun.preset.Databases;
+import dev.holdfast.dryrun.situation.Situation;
+import dev.holdfast.dryrun.survive.Remaining;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PolicyMembers;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Judges the state that a {@link PlacementAnswer} has made.
+ *
+ * @param findings what was found on the way; the goals' results are added
+ * @param members where they went, by {@code namespace/name}
+ */
+record PlacementStatus(
+        Situation situation,
+        Spec spec,
+        Databases before,
+        Findings findings,
+        Map<String, Member> members) {
+    /** So many changes are tried for advice; each costs a millisecond or more. */
+    private static final int MOST_TRIALS = 100;
+
+    PlacementReview.Status of(
+            Databases databases, ClusterView after, Scope scope, Set<String> policies) {
+        Set<String> all = new TreeSet<>(policies);
+        before.view()
+                .forEachPod(pod -> {
+                    if (scope.has(pod)) {
+                        before.view()
+                                .policiesOf(pod)
+                                .forEach(policy -> all.add(policy.policy().key()));
+                    }
+                });
+        List<GoalChange> goals = Goals.compare(before.view(), after, all);
+        if (spec.lose().isEmpty()) {
+            for (GoalChange goal : goals) {
+                goal.after().ifPresent(outcome -> findings.judge(goal, outcome));
+            }
+            if (findings.isNo()) {
+                List<GoalChange> broken =
+                        goals.stream()
+                                .filter(goal -> fails(goal) && !goal.before().equals(goal.after()))
+                                .toList();
+                advise(after, broken.isEmpty() ? goals : broken);
+            }
+        } else {
+            Remaining.after(spec.lose(), after, policies)
+                    .forEach((policy, health) ->
+                            findings.judge(policy, health, spec.lose(), stuck(after, policy)));
+        }
+        if (scope.isEverything() && !situation.everyPod()) {
+            findings.add(
+                    false,
+                    "not all namespaces were read, and the others may have databases",
+                    Optional.of("ask about one StatefulSet, or give the pods of all namespaces"));
+        }
+        situation.causes().forEach(cause -> findings.add(false, cause, Optional.empty()));
+        return findings.status(
+                scope.who(),
+                spec.lose(),
+                List.copyOf(members.values()),
+                goals,
+                databases.known().entrySet().stream()
+                        .filter(known -> policies.contains(known.getKey()))
+                        .map(known ->
+                                "No policy covers this "
+                                        + known.getValue().preset().database()
+                                        + ": "
+                                        + known.getValue().basis().sentences())
+                        .toList());
+    }
+
+    /** The members of a policy that a failover cannot count on. */
+    private Set<String> stuck(ClusterView view, String policy) {
+        Set<String> stuck = new TreeSet<>();
+        view.pods(policy.substring(0, policy.indexOf('/')))
+                .forEach(pod -> {
+                    @Nullable Member member = members.get(pod.key());
+                    if ((pod.isPending() || (member != null && member.change() == Move.NONE))
+                            && PlacementAnswer.isMember(view, Set.of(policy), pod)) {
+                        stuck.add(pod.key());
+                    }
+                });
+        return stuck;
+    }
+
+    /** What would help the first role with a goal that fails. */
+    private void advise(ClusterView after, List<GoalChange> goals) {
+        AtomicLong trials = new AtomicLong();
+        // Counts trials instead of time, so that equal questions get equal answers.
+        Budget budget = Budget.of(Duration.ofNanos(MOST_TRIALS), trials::getAndIncrement);
+        for (PolicyMembers policy : Advice.policies(after)) {
+            for (int role = 0; role < policy.roles().size(); role++) {
+                String key = policy.policy().key();
+                String name = policy.roles().get(role).role().name();
+                if (goals.stream()
+                        .anyMatch(goal ->
+                                goal.policy().equals(key)
+                                        && goal.role().equals(name)
+                                        && fails(goal))) {
+                    Advice.of(after, policy, role, situation.now(), budget)
+                            .best()
+                            .ifPresent(best -> findings.help(best.text()));
+                    return;
+                }
+            }
+        }
+    }
+
+    private static boolean fails(GoalChange goal) {
+        return goal.after().filter(outcome -> outcome.result() == FAIL).isPresent();
+    }
+}

@@ -1,0 +1,105 @@
+package dev.holdfast.dryrun.plan;
+
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toSet;
+
+import dev.holdfast.dryrun.plan.PlacementReview.GoalChange;
+import dev.holdfast.dryrun.plan.PlacementReview.Member;
+import dev.holdfast.dryrun.plan.PlacementReview.Outcome;
+import dev.holdfast.dryrun.plan.PlacementReview.Status;
+import dev.holdfast.dryrun.text.Lines;
+import dev.holdfast.dryrun.text.Lines.Cell;
+import dev.holdfast.policy.PolicyStatus.Result;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** The answer to a {@link PlacementReview} for people. */
+public final class PlacementText {
+    private PlacementText() {}
+
+    /** The answer first, then where the members run, then which failures are survived. */
+    public static Lines of(Status status) {
+        Lines lines = new Lines();
+        lines.verdict(status.summary(), status.verdict().result());
+        status.next().ifPresent(next -> lines.add("", "To do: " + next));
+        if (!status.members().isEmpty()) {
+            lines.gap()
+                    .table(
+                            List.of("MEMBER", "NODE", "DOMAIN", ""),
+                            3,
+                            status.members().stream().map(PlacementText::row).toList());
+        }
+        if (!status.goals().isEmpty()) {
+            lines.gap()
+                    .verdicts(
+                            List.of("IF THIS FAILS", "NOW", "THEN", "BECAUSE"),
+                            3,
+                            rows(status.goals()));
+        }
+        lines.gap();
+        status.assumed().forEach(assumed -> lines.add("", "Assumed: " + assumed));
+        return lines;
+    }
+
+    private static List<String> row(Member member) {
+        String where =
+                String.join(
+                        ", ",
+                        member.domains().entrySet().stream()
+                                .map(domain -> domain.getKey() + " " + domain.getValue())
+                                .toList());
+        String from = member.from().map(node -> " from " + node).orElse("");
+        String what =
+                switch (member.change()) {
+                    case KEEP -> "stays";
+                    case NEW -> "new";
+                    case MOVED -> "moves" + from;
+                    case NONE -> "no node; " + member.because().orElse("");
+                    case GONE -> "removed" + from;
+                };
+        return List.of(member.name(), member.node().orElse("-"), where, what);
+    }
+
+    private static List<List<Cell>> rows(List<GoalChange> goals) {
+        Map<String, Set<String>> roles =
+                goals.stream()
+                        .collect(
+                                groupingBy(GoalChange::policy, mapping(GoalChange::role, toSet())));
+        List<List<Cell>> rows = new ArrayList<>();
+        for (GoalChange goal : goals) {
+            boolean severalRoles = roles.getOrDefault(goal.policy(), Set.of()).size() > 1;
+            rows.add(
+                    List.of(
+                            Cell.of(
+                                    goal.goal().replaceFirst("^lose ", "any ")
+                                            + (roles.size() > 1 ? " of " + goal.policy() : "")
+                                            + (severalRoles ? " (" + goal.role() + ")" : "")),
+                            word(goal.before()),
+                            word(goal.after()),
+                            Cell.of(
+                                    goal.after()
+                                            .or(goal::before)
+                                            .map(Outcome::because)
+                                            .orElse(""))));
+        }
+        return rows;
+    }
+
+    private static Cell word(Optional<Outcome> outcome) {
+        if (outcome.isEmpty()) {
+            return Cell.of("-");
+        }
+        Result result = outcome.get().result();
+        String word =
+                switch (result) {
+                    case HOLD -> "yes";
+                    case FAIL -> "NO";
+                    case UNKNOWN -> "?";
+                };
+        return Cell.of(word, result);
+    }
+}

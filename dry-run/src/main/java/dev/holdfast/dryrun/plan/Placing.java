@@ -1,0 +1,252 @@
+package dev.holdfast.dryrun.plan;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.holdfast.dryrun.plan.PlacementReview.Member;
+import dev.holdfast.dryrun.plan.PlacementReview.Move;
+import dev.holdfast.dryrun.plan.PlacementReview.Refusal;
+import dev.holdfast.dryrun.situation.Situation;
+import dev.holdfast.dryrun.text.NodeNames;
+import dev.holdfast.dryrun.whatif.NodeRoom;
+import dev.holdfast.placement.Placement;
+import dev.holdfast.placement.PlacementDecision;
+import dev.holdfast.placement.Plan;
+import dev.holdfast.policy.Domain;
+import dev.holdfast.reason.ReasonCode;
+import dev.holdfast.replica.DataVolume;
+import dev.holdfast.view.Change;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.NodeState;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.Topology;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Places members one after the other as kube-scheduler would with the extender's answers, and
+ * counts each as running from then on. For one thread.
+ */
+final class Placing {
+    /** Reasons that say that something is unknown, and not that the node is wrong. */
+    private static final Set<String> OPEN =
+            Set.of(ReasonCode.COPIES_UNKNOWN.code(), ReasonCode.GROUP_UNKNOWN.code());
+
+    private final Situation situation;
+    private final Findings findings;
+    private final NodeRoom room;
+    private final Set<String> leaving = new HashSet<>();
+    private final List<NodeState> nodes = new ArrayList<>();
+    private final List<Free> free = new ArrayList<>();
+    private ClusterView view;
+
+    /**
+     * A member that kube-scheduler may put on any node.
+     *
+     * @param allowed whether it has a node that its policy would allow
+     */
+    record Free(PodState pod, boolean allowed) {}
+
+    /**
+     * @param leaving nodes that members have to leave, which are no news to who asks
+     */
+    Placing(Situation situation, ClusterView view, List<NodeState> leaving, Findings findings) {
+        leaving.forEach(node -> this.leaving.add(node.name()));
+        this.situation = situation;
+        this.view = view;
+        this.findings = findings;
+        this.room = new NodeRoom(view);
+        for (int id = 0; id < view.nodeBound(); id++) {
+            @Nullable NodeState node = view.node(id);
+            if (node != null) {
+                nodes.add(node);
+            }
+        }
+        nodes.sort(Comparator.comparing(NodeState::name));
+    }
+
+    /** The cluster with everybody who was placed. */
+    ClusterView view() {
+        return view;
+    }
+
+    /** Those who were placed and that no policy keeps from other nodes. */
+    List<Free> free() {
+        return free;
+    }
+
+    /** Gives others their nodes first: nobody knows who comes when. */
+    void settle(List<PodState> others) {
+        room.settle(others, nodes);
+        if (!others.isEmpty()) {
+            findings.assume(
+                    (others.size() == 1
+                                    ? "1 other pod of these nodes finds"
+                                    : others.size() + " other pods of these nodes find")
+                            + " room elsewhere before the members do.");
+        }
+    }
+
+    /** Where a member of the view runs afterwards. */
+    Member member(String namespace, String name) {
+        PodState member = requireNonNull(view.pod(namespace, name));
+        if (member.node().isPresent()) {
+            return placed(member, Move.KEEP, member.node().get(), List.of());
+        }
+        PodState pod = member.reservedOn(Optional.empty());
+        view = view.apply(new Change.PodPut(pod));
+        PlacementDecision decision = Placement.decide(view, pod, situation.now());
+        List<Refusal> refused = Refusals.of(view, nodes, room, pod, decision);
+        Optional<String> node = node(pod, decision);
+        if (node.isEmpty()) {
+            return none(pod, decision, refused);
+        }
+        doubt(pod, decision, node.get());
+        PodState running = pod.runningOn(node.get());
+        view = view.apply(new Change.PodPut(running));
+        Optional<String> before = before(pod);
+        Move change = before.isEmpty() ? Move.NEW : before.equals(node) ? Move.KEEP : Move.MOVED;
+        return placed(running, change, node.get(), refused);
+    }
+
+    private Optional<String> node(PodState pod, PlacementDecision decision) {
+        Map<String, String> plan = Plan.of(view, List.of(pod), Map.of(), room, situation.now());
+        if (plan.containsKey(pod.key()) || decision.enforced()) {
+            return Optional.ofNullable(plan.get(pod.key()));
+        }
+        // A policy that only warns, or none, leaves kube-scheduler all nodes.
+        Optional<NodeState> best =
+                nodes.stream()
+                        .filter(node -> room.fits(pod, node))
+                        .max(
+                                Comparator.comparingInt((NodeState node) ->
+                                                decision.score(view.nodeId(node.name())))
+                                        .thenComparingDouble(room::left)
+                                        .thenComparing(NodeState::name, Comparator.reverseOrder()));
+        best.ifPresent(node -> room.take(pod, node));
+        return best.map(NodeState::name);
+    }
+
+    private Optional<String> before(PodState pod) {
+        @Nullable PodState was = situation.view().pod(pod.namespace(), pod.name());
+        return was == null ? Optional.empty() : was.node();
+    }
+
+    private Member placed(PodState pod, Move change, String node, List<Refusal> refused) {
+        return new Member(
+                pod.key(),
+                change,
+                Optional.of(node),
+                before(pod).filter(from -> !from.equals(node)),
+                domains(pod, node),
+                Optional.empty(),
+                refused);
+    }
+
+    private Map<String, String> domains(PodState pod, String name) {
+        Map<String, String> values = new LinkedHashMap<>();
+        int id = view.nodeId(name);
+        @Nullable NodeState node = id < 0 ? null : view.node(id);
+        List<Domain> domains =
+                view.policiesOf(pod).stream()
+                        .findFirst()
+                        .map(policy -> policy.policy().spec().domains())
+                        .orElse(List.of(Domain.ZONE));
+        for (Domain domain : domains) {
+            @Nullable String value = node == null ? null : Topology.valueOf(domain, node);
+            if (value != null && !domain.name().equals(Domain.NODE_NAME)) {
+                values.put(domain.name(), value);
+            }
+        }
+        return values;
+    }
+
+    private Member none(PodState pod, PlacementDecision decision, List<Refusal> refused) {
+        // Nodes that the policy allows, and where something passing is in the way, tell most.
+        Optional<Refusal> reason =
+                refused.stream()
+                        .filter(one -> !leaving.containsAll(one.nodes()))
+                        .max(
+                                Comparator.comparing((Refusal one) -> one.code().isEmpty())
+                                        .thenComparingInt(one -> one.nodes().size()));
+        String because =
+                reason.map(one -> "not on " + NodeNames.of(one.nodes()) + ": " + one.message())
+                        .orElse("there is no other node");
+        boolean open =
+                (pod.needs().mayPreempt() && isTaken(pod, decision))
+                        || refused.stream()
+                                .anyMatch(one -> one.code().filter(OPEN::contains).isPresent());
+        findings.add(
+                !open,
+                pod.key() + (open ? " may have no node; " : " has no node; ") + because,
+                reason.flatMap(one -> one.fixes().stream().findFirst()));
+        List<String> later =
+                nodes.stream()
+                        .filter(node -> room.fits(pod, node))
+                        .filter(node -> decision.allowedAfterWait(view.nodeId(node.name())))
+                        .map(NodeState::name)
+                        .toList();
+        return new Member(
+                pod.key(),
+                Move.NONE,
+                Optional.empty(),
+                before(pod),
+                Map.of(),
+                Optional.of(
+                        because
+                                + (later.isEmpty() || !decision.applies()
+                                        ? ""
+                                        : "; after maxWait it may start on "
+                                                + NodeNames.of(later))),
+                refused);
+    }
+
+    /** Whether an allowed node lacks only what other pods have, which may be preempted. */
+    private boolean isTaken(PodState pod, PlacementDecision decision) {
+        return nodes.stream()
+                .filter(node -> decision.refusal(view.nodeId(node.name())).isEmpty())
+                .anyMatch(node -> room.lack(pod, node).filter(NodeRoom.Lack::taken).isPresent());
+    }
+
+    /** What may lead the member elsewhere, or nowhere. */
+    private void doubt(PodState pod, PlacementDecision decision, String node) {
+        pod.needs().notModelled().forEach(findings::notModelled);
+        @Nullable NodeState chosen = view.node(view.nodeId(node));
+        if (!situation.everyPod() || (chosen != null && !NodeRoom.isKnown(chosen))) {
+            findings.notModelled("how much room the nodes have");
+        }
+        for (DataVolume volume : DataVolume.allOf(view, pod)) {
+            if (volume.claim() == null || volume.unbound()) {
+                doubt(volume);
+            }
+        }
+        if (!decision.enforced()) {
+            free.add(new Free(pod, decision.refusal(view.nodeId(node)).isEmpty()));
+        }
+    }
+
+    private void doubt(DataVolume volume) {
+        @Nullable String chooses = volume.placedFirstBy(view);
+        Optional<String> named =
+                volume.claim() == null ? Optional.empty() : volume.claim().storageClass();
+        if (chooses != null) {
+            findings.notModelled(
+                    "where StorageClass "
+                            + chooses
+                            + " makes volumes: it does not wait for the pod");
+        } else if (named.map(view::storageClass).isEmpty()) {
+            findings.notModelled(
+                    "where volumes can be made: "
+                            + named.map(name -> "StorageClass " + name + " is not in the state")
+                                    .orElse("there is not one default StorageClass"));
+        } else {
+            findings.assume("The storage has room for new volumes on the chosen nodes.");
+        }
+    }
+}

@@ -1,0 +1,161 @@
+package dev.holdfast.dryrun.survive;
+
+import dev.holdfast.dryrun.advice.Advice;
+import dev.holdfast.dryrun.preset.EmptyStatefulSets;
+import dev.holdfast.policy.DataPlacementPolicy;
+import dev.holdfast.policy.Domain;
+import dev.holdfast.policy.Goal;
+import dev.holdfast.policy.Goal.After;
+import dev.holdfast.policy.PolicySpec;
+import dev.holdfast.policy.Replication;
+import dev.holdfast.policy.Role;
+import dev.holdfast.status.Survival;
+import dev.holdfast.status.Survival.GoalReport;
+import dev.holdfast.view.Change;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PolicyMembers;
+import dev.holdfast.view.RoleMembers;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.IntPredicate;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/**
+ * What a database can still do in a cluster that has lost something already. What must be kept is
+ * what the policy asks for after such a loss; reads and writes, where it asks for nothing.
+ */
+public enum Remaining {
+    /** With everything where it is. */
+    NOW(0),
+    /** After the loss of a zone. */
+    AFTER_ZONE(1),
+    /** After the loss of a node. */
+    AFTER_NODE(2);
+
+    /** The index of its goal in the policies that {@link #asked} makes. */
+    private final int goal;
+
+    Remaining(int goal) {
+        this.goal = goal;
+    }
+
+    /**
+     * What is left of some databases after a loss, as far as their roles are in use.
+     *
+     * @param lose the domains that are lost, each with its value behind a {@code =}
+     * @param view without them
+     * @param policies {@code namespace/name}
+     */
+    public static Map<String, Health> after(
+            List<String> lose, ClusterView view, Set<String> policies) {
+        Remaining after =
+                lose.stream().allMatch(one -> one.startsWith(Domain.NODE_NAME + "="))
+                        ? AFTER_NODE
+                        : AFTER_ZONE;
+        ClusterView asked = asked(view);
+        Map<String, Health> left = new TreeMap<>();
+        for (PolicyMembers policy : Advice.policies(asked)) {
+            if (policies.contains(policy.policy().key())) {
+                left.put(
+                        policy.policy().key(),
+                        after.of(
+                                asked,
+                                policy,
+                                role -> EmptyStatefulSets.isInUse(asked, policy, role)));
+            }
+        }
+        return left;
+    }
+
+    /** The view with policies that ask these three questions, in the order of the constants. */
+    public static ClusterView asked(ClusterView view) {
+        ClusterView asked = view;
+        for (PolicyMembers policy : Advice.policies(view)) {
+            asked = asked.apply(new Change.PolicyPut(asking(policy.policy())));
+        }
+        return asked;
+    }
+
+    /**
+     * What is left of a database.
+     *
+     * @param view made by {@link #asked}, with changes
+     */
+    public Health of(ClusterView view, PolicyMembers database) {
+        PolicyMembers policy =
+                Objects.requireNonNull(
+                        view.policy(database.policy().namespace(), database.policy().name()));
+        return of(view, policy, _ -> true);
+    }
+
+    private Health of(ClusterView view, PolicyMembers policy, IntPredicate roles) {
+        return IntStream.range(0, policy.roles().size())
+                .filter(roles)
+                .mapToObj(role -> {
+                    List<GoalReport> goals = Survival.goals(view, policy, role);
+                    return Health.of(goals.get(NOW.goal), goals.get(goal), isPartly(policy, role));
+                })
+                .reduce(Health::and)
+                .orElse(Health.WORKS);
+    }
+
+    private static boolean isPartly(PolicyMembers policy, int index) {
+        RoleMembers members = policy.roles().get(index);
+        Replication replication = members.role().replication();
+        return switch (replication.sharing()) {
+            case All -> false;
+            case Any -> members.all().size() > replication.factor();
+            case Labels, Pattern, Annotation -> members.groups().size() > 1;
+        };
+    }
+
+    private static DataPlacementPolicy asking(DataPlacementPolicy policy) {
+        PolicySpec spec = policy.spec();
+        return new DataPlacementPolicy(
+                policy.namespace(),
+                policy.name(),
+                policy.generation(),
+                new PolicySpec(
+                        spec.enforcement(),
+                        spec.maxWait(),
+                        spec.selector(),
+                        spec.domains(),
+                        spec.roles().stream().map(Remaining::asking).toList(),
+                        spec.expose(),
+                        spec.operators()));
+    }
+
+    private static Role asking(Role role) {
+        return new Role(
+                role.name(),
+                role.selector(),
+                role.members(),
+                role.initializers(),
+                role.replication(),
+                role.quorum(),
+                List.of(
+                        new Goal(Map.of(), List.of(), Optional.of(After.Now)),
+                        after(role, Domain.ZONE.name()),
+                        after(role, Domain.NODE_NAME)),
+                role.spread(),
+                role.volume(),
+                role.dataLocality(),
+                role.disruption(),
+                role.overrides(),
+                role.converge());
+    }
+
+    private static Goal after(Role role, String domain) {
+        return role.survive().stream()
+                .filter(goal -> goal.lose().keySet().equals(Set.of(domain)))
+                .min(Comparator.comparing(goal -> goal.lose().getOrDefault(domain, 0)))
+                .map(goal -> new Goal(Map.of(), goal.keep(), goal.after()))
+                .orElseGet(() -> new Goal(Map.of(), List.of(), Optional.empty()));
+    }
+}

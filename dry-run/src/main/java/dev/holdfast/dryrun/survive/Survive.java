@@ -1,0 +1,209 @@
+package dev.holdfast.dryrun.survive;
+
+import dev.holdfast.dryrun.advice.Advice;
+import dev.holdfast.dryrun.advice.Budget;
+import dev.holdfast.dryrun.lint.Lint;
+import dev.holdfast.dryrun.preset.Basis;
+import dev.holdfast.dryrun.preset.Databases;
+import dev.holdfast.policy.PolicyStatus.Result;
+import dev.holdfast.policy.Replication;
+import dev.holdfast.status.HeldMembers;
+import dev.holdfast.status.Survival;
+import dev.holdfast.status.Survival.GoalReport;
+import dev.holdfast.status.Survival.RoleReport;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PolicyMembers;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.ForkJoinTask;
+
+/**
+ * Which failures the data of every policy survives.
+ *
+ * @param held members that nodes hold up which do not answer
+ * @param unknown databases that neither a policy nor a preset knows, {@code namespace/name}
+ */
+public record Survive(List<OfRole> roles, HeldMembers held, List<String> unknown, Lint findings) {
+
+    public Survive {
+        roles = List.copyOf(roles);
+        unknown = List.copyOf(unknown);
+    }
+
+    /** What people want to know besides the answer. */
+    public enum Detail {
+        /** Every change that would make a failing goal hold, and what is redundant. */
+        ADVICE,
+        /** How close the data is to a loss now. */
+        EXPOSURE
+    }
+
+    /**
+     * One role.
+     *
+     * @param title the policy, and the role where the policy has several
+     * @param down names of its members that do not run, or do not exist
+     * @param chosen whether the database chooses who holds the data, so that a failure may strike
+     *     only some of it
+     * @param preset which preset judges it, and by what; empty where a policy does
+     */
+    public record OfRole(
+            String title,
+            RoleReport report,
+            List<String> down,
+            boolean chosen,
+            Advice.OfRole advice,
+            Optional<Assumed> preset) {
+        public OfRole {
+            down = List.copyOf(down);
+        }
+
+        /** The answers for its goals, in their order. */
+        public List<GoalAnswer> answers() {
+            return report.goals().stream().map(goal -> GoalAnswer.of(this, goal)).toList();
+        }
+
+        /** What to do about failing goals: {@code To fix it: ...}; empty when nothing is known. */
+        public Optional<String> fix() {
+            return advice.best().map(best -> SurviveText.fix(this, best));
+        }
+
+        private OfRole knowingLess(List<String> causes) {
+            List<GoalReport> goals =
+                    report.goals().stream()
+                            .map(goal ->
+                                    goal.result() == Result.HOLD
+                                            ? new GoalReport(
+                                                    goal.index(),
+                                                    goal.goal(),
+                                                    Result.UNKNOWN,
+                                                    OptionalInt.empty(),
+                                                    Optional.empty(),
+                                                    List.of(),
+                                                    goal.group(),
+                                                    causes)
+                                            : goal)
+                            .toList();
+            RoleReport less =
+                    new RoleReport(
+                            report.name(),
+                            report.groups(),
+                            report.members(),
+                            report.missing(),
+                            goals,
+                            report.conditions(),
+                            report.exposure());
+            Advice.OfRole fixes =
+                    new Advice.OfRole(advice.policy(), advice.name(), advice.goals(), List::of);
+            return new OfRole(title, less, down, chosen, fixes, preset);
+        }
+    }
+
+    /** A database that a preset judges, and what that rests on for a role. */
+    public record Assumed(String database, Basis basis) {}
+
+    /**
+     * The answer for every role of every policy, sorted by policy.
+     *
+     * @param now as the engine takes it
+     * @param budget bounds the changes that are tried for the advice
+     */
+    public static Survive of(Databases databases, Instant now, Budget budget) {
+        return of(databases, Advice.policies(databases.view()), now, budget);
+    }
+
+    /** The same for one policy, {@code namespace/name}; without roles when there is none. */
+    public static Survive of(Databases databases, String policy, Instant now, Budget budget) {
+        return of(
+                databases,
+                Advice.policies(databases.view()).stream()
+                        .filter(each -> each.policy().key().equals(policy))
+                        .toList(),
+                now,
+                budget);
+    }
+
+    /** The same for one namespace; for all when it is empty. */
+    public static Survive in(String namespace, Databases databases, Instant now, Budget budget) {
+        Survive all =
+                of(
+                        databases,
+                        Advice.policies(databases.view()).stream()
+                                .filter(each ->
+                                        namespace.isEmpty()
+                                                || each.policy().namespace().equals(namespace))
+                                .toList(),
+                        now,
+                        budget);
+        List<String> unknown =
+                all.unknown.stream()
+                        .filter(each -> namespace.isEmpty() || each.startsWith(namespace + "/"))
+                        .toList();
+        return new Survive(all.roles, all.held, unknown, all.findings);
+    }
+
+    private static Survive of(
+            Databases databases, List<PolicyMembers> policies, Instant now, Budget budget) {
+        ClusterView view = databases.view();
+        // It takes as long as all goals do.
+        ForkJoinTask<Lint> lint = ForkJoinTask.adapt(() -> Lint.of(view, policies)).fork();
+        List<OfRole> roles = new ArrayList<>();
+        for (PolicyMembers policy : policies) {
+            for (int role = 0; role < policy.roles().size(); role++) {
+                RoleReport report = Survival.role(view, policy, role);
+                Advice.OfRole advice =
+                        report.goals().stream().allMatch(goal -> goal.result() == Result.HOLD)
+                                ? Advice.of(view, policy, role, List.of(), budget)
+                                : Advice.of(view, policy, role, now, budget);
+                Optional<Assumed> preset =
+                        Optional.ofNullable(databases.known().get(policy.policy().key()))
+                                .map(known ->
+                                        new Assumed(
+                                                known.preset().database(),
+                                                known.basis(advice.name())));
+                roles.add(of(view, policy, role, report, advice, preset));
+            }
+        }
+        return new Survive(
+                roles,
+                HeldMembers.of(view, policies),
+                databases.unknown(),
+                lint.join().without(databases.known().keySet()));
+    }
+
+    /**
+     * This answer where something about the cluster could not be read: nothing is said to hold.
+     *
+     * @param causes what could not be read; empty when all could
+     */
+    public Survive knowingLess(List<String> causes) {
+        return causes.isEmpty()
+                ? this
+                : new Survive(
+                        roles.stream().map(role -> role.knowingLess(causes)).toList(),
+                        held,
+                        unknown,
+                        findings);
+    }
+
+    private static OfRole of(
+            ClusterView view,
+            PolicyMembers policy,
+            int index,
+            RoleReport report,
+            Advice.OfRole advice,
+            Optional<Assumed> preset) {
+        Replication replication = policy.roles().get(index).role().replication();
+        return new OfRole(
+                advice.policy() + (policy.roles().size() == 1 ? "" : " " + advice.name()),
+                report,
+                Survival.down(view, policy, index),
+                replication.sharing() == Replication.By.Any
+                        && report.members() > replication.factor(),
+                advice,
+                preset);
+    }
+}

@@ -1,0 +1,149 @@
+package dev.holdfast.dryrun.survive;
+
+import dev.holdfast.dryrun.advice.AdviceJson;
+import dev.holdfast.dryrun.lint.Lint;
+import dev.holdfast.dryrun.preset.Basis;
+import dev.holdfast.policy.Goal.Operation;
+import dev.holdfast.policy.PolicyStatus.Result;
+import dev.holdfast.policy.document.OldName;
+import dev.holdfast.status.Exposure;
+import dev.holdfast.status.HeldMembers;
+import dev.holdfast.status.Survival.GoalReport;
+import dev.holdfast.status.Survival.RoleReport;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+
+/**
+ * {@link Survive} for programs. Released fields keep their names; an empty optional is left out.
+ */
+public record SurviveJson(
+        List<Role> roles,
+        List<HeldUp> heldUp,
+        List<String> withoutPolicy,
+        List<Lint.Json> findings) {
+    /** Tries the removal of each member, which takes time. */
+    public static SurviveJson of(Survive answer) {
+        return new SurviveJson(
+                answer.roles().stream().map(Role::of).toList(),
+                answer.held().nodes().stream().map(HeldUp::of).toList(),
+                answer.unknown(),
+                answer.findings().json());
+    }
+
+    record Role(
+            String policy,
+            Optional<String> preset,
+            Optional<String> read,
+            Optional<String> assumed,
+            String name,
+            int members,
+            List<String> missing,
+            int sets,
+            List<Goal> goals,
+            List<String> conditions,
+            Exposed exposure,
+            Unknown expectedMinutes,
+            List<AdviceJson.Goal> advice,
+            AdviceJson.Redundant redundant) {
+        static Role of(Survive.OfRole role) {
+            RoleReport report = role.report();
+            Optional<Basis> basis = role.preset().map(Survive.Assumed::basis);
+            return new Role(
+                    role.advice().policy(),
+                    role.preset().map(Survive.Assumed::database),
+                    basis.map(Basis::read).filter(read -> !read.isEmpty()),
+                    basis.map(Basis::assumed),
+                    report.name(),
+                    report.members(),
+                    report.missing(),
+                    report.groups(),
+                    report.goals().stream().map(Goal::of).toList(),
+                    report.conditions(),
+                    Exposed.of(report.exposure()),
+                    new Unknown(List.of(OldName.EXPECTED_MINUTES.warning())),
+                    AdviceJson.Goal.allOf(role.advice()),
+                    AdviceJson.Redundant.of(role.advice()));
+        }
+    }
+
+    record Unknown(List<String> unknown) {}
+
+    /**
+     * @param witness the old name of {@code breakingFailure}
+     */
+    record Goal(
+            int index,
+            Map<String, Integer> lose,
+            List<String> keep,
+            String after,
+            String result,
+            OptionalInt margin,
+            Optional<List<String>> breakingFailure,
+            Optional<List<String>> witness,
+            Optional<List<String>> lost,
+            Optional<String> set,
+            Optional<List<String>> unknown) {
+        static Goal of(GoalReport goal) {
+            Optional<GoalReport> failed =
+                    Optional.of(goal).filter(_ -> goal.result() == Result.FAIL);
+            Optional<List<String>> failure = failed.flatMap(GoalReport::breakingFailure);
+            return new Goal(
+                    goal.index(),
+                    goal.goal().lose(),
+                    names(goal.goal().keep()),
+                    goal.goal().afterFailover() ? "Failover" : "Now",
+                    goal.result().toString(),
+                    goal.margin(),
+                    failure,
+                    failure,
+                    failed.map(one -> names(one.lost())),
+                    failed.map(GoalReport::group),
+                    Optional.of(goal.unknown()).filter(causes -> !causes.isEmpty()));
+        }
+
+        private static List<String> names(List<Operation> operations) {
+            return operations.stream().map(Operation::name).toList();
+        }
+    }
+
+    record Exposed(
+            double setsUnavailable,
+            double setsAtTheLimit,
+            double setsWithSlack,
+            double setsUnknown,
+            OptionalInt nodesToLoseRead,
+            OptionalInt nodesToLoseWrite,
+            OptionalInt nodesToLoseData) {
+        static Exposed of(Exposure now) {
+            return new Exposed(
+                    now.below(),
+                    now.atLimit(),
+                    now.spare(),
+                    now.unknown(),
+                    now.nodesToLoseRead(),
+                    now.nodesToLoseWrite(),
+                    now.nodesToLoseData());
+        }
+    }
+
+    record HeldUp(
+            String node,
+            Set<String> mayStartElsewhere,
+            Set<String> dataOnlyThere,
+            Optional<String> command,
+            Optional<String> warning) {
+        static HeldUp of(HeldMembers.OfNode node) {
+            Optional<String> command =
+                    node.movable().isEmpty() ? Optional.empty() : Optional.of(node.command());
+            return new HeldUp(
+                    node.node(),
+                    node.movable(),
+                    node.bound(),
+                    command,
+                    command.map(_ -> HeldMembers.WARNING));
+        }
+    }
+}

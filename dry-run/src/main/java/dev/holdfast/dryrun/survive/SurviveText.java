@@ -1,0 +1,138 @@
+package dev.holdfast.dryrun.survive;
+
+import dev.holdfast.dryrun.advice.AdviceText;
+import dev.holdfast.dryrun.advice.Suggestion;
+import dev.holdfast.dryrun.survive.Survive.Detail;
+import dev.holdfast.dryrun.survive.Survive.OfRole;
+import dev.holdfast.dryrun.text.GoalText;
+import dev.holdfast.dryrun.text.Lines;
+import dev.holdfast.status.Exposure;
+import dev.holdfast.status.HeldMembers;
+import dev.holdfast.status.Survival.RoleReport;
+import java.util.List;
+import java.util.Locale;
+import java.util.OptionalInt;
+import java.util.Set;
+
+/** {@link Survive} for people. */
+public final class SurviveText {
+    private static final int NAMED = 3;
+
+    private SurviveText() {}
+
+    /** A table for each role, then the nodes that do not answer. */
+    public static Lines of(Survive answer, Set<Detail> details) {
+        Lines lines = new Lines();
+        for (OfRole role : answer.roles()) {
+            lines.gap().add("", header(role));
+            role.preset()
+                    .ifPresent(preset ->
+                            lines.add(
+                                    "  ",
+                                    preset.database() + ", no policy. " + preset.basis().text()));
+            lines.gap();
+            lines.verdicts(
+                    List.of("IF THIS FAILS", "STILL WORKS?", "BECAUSE"),
+                    2,
+                    role.answers().stream().map(GoalAnswer::row).toList());
+            lines.gap();
+            for (String condition : role.report().conditions()) {
+                lines.add("  ", "Note: " + GoalText.plain(condition));
+            }
+            if (details.contains(Detail.EXPOSURE)) {
+                exposure(role.report().exposure(), lines);
+            }
+            if (details.contains(Detail.ADVICE)) {
+                AdviceText.lines(role.advice(), lines);
+            } else {
+                role.fix().ifPresent(fix -> lines.add("  ", fix));
+            }
+        }
+        fencing(answer.held(), lines);
+        if (!answer.unknown().isEmpty()) {
+            lines.gap()
+                    .add(
+                            "",
+                            "Not judged, since neither a policy nor a preset covers them: "
+                                    + String.join(", ", answer.unknown()));
+        }
+        return lines;
+    }
+
+    /** Nodes that do not answer, and how to fence them. */
+    static void fencing(HeldMembers held, Lines lines) {
+        if (held.nodes().isEmpty()) {
+            return;
+        }
+        lines.gap().add("", held.problem());
+        if (!held.commands().isEmpty()) {
+            lines.gap().add("", HeldMembers.WARNING).gap();
+            held.commands().forEach(lines::command);
+            lines.gap().add("", held.effect());
+        }
+    }
+
+    private static String header(OfRole role) {
+        RoleReport report = role.report();
+        int named = Math.min(NAMED, role.down().size());
+        String down =
+                role.down().isEmpty()
+                        ? ""
+                        : ", "
+                                + role.down().size()
+                                + " not running ("
+                                + String.join(", ", role.down().subList(0, named))
+                                + (named < role.down().size() ? ", ..." : "")
+                                + ")";
+        return role.title()
+                + ": "
+                + count(report.members() + report.missing().size(), "member")
+                + down;
+    }
+
+    static String fix(OfRole role, Suggestion best) {
+        int failing = role.advice().goals().size();
+        int fixed = best.holds().size();
+        String what =
+                failing == 1
+                        ? "it"
+                        : fixed < failing
+                                ? fixed + " of " + failing
+                                : failing == 2 ? "both" : "all";
+        return "To fix " + what + ": " + best.text();
+    }
+
+    private static void exposure(Exposure exposure, Lines lines) {
+        lines.add(
+                "  ",
+                "Data now: %s unavailable, %s at the limit, %s with copies to spare, %s unknown"
+                        .formatted(
+                                percent(exposure.below()),
+                                percent(exposure.atLimit()),
+                                percent(exposure.spare()),
+                                percent(exposure.unknown())));
+        lines.add(
+                "  ",
+                "Nodes to lose until reads fail: %s, writes fail: %s, data is lost: %s"
+                        .formatted(
+                                nodes(exposure.nodesToLoseRead()),
+                                nodes(exposure.nodesToLoseWrite()),
+                                nodes(exposure.nodesToLoseData())));
+    }
+
+    private static String percent(double share) {
+        String text = String.format(Locale.ROOT, "%.1f", share * 100);
+        return (text.endsWith(".0") ? text.substring(0, text.length() - 2) : text) + " %";
+    }
+
+    /** Unknown and more than are looked for look alike. */
+    private static String nodes(OptionalInt number) {
+        return number.isPresent()
+                ? Integer.toString(number.getAsInt())
+                : "more than " + Exposure.MOST_NODES + " or unknown";
+    }
+
+    private static String count(int count, String one) {
+        return count + " " + (count == 1 ? one : one + "s");
+    }
+}

@@ -1,0 +1,60 @@
+package dev.holdfast.dryrun.why;
+
+import dev.holdfast.replica.DataVolume;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.VolumeState;
+import dev.holdfast.view.VolumeState.Copies;
+import dev.holdfast.view.VolumeState.Copy;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Where the copies of a volume are, and who says so. */
+public record VolumeCopies(String name, Copies copies) {
+
+    /** The volumes that a pod's claims are bound to. */
+    public static List<VolumeCopies> of(ClusterView view, PodState pod) {
+        List<VolumeCopies> mounted = new ArrayList<>();
+        for (DataVolume data : DataVolume.allOf(view, pod)) {
+            @Nullable VolumeState volume = data.volume();
+            if (volume != null) {
+                mounted.add(new VolumeCopies(volume.name(), volume.copies()));
+            }
+        }
+        return mounted;
+    }
+
+    /** The nodes with a copy, as far as somebody lists them. */
+    public List<String> nodes() {
+        return copies instanceof Copies.Listed listed
+                ? listed.copies().stream().map(Copy::node).toList()
+                : List.of();
+    }
+
+    /** A sentence for people. */
+    public String text() {
+        return "Copies of volume "
+                + name
+                + ": "
+                + switch (copies) {
+                    case Copies.FromAffinity() ->
+                            "one, wherever the node affinity of the volume matches.";
+                    case Copies.Unknown(String cause) -> "unknown: " + cause + ".";
+                    case Copies.Listed listed ->
+                            places(listed)
+                                    + "; says "
+                                    + listed.source()
+                                    + (listed.stale()
+                                            ? ", which is silent now; they still count."
+                                            : ".");
+                };
+    }
+
+    private static String places(Copies.Listed listed) {
+        return listed.copies().stream()
+                .map(copy -> copy.node() + " " + copy.state())
+                .collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,81 @@
+package dev.holdfast.dryrun.why;
+
+import dev.holdfast.dryrun.lint.Lint;
+import dev.holdfast.reason.Reason;
+import dev.holdfast.view.VolumeState.Copies;
+import java.util.List;
+import java.util.Optional;
+
+/** {@link Why} for programs. Released fields keep their names; an empty optional is left out. */
+public record WhyJson(
+        String pod,
+        boolean involved,
+        boolean enforced,
+        List<Node> nodes,
+        List<Volume> volumes,
+        Optional<String> assumed,
+        List<Lint.Json> findings) {
+    /** The same answer. */
+    public static WhyJson of(Why answer) {
+        return new WhyJson(
+                answer.pod(),
+                answer.applies(),
+                answer.enforced(),
+                answer.nodes().stream().map(Node::of).toList(),
+                answer.volumes().stream().map(Volume::of).toList(),
+                answer.assumed(),
+                answer.findings().json());
+    }
+
+    record Node(
+            String name,
+            boolean allowed,
+            boolean allowedAfterWait,
+            int score,
+            List<Cause> reasons,
+            List<String> passed) {
+        static Node of(Why.OfNode node) {
+            return new Node(
+                    node.name(),
+                    node.allowed(),
+                    node.allowedAfterWait(),
+                    node.score(),
+                    node.reasons().stream().map(Cause::of).toList(),
+                    node.passed());
+        }
+    }
+
+    record Cause(String code, String message, String field, List<String> fixes) {
+        static Cause of(Reason reason) {
+            return new Cause(
+                    reason.code().code(), reason.message(), reason.field(), reason.fixes());
+        }
+    }
+
+    /** A volume, with the fields that its source of copies has. */
+    sealed interface Volume {
+        static Volume of(VolumeCopies volume) {
+            return switch (volume.copies()) {
+                case Copies.FromAffinity() -> new FromAffinity(volume.name(), "node affinity");
+                case Copies.Unknown(String cause) -> new Unknown(volume.name(), cause);
+                case Copies.Listed listed ->
+                        new Listed(
+                                volume.name(),
+                                listed.source(),
+                                listed.stale(),
+                                listed.copies().stream()
+                                        .map(copy -> new Place(copy.node(), copy.state().name()))
+                                        .toList());
+            };
+        }
+    }
+
+    record FromAffinity(String name, String source) implements Volume {}
+
+    record Unknown(String name, String unknown) implements Volume {}
+
+    record Listed(String name, String source, boolean stale, List<Place> copies)
+            implements Volume {}
+
+    record Place(String node, String state) {}
+}

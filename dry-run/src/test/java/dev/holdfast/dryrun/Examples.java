@@ -1,0 +1,44 @@
+package dev.holdfast.dryrun;
+
+import static dev.holdfast.testkit.Answers.NOW;
+
+import dev.holdfast.dryrun.advice.Advice;
+import dev.holdfast.dryrun.advice.Budget;
+import dev.holdfast.dryrun.preset.Databases;
+import dev.holdfast.dryrun.survive.Survive;
+import dev.holdfast.testkit.SmallCluster;
+import java.time.Duration;
+import java.util.Map;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Small clusters with the policy {@code db/db}, and what people ask about them. */
+public final class Examples {
+    private Examples() {}
+
+    /** A cluster with nothing but the policy, which has this one role. */
+    public static SmallCluster withRole(String role) {
+        return new SmallCluster("db")
+                .policy(
+                        "db",
+                        "{enforcement: Enforce, selector: {matchLabels: {app: db}}, roles: [{%s}]}"
+                                .formatted(role));
+    }
+
+    /** Survive with as much time for advice as it takes. */
+    public static Survive survive(SmallCluster cluster) {
+        return Survive.of(
+                Databases.without(cluster.view()), NOW, Budget.of(Duration.ofSeconds(1), () -> 0));
+    }
+
+    /** The fields of an answer, as a program reads them. */
+    public static Map<String, Object> fields(Object json) {
+        return new JsonMapper()
+                .readValue(Format.json.write(json), new TypeReference<Map<String, Object>>() {});
+    }
+
+    /** The advice for the only role. */
+    public static Advice.OfRole advice(SmallCluster cluster) {
+        return survive(cluster).roles().getFirst().advice();
+    }
+}

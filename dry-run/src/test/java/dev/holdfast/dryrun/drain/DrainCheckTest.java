@@ -1,0 +1,160 @@
+package dev.holdfast.dryrun.drain;
+
+import static dev.holdfast.dryrun.Examples.fields;
+import static dev.holdfast.dryrun.Examples.withRole;
+import static dev.holdfast.testkit.Answers.NOW;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.dryrun.preset.Databases;
+import dev.holdfast.eviction.EvictionResult;
+import dev.holdfast.policy.Amount;
+import dev.holdfast.testkit.SmallCluster;
+import dev.holdfast.view.NodeAffinity;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.VolumeState;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+final class DrainCheckTest {
+    private static DrainCheck check(SmallCluster cluster, String pod) {
+        var view = cluster.view();
+        return DrainCheck.of(Databases.without(view), requireNonNull(view.pod("db", pod)), NOW);
+    }
+
+    private static SmallCluster two() {
+        return withRole("replication: {factor: 3}")
+                .nodes("a1", "b1", "c1")
+                .db("db-0@a1", "db-1@b1");
+    }
+
+    @Test
+    void aMemberOfAFullGroupMayGo() {
+        DrainCheck answer = check(two().db("db-2@c1"), "db-0");
+
+        assertThat(answer.lines().text()).isEqualTo("db/db-0 may be evicted.\n");
+        assertThat(fields(DrainCheckJson.of(answer)))
+                .containsEntry("allowed", true)
+                .containsEntry("result", "allowed");
+    }
+
+    @Test
+    void theLastMemberOfAQuorumMustStay() {
+        DrainCheck answer = check(two().db("db-2"), "db-0");
+
+        assertThat(answer.lines().text())
+                .startsWith("db/db-0 must not be evicted:\n  HF4001: ")
+                .contains("db-2", "  To do: ");
+        assertThat(fields(DrainCheckJson.of(answer))).containsEntry("allowed", false);
+    }
+
+    @Test
+    void aNodeWithAPodThatMayHaveDataIsNotSaidToBeFree() {
+        SmallCluster cluster =
+                two().nodes("d1")
+                        .db("other@d1")
+                        .local("other", "d1")
+                        .change(
+                                "other",
+                                pod -> {
+                                    pod.labels = Map.of("app", "other");
+                                    pod.owner =
+                                            Optional.of(new PodState.Owner("InstanceSet", "other"));
+                                });
+
+        DrainCheck answer = DrainCheck.ofNode(Databases.without(cluster.view()), "d1", NOW);
+
+        assertThat(answer.lines().text()).startsWith("Whether d1 may be drained is unknown:");
+    }
+
+    @Test
+    void aPodThatNoPolicyCoversIsNotAllowed() {
+        DrainCheck answer =
+                check(two().db("other").change("other", pod -> pod.labels = Map.of()), "other");
+
+        assertThat(answer.lines().text())
+                .startsWith("Whether db/other may be evicted is unknown:\n  HF4004: ");
+        assertThat(fields(DrainCheckJson.of(answer)))
+                .containsEntry("allowed", false)
+                .containsEntry("result", "no_policy");
+    }
+
+    private static EvictionResult drain(SmallCluster cluster, String node) {
+        Databases databases = Databases.without(cluster.view());
+        DrainCheck one = DrainCheck.ofNode(databases, node, NOW);
+        assertThat(DrainCheck.ofNodes(databases, NOW)).containsEntry(node, one);
+        return one.answer().result();
+    }
+
+    @Test
+    void theLastCopyOfAMemberStaysUnlessTheOthersCanDoWithoutIt() {
+        SmallCluster cluster = two().nodes("d1").replicated("db-0", Amount.Word.One, "d1");
+
+        assertThat(drain(cluster, "d1")).isEqualTo(EvictionResult.REFUSED);
+        assertThat(drain(cluster.db("db-2@c1"), "d1")).isEqualTo(EvictionResult.ALLOWED);
+        assertThat(drain(cluster.db("db-2@d1"), "d1")).isEqualTo(EvictionResult.REFUSED);
+    }
+
+    @Test
+    void copiesThatCannotBeReadMayBeOnAnyNode() {
+        SmallCluster cluster =
+                two().nodes("d1")
+                        .volume(
+                                "db-0",
+                                NodeAffinity.ANYWHERE,
+                                new VolumeState.Copies.Unknown("no answer"));
+
+        assertThat(drain(cluster, "d1")).isEqualTo(EvictionResult.UNKNOWN);
+    }
+
+    @Test
+    void theLastCopyOfAMemberThatRestartsStaysWhileItsDatabaseIsDown() {
+        SmallCluster cluster =
+                two().nodes("d1")
+                        .replicated("db-0", Amount.Word.One, "d1")
+                        .change("db-0", pod -> pod.ready = false);
+
+        assertThat(drain(cluster, "d1")).isEqualTo(EvictionResult.UNKNOWN);
+        assertThat(drain(cluster.db("db-2@c1"), "d1")).isEqualTo(EvictionResult.ALLOWED);
+    }
+
+    @Test
+    void aSingleMemberWithACopyElsewhereMayMove() {
+        SmallCluster cluster =
+                withRole("replication: {factor: 1}")
+                        .nodes("a1", "b1")
+                        .db("db-0@a1")
+                        .replicated("db-0", Amount.Word.One, "a1", "b1");
+
+        assertThat(drain(cluster, "a1")).isEqualTo(EvictionResult.ALLOWED);
+    }
+
+    @Test
+    void aDeploymentWhosePodsShareFilesIsNoDatabase() {
+        SmallCluster cluster = two().nodes("d1");
+        for (String node : List.of("c1", "d1")) {
+            cluster.pod("web-" + node, Optional.of(node), Map.of(), List.of("uploads"))
+                    .change(
+                            "web-" + node,
+                            pod ->
+                                    pod.owner =
+                                            Optional.of(new PodState.Owner("ReplicaSet", "web")));
+        }
+
+        assertThat(drain(cluster, "d1")).isEqualTo(EvictionResult.ALLOWED);
+    }
+
+    @Test
+    void aMemberThatStopsWithoutTheNodeIsNamedBesideAYes() {
+        SmallCluster cluster =
+                two().nodes("d1").db("db-2@c1").replicated("db-0", Amount.Word.One, "d1");
+
+        DrainCheck answer = DrainCheck.ofNode(Databases.without(cluster.view()), "d1", NOW);
+
+        assertThat(answer.lines().text())
+                .startsWith("d1 may be drained.")
+                .endsWith("volumes there: db/db-0\n");
+    }
+}

@@ -1,0 +1,109 @@
+package dev.holdfast.dryrun.overview;
+
+import static dev.holdfast.dryrun.Examples.withRole;
+import static dev.holdfast.testkit.Answers.NOW;
+import static dev.holdfast.testkit.SmallCluster.DB;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.dryrun.overview.Overview.Database;
+import dev.holdfast.dryrun.overview.Overview.OfNode;
+import dev.holdfast.dryrun.preset.Databases;
+import dev.holdfast.dryrun.survive.Health;
+import dev.holdfast.eviction.EvictionResult;
+import dev.holdfast.testkit.SmallCluster;
+import dev.holdfast.view.NodeAffinity;
+import dev.holdfast.view.VolumeState;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class OverviewTest {
+    private static final String THREE = "replication: {factor: 3}, survive: [{lose: {zone: 1}}]";
+
+    private static Overview overview(SmallCluster cluster) {
+        return Overview.of(Databases.without(cluster.view()), NOW);
+    }
+
+    private static List<String> words(Database database) {
+        return database.zones().stream().map(Health::word).toList();
+    }
+
+    @Test
+    void eachZoneHasItsOwnAnswer() {
+        Overview overview =
+                overview(
+                        withRole(THREE)
+                                .nodes("a1", "a2", "b1", "c1")
+                                .db("db-0@a1", "db-1@a2", "db-2@b1"));
+
+        Database database = overview.databases().getFirst();
+        assertThat(overview.zones()).containsExactly("a", "b", "c");
+        assertThat(database.now()).isEqualTo(Health.WORKS);
+        assertThat(words(database)).containsExactly("down", "works", "works");
+        assertThat(database.anyNode().word()).isEqualTo("works");
+        assertThat(database.anyZone().text()).isEqualTo("the data cannot be read or written");
+    }
+
+    @Test
+    void aNodeThatADatabaseNeedsIsNamedFirst() {
+        Overview overview =
+                overview(
+                        withRole(THREE)
+                                .nodes("a1", "a2", "b1")
+                                .owner("db", 3, DB)
+                                .db("db-0@a1", "db-1@b1", "db-2"));
+
+        OfNode first = overview.nodes().getFirst();
+        assertThat(first.name()).isEqualTo("a1");
+        assertThat(first.drain().answer().result()).isEqualTo(EvictionResult.REFUSED);
+        assertThat(first.databases().getFirst().health().word()).isEqualTo("down");
+        OfNode last = overview.nodes().getLast();
+        assertThat(last.name()).isEqualTo("a2");
+        assertThat(last.databases()).isEmpty();
+        assertThat(last.drain().answer().allowed()).isTrue();
+        assertThat(overview.databases().getFirst().running()).isEqualTo(2);
+    }
+
+    @Test
+    void aNodeWithoutAZoneIsLostWithEachOfThem() {
+        SmallCluster cluster =
+                withRole(THREE).nodes("a1", "b1").node("x", java.util.Map.of()).db("db-0@a1");
+        Overview overview = overview(cluster.db("db-1@b1", "db-2@x"));
+
+        assertThat(words(overview.databases().getFirst())).containsExactly("down", "down");
+    }
+
+    @Test
+    void whatThePolicyDoesNotAskForIsNotTakenForGrantedEither() {
+        Overview overview =
+                overview(
+                        withRole(
+                                        "replication: {factor: 3}, quorum: {read: One, write: All},"
+                                                + " survive: [{lose: {zone: 1}, keep: [Read]}]")
+                                .nodes("a1", "b1", "c1", "d1")
+                                .db("db-0@a1", "db-1@b1", "db-2@c1")
+                                .volume(
+                                        "db-2",
+                                        NodeAffinity.ANYWHERE,
+                                        new VolumeState.Copies.Unknown("the storage is silent")));
+
+        // Reads go on for sure, but nobody knows whether writes do.
+        assertThat(words(overview.databases().getFirst())).endsWith("unknown");
+    }
+
+    @Test
+    void nothingWorksForCertainWhereSomethingCouldNotBeRead() {
+        Overview overview =
+                overview(
+                                withRole(THREE)
+                                        .nodes("a1", "b1", "c1")
+                                        .db("db-0@a1", "db-1@b1", "db-2@c1"))
+                        .knowingLess(
+                                List.of("you may not list persistentvolumes"),
+                                List.of("you may not list persistentvolumes"));
+
+        assertThat(overview.databases().getFirst().now().text())
+                .contains("you may not list persistentvolumes");
+        assertThat(words(overview.databases().getFirst())).containsOnly("unknown");
+        assertThat(overview.nodes()).noneMatch(node -> node.drain().answer().allowed());
+    }
+}

@@ -1,0 +1,145 @@
+package dev.holdfast.dryrun.survive;
+
+import static dev.holdfast.dryrun.Examples.fields;
+import static dev.holdfast.dryrun.Examples.survive;
+import static dev.holdfast.dryrun.Examples.withRole;
+import static dev.holdfast.testkit.Answers.NOW;
+import static dev.holdfast.testkit.SmallCluster.DB;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.dryrun.advice.Budget;
+import dev.holdfast.dryrun.preset.Databases;
+import dev.holdfast.testkit.SmallCluster;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+final class SurviveTest {
+    private static final String GOALS = "survive: [{lose: {zone: 1}}, {lose: {node: 1}}]";
+
+    private static SmallCluster twoInOneZone() {
+        return withRole("replication: {factor: 3}, " + GOALS)
+                .nodes("a1", "a2", "b1", "c1")
+                .db("db-0@a1", "db-1@a2", "db-2@b1");
+    }
+
+    @Test
+    void aSelectorThatMatchesNothingIsNoOutage() {
+        assertThat(
+                        SurviveText.of(
+                                        survive(withRole("replication: {factor: 3}").nodes("a1")),
+                                        Set.of())
+                                .text())
+                .contains("no pod matches")
+                .doesNotContain("cannot be read");
+    }
+
+    @Test
+    void theTextSaysWhatFailsWhyAndWhatToDo() {
+        assertThat(SurviveText.of(survive(twoInOneZone()), Set.of()).text())
+                .isEqualTo(
+                        """
+                        db/db: 3 members
+
+                          IF THIS FAILS   STILL WORKS?   BECAUSE
+                          any 1 zone      NO             without zone a, the data cannot be read or
+                                                         written
+                          any 1 node      yes            with no copy to spare
+
+                          To fix it: move db-0 from a1 to c1 (zone c)
+                        """);
+    }
+
+    @Test
+    void noLineIsWiderThanATerminal() {
+        assertThat(
+                        SurviveText.of(survive(twoInOneZone()), EnumSet.allOf(Survive.Detail.class))
+                                .text()
+                                .lines())
+                .allMatch(line -> line.length() <= 80);
+    }
+
+    @Test
+    void membersThatDoNotRunAreNamed() {
+        SmallCluster cluster =
+                withRole("replication: {factor: 3}")
+                        .nodes("a1", "b1")
+                        .owner("db", 3, DB)
+                        .db("db-0@a1", "db-1");
+
+        String text = SurviveText.of(survive(cluster), Set.of()).text();
+
+        assertThat(text).startsWith("db/db: 3 members, 2 not running (db-1, db-2)\n");
+        assertThat(text).contains("the data cannot be read or written now");
+    }
+
+    @Test
+    void theTreeHasTheNamesThatProgramsRead() {
+        Map<String, Object> role = role(twoInOneZone());
+
+        assertThat(role.keySet())
+                .containsExactly(
+                        "policy",
+                        "name",
+                        "members",
+                        "missing",
+                        "sets",
+                        "goals",
+                        "conditions",
+                        "exposure",
+                        "expectedMinutes",
+                        "advice",
+                        "redundant");
+        Map<?, ?> failing = (Map<?, ?>) ((List<?>) requireNonNull(role.get("goals"))).getFirst();
+        assertThat(failing.get("result")).isEqualTo("fail");
+        assertThat(failing.get("margin")).isEqualTo(-1);
+        assertThat(failing.get("breakingFailure")).isEqualTo(List.of("zone/a"));
+        assertThat(failing.get("lost")).isEqualTo(List.of("Read", "Write"));
+        assertThat(failing.get("set")).isEqualTo("");
+    }
+
+    @Test
+    void aGroupThatIsLargerThanDeclaredIsUnknownAndNotSafe() {
+        SmallCluster cluster =
+                withRole("replication: {by: All, factor: 2}, quorum: {read: One, write: One}")
+                        .nodes("a1", "b1", "c1")
+                        .db("db-0@a1", "db-1@b1", "db-2@c1");
+
+        Map<?, ?> exposure = (Map<?, ?>) requireNonNull(role(cluster).get("exposure"));
+
+        assertThat(exposure.get("setsUnknown")).isEqualTo(1.0);
+        assertThat(exposure.get("setsWithSlack")).isEqualTo(0.0);
+    }
+
+    private static Map<String, Object> role(SmallCluster cluster) {
+        Object roles = requireNonNull(fields(SurviveJson.of(survive(cluster))).get("roles"));
+        Map<String, Object> first = new LinkedHashMap<>();
+        ((Map<?, ?>) ((List<?>) roles).getFirst())
+                .forEach((key, value) -> first.put((String) key, value));
+        return first;
+    }
+
+    @Test
+    void removalOfMembersIsTriedForJsonOnly() {
+        AtomicInteger asked = new AtomicInteger();
+        Budget budget = Budget.of(Duration.ofSeconds(1), asked::incrementAndGet);
+        SmallCluster cluster =
+                new SmallCluster()
+                        .nodes("a1", "b1", "c1")
+                        .enforce("replication: {factor: 3}, survive: [{lose: {zone: 1}}]")
+                        .db("db-0@a1", "db-1@b1", "db-2@c1");
+        Survive answer = Survive.of(Databases.without(cluster.view()), NOW, budget);
+        SurviveText.of(answer, EnumSet.allOf(Survive.Detail.class)).text();
+        int before = asked.get();
+
+        SurviveJson.of(answer);
+
+        assertThat(asked.get()).isGreaterThan(before);
+    }
+}
