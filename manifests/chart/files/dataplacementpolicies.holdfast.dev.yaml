@@ -28,6 +28,10 @@ spec:
       type: string
       jsonPath: .status.members
       description: "Members, of expected."
+    - name: Ready
+      type: string
+      jsonPath: .status.ready
+      description: "Ready members, of expected."
     - name: Mode
       type: string
       jsonPath: .spec.enforcement
@@ -854,6 +858,10 @@ spec:
                 description: "How many members there are, of how many expected, for people: `6/6`."
                 type: string
                 maxLength: 32
+              ready:
+                description: "How many members are ready, of how many expected, for people: `4/6`."
+                type: string
+                maxLength: 32
               roles:
                 description: "The roles, in the order of the spec."
                 type: array
@@ -879,6 +887,10 @@ spec:
                       default: 0
                     expected:
                       description: "Members that there should be, where it is known."
+                      type: integer
+                      format: int32
+                    ready:
+                      description: "Members that are Ready, on a node that is Ready, and not terminating."
                       type: integer
                       format: int32
                     goals:
