@@ -9,7 +9,7 @@
   </parent>
   <artifactId>holdfast-benchmarks</artifactId>
   <name>Holdfast :: benchmarks</name>
-  <description>JMH and end-to-end measurements; compiled with everything else, run by benchmarks/run only.</description>
+  <description>JMH and end-to-end measurements; compiled with everything else, run only by the scripts in this folder.</description>
 
   <dependencies>
     <dependency>

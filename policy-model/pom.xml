@@ -57,7 +57,7 @@
 
   <profiles>
     <profile>
-      <!-- docs/explanation/mutation.md says how to use it, what survives and why. -->
+      <!-- CONTRIBUTING.md says how to use it. -->
       <id>mutation</id>
       <properties>
         <mutation.classes>dev.holdfast.quorum.*,dev.holdfast.replica.*,dev.holdfast.placement.*,dev.holdfast.eviction.*</mutation.classes>

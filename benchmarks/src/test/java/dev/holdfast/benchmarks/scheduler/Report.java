@@ -68,6 +68,8 @@ final class Report {
                         .mapToDouble(Measured::podsPerSecond)
                         .toArray();
         Arrays.sort(rates);
-        return rates.length == 0 ? Double.NaN : rates[rates.length / 2];
+        return rates.length == 0
+                ? Double.NaN
+                : (rates[(rates.length - 1) / 2] + rates[rates.length / 2]) / 2;
     }
 }
