@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The cases that were worked out by hand: the reference and the engine say what they say. */
+/** The engine and plain enumeration both give the answers of the model-labelled cases. */
 class GoldenCasesTest {
     private static final Path FOLDER = Path.of("src/test/resources/cases");
 
