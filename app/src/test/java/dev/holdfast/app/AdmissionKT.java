@@ -2,14 +2,12 @@ package dev.holdfast.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.app.config.Configuration;
 import dev.holdfast.app.exit.CommandFailed;
 import dev.holdfast.app.service.Running;
 import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.CommandResult;
 import dev.holdfast.harness.ControlPlane;
 import dev.holdfast.harness.PemFiles;
-import dev.holdfast.serving.ListenAt;
 import dev.holdfast.view.ViewState;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.TopologySpreadConstraint;
@@ -17,13 +15,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -49,51 +45,21 @@ class AdmissionKT {
                 Files.readString(
                         Path.of("../manifests/crd/dataplacementpolicies.holdfast.dev.yaml")));
         PemFiles pem = PemFiles.make(folder, "hooks");
-        Configuration.Admission usual = Configuration.Admission.DEFAULT;
-        Configuration defaults = Configuration.DEFAULT;
-        ListenAt anywhere = new ListenAt("127.0.0.1", 0, Optional.empty());
         running =
-                Running.configured(
-                        new Configuration(
-                                new Configuration.Extender(
-                                        anywhere,
-                                        defaults.extender().failurePolicy(),
-                                        defaults.extender().limits()),
-                                anywhere,
-                                new Configuration.Source(
-                                        List.of(), Optional.of(cluster.kubeconfig())),
-                                defaults.drain(),
-                                new Configuration.WarmUp(0, Duration.ofSeconds(1)),
+                Running.ready(
+                        Running.settingsFor(cluster.kubeconfig())
+                                .with("warmUp.requests", 0)
                                 // The webhook configurations are the test's own.
-                                new Configuration.Leader(
-                                        false,
-                                        defaults.leader().lease(),
-                                        Optional.empty(),
-                                        false,
-                                        defaults.leader().nominationLimit()),
-                                Optional.of(
-                                        new Configuration.Admission(
-                                                new ListenAt(
-                                                        "127.0.0.1",
-                                                        0,
-                                                        Optional.of(
-                                                                new ListenAt.Tls(
-                                                                        pem.certificate(),
-                                                                        pem.key(),
-                                                                        Optional.empty()))),
-                                                usual.limits(),
-                                                usual.failurePolicy(),
-                                                // These pods are scheduled without the extender.
-                                                "",
-                                                usual.replaceSchedulers(),
-                                                usual.schedulerLease(),
-                                                usual.service(),
-                                                usual.url(),
-                                                usual.caBundle(),
-                                                usual.operators())),
-                                defaults.certificates(),
-                                Optional.empty()));
-        running.await("ready", () -> running.get("/readyz").statusCode() == 200);
+                                .with("leader.elect", false)
+                                .with("admission.listen.host", "127.0.0.1")
+                                .with("admission.listen.port", 0)
+                                .with(
+                                        "admission.listen.tls.certificate",
+                                        pem.certificate().toString())
+                                .with("admission.listen.tls.key", pem.key().toString())
+                                // These pods are scheduled without the extender.
+                                .with("admission.schedulerName", "")
+                                .configuration());
         apply(configuration("Mutating", "pods", "''", "CREATE", pem));
         apply(configuration("Validating", "policies", "holdfast.dev", "CREATE, UPDATE", pem));
     }

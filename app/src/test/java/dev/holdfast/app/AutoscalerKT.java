@@ -2,9 +2,9 @@ package dev.holdfast.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.app.config.Configuration;
 import dev.holdfast.app.config.ConfigurationFile;
 import dev.holdfast.app.config.InvalidConfiguration;
+import dev.holdfast.app.config.LeaderConfig;
 import dev.holdfast.app.exit.CommandFailed;
 import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.ControlPlane;
@@ -141,7 +141,7 @@ class AutoscalerKT {
     }
 
     /** Applies the chart's roles and PriorityClass, and reads what it tells the leader. */
-    private Configuration.Leader installChart() throws IOException, InvalidConfiguration {
+    private LeaderConfig installChart() throws IOException, InvalidConfiguration {
         String objects =
                 Helm.on(cluster, folder)
                         .run(

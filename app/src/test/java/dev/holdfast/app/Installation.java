@@ -2,7 +2,7 @@ package dev.holdfast.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.app.config.Configuration;
+import dev.holdfast.app.config.LeaderConfig;
 import dev.holdfast.app.exit.CommandFailed;
 import dev.holdfast.app.service.Running;
 import dev.holdfast.harness.Cluster;
@@ -28,17 +28,17 @@ final class Installation implements AutoCloseable {
     private boolean scheduling;
 
     /** As administrator. */
-    Installation(Cluster cluster, Configuration.Leader leader) throws IOException, CommandFailed {
+    Installation(Cluster cluster, LeaderConfig leader) throws IOException, CommandFailed {
         this(cluster, leader, cluster.kubeconfig());
     }
 
-    Installation(Cluster cluster, Configuration.Leader leader, Path kubeconfig)
+    Installation(Cluster cluster, LeaderConfig leader, Path kubeconfig)
             throws IOException, CommandFailed {
         this(cluster, leader, kubeconfig, Files.readString(CRD));
     }
 
     /** With another definition of policies. */
-    Installation(Cluster cluster, Configuration.Leader leader, Path kubeconfig, String definition)
+    Installation(Cluster cluster, LeaderConfig leader, Path kubeconfig, String definition)
             throws CommandFailed {
         this.cluster = cluster;
         cluster.applyCrd(definition);

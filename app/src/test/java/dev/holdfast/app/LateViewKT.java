@@ -39,7 +39,8 @@ class LateViewKT {
         this.cluster = cluster;
         this.proxy = new StallingProxy(cluster.kubeconfig());
         this.installation =
-                new Installation(cluster, Configuration.DEFAULT.leader(), proxy.kubeconfig(folder));
+                new Installation(
+                        cluster, Configuration.defaults().leader(), proxy.kubeconfig(folder));
         installation.startScheduler();
         cluster.await(() -> metric("holdfast_leader") == 1, "the service leads");
     }

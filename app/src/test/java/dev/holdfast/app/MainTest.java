@@ -39,7 +39,7 @@ final class MainTest {
         Run run = Run.of("serve", "--config", file.toString());
 
         assertThat(run.exitCode()).isEqualTo(ExitCode.DATA);
-        assertThat(run.err()).contains("prbes: unknown key; did you mean probes?");
+        assertThat(run.err()).contains("prbes: unknown field; did you mean probes?");
     }
 
     @Test

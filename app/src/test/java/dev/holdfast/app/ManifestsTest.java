@@ -39,11 +39,12 @@ final class ManifestsTest {
         Path file = Files.writeString(folder.resolve("serve.yaml"), data("holdfast", "serve.yaml"));
         Configuration read = ConfigurationFile.read(file);
 
-        assertThat(read.extender().listen()).isEqualTo(Configuration.DEFAULT.extender().listen());
-        assertThat(read.probes().host()).isEqualTo("0.0.0.0");
-        ListenAt page = read.dryRun().orElseThrow().listen();
+        assertThat(read.extender().listenAt())
+                .isEqualTo(Configuration.defaults().extender().listenAt());
+        assertThat(read.probesAt().host()).isEqualTo("0.0.0.0");
+        ListenAt page = read.dryRun().listenAt();
         assertThat(page.isLoopback()).as("plain HTTP, for kubectl port-forward only").isTrue();
-        assertThat(ports()).contains("probes:" + read.probes().port(), "page:" + page.port());
+        assertThat(ports()).contains("probes:" + read.probesAt().port(), "page:" + page.port());
     }
 
     /** kubectl apply changes the ConfigMap under the old pods, which refuse an unknown key. */

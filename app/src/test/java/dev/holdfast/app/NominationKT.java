@@ -3,7 +3,7 @@ package dev.holdfast.app;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.app.config.Configuration;
+import dev.holdfast.app.config.Settings;
 import dev.holdfast.app.exit.CommandFailed;
 import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.ControlPlane;
@@ -34,7 +34,12 @@ class NominationKT {
 
     private Installation installation(Duration limit) throws IOException, CommandFailed {
         return new Installation(
-                cluster, new Configuration.Leader(true, "holdfast", Optional.empty(), true, limit));
+                cluster,
+                Settings.NONE
+                        .with("leader.nominate", true)
+                        .with("leader.nominationLimit", limit.toMillis() + "ms")
+                        .configuration()
+                        .leader());
     }
 
     private static StatefulSetSpec members(String namespace, int count) {

@@ -60,7 +60,10 @@ class PendingPolicyKT {
         this.proxy = new StallingProxy(cluster.kubeconfig());
         this.installation =
                 new Installation(
-                        cluster, Configuration.DEFAULT.leader(), proxy.kubeconfig(folder), LATER);
+                        cluster,
+                        Configuration.defaults().leader(),
+                        proxy.kubeconfig(folder),
+                        LATER);
         installation.startScheduler();
     }
 

@@ -2,7 +2,8 @@ package dev.holdfast.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.app.config.Configuration;
+import dev.holdfast.app.config.LeaderConfig;
+import dev.holdfast.app.config.Settings;
 import dev.holdfast.app.exit.CommandFailed;
 import dev.holdfast.controller.event.PodEvents;
 import dev.holdfast.harness.Cluster;
@@ -19,10 +20,8 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** The service with the rights that manifests/ give, on a real API server. */
@@ -55,9 +54,13 @@ class RolesKT {
         String node = cluster.addNodes("a", 1).getFirst();
         ReplicatedMember.define(cluster);
         Path kubeconfig = kubeconfig();
-        Configuration.Leader leader =
-                new Configuration.Leader(
-                        true, "holdfast", Optional.of("holdfast"), true, Duration.ofMinutes(5));
+        LeaderConfig leader =
+                Settings.NONE
+                        .with("leader.namespace", "holdfast")
+                        .with("leader.nominate", true)
+                        .with("leader.nominationLimit", "5m")
+                        .configuration()
+                        .leader();
         try (Installation installation = new Installation(cluster, leader, kubeconfig);
                 var client =
                         new KubernetesClientBuilder()

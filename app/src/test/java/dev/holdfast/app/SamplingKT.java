@@ -29,7 +29,7 @@ class SamplingKT {
         this.cluster = cluster;
         this.data = cluster.addNodes("a", 200).getLast();
         ReplicatedMember.define(cluster);
-        this.installation = new Installation(cluster, Configuration.DEFAULT.leader());
+        this.installation = new Installation(cluster, Configuration.defaults().leader());
     }
 
     @AfterAll

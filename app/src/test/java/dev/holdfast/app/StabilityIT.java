@@ -100,7 +100,7 @@ class StabilityIT {
     private static int port(Service service, String listener) {
         return switch (listener) {
             case "extender" -> service.extenderPort();
-            case "page" -> service.pagePort().orElseThrow();
+            case "page" -> service.pagePort();
             default -> service.probesPort();
         };
     }
@@ -179,7 +179,7 @@ class StabilityIT {
         try (Running one = Running.configured(configuration);
                 Running other = Running.configured(configuration)) {
             assertThat(other.service().pagePort())
-                    .isPresent()
+                    .isPositive()
                     .isNotEqualTo(one.service().pagePort());
         }
     }

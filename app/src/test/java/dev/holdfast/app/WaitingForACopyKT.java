@@ -32,7 +32,7 @@ class WaitingForACopyKT {
         this.cluster = cluster;
         this.nodes = cluster.addNodes("a", 3);
         ReplicatedMember.define(cluster);
-        this.installation = new Installation(cluster, Configuration.DEFAULT.leader());
+        this.installation = new Installation(cluster, Configuration.defaults().leader());
         installation.startScheduler();
         cluster.await(() -> metric("holdfast_leader") == 1, "the service leads");
     }

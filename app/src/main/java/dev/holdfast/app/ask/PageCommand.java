@@ -1,6 +1,6 @@
 package dev.holdfast.app.ask;
 
-import dev.holdfast.app.config.Configuration;
+import dev.holdfast.app.config.DryRunConfig;
 import dev.holdfast.app.exit.CommandFailed;
 import dev.holdfast.app.exit.ExitCode;
 import dev.holdfast.app.page.Answers;
@@ -63,7 +63,7 @@ public final class PageCommand implements Callable<Integer> {
             int open =
                     shell.openCalls(
                             new ListenAt("127.0.0.1", port, Optional.empty()),
-                            Configuration.DryRun.DEFAULT.limits(),
+                            DryRunConfig.DEFAULT_LIMITS,
                             Pages.SERVICE,
                             Pages.of(
                                     new LocalAccess(),

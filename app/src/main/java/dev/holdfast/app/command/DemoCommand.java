@@ -1,7 +1,7 @@
 package dev.holdfast.app.command;
 
 import dev.holdfast.app.ask.Colours;
-import dev.holdfast.app.config.Configuration;
+import dev.holdfast.app.config.Settings;
 import dev.holdfast.app.exit.CommandFailed;
 import dev.holdfast.app.exit.ExitCode;
 import dev.holdfast.app.page.Snapshot;
@@ -9,13 +9,11 @@ import dev.holdfast.app.service.Service;
 import dev.holdfast.dryrun.Unanswerable;
 import dev.holdfast.dryrun.survive.SurviveText;
 import dev.holdfast.dryrun.text.Lines;
-import dev.holdfast.serving.ListenAt;
 import dev.holdfast.serving.Shell;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -82,24 +80,12 @@ public final class DemoCommand implements Callable<Integer> {
     }
 
     private int serve(Path demo) throws CommandFailed {
-        Configuration fallback = Configuration.DEFAULT;
         return ServeCommand.serve(
-                new Configuration(
-                        new Configuration.Extender(
-                                new ListenAt("127.0.0.1", extenderPort, Optional.empty()),
-                                fallback.extender().failurePolicy(),
-                                fallback.extender().limits()),
-                        new ListenAt("127.0.0.1", probesPort, Optional.empty()),
-                        new Configuration.Source(
-                                List.of(demo.resolve("cluster")), Optional.empty()),
-                        fallback.drain(),
-                        fallback.warmUp(),
-                        fallback.leader(),
-                        fallback.admission(),
-                        fallback.certificates(),
-                        Optional.of(
-                                Configuration.DryRun.at(
-                                        new ListenAt("127.0.0.1", pagePort, Optional.empty())))),
+                Settings.NONE
+                        .with("source.state", List.of(demo.resolve("cluster").toString()))
+                        .with("extender.listen.port", extenderPort)
+                        .with("probes.port", probesPort)
+                        .with("dryRun.listen.port", pagePort),
                 service -> {
                     PrintWriter out = spec.commandLine().getOut();
                     out.print(Colours.forTerminal(survive(service)) + more(service, demo));
@@ -130,7 +116,7 @@ public final class DemoCommand implements Callable<Integer> {
         kube-scheduler would ask http://127.0.0.1:%d/extender/filter. Ctrl-C ends it.
         """
                 .formatted(
-                        service.pagePort().orElseThrow(),
+                        service.pagePort(),
                         // Only a clone has the launcher at its top.
                         Files.exists(home().resolve("holdfast")) ? "./holdfast" : "holdfast",
                         demo.resolve("cluster"),

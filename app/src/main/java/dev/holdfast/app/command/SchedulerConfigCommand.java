@@ -2,6 +2,7 @@ package dev.holdfast.app.command;
 
 import dev.holdfast.app.config.Configuration;
 import dev.holdfast.app.config.ConfigurationFile;
+import dev.holdfast.app.config.ExtenderConfig;
 import dev.holdfast.app.config.InvalidConfiguration;
 import dev.holdfast.app.exit.CommandFailed;
 import dev.holdfast.app.exit.ExitCode;
@@ -115,7 +116,7 @@ public final class SchedulerConfigCommand implements Callable<Integer> {
             throw new CommandFailed(
                     ExitCode.USAGE, "--cert-file and --key-file come together or not at all");
         }
-        Configuration.Extender extender = configuration().extender();
+        ExtenderConfig extender = configuration().extender();
         PrintWriter out = spec.commandLine().getOut();
         out.print(existing ? part(extender) : whole(extender));
         out.flush();
@@ -135,13 +136,13 @@ public final class SchedulerConfigCommand implements Callable<Integer> {
         try {
             return config.isPresent()
                     ? ConfigurationFile.read(config.get())
-                    : Configuration.DEFAULT;
+                    : Configuration.defaults();
         } catch (InvalidConfiguration e) {
             throw new CommandFailed(ExitCode.DATA, e.getMessage());
         }
     }
 
-    private String whole(Configuration.Extender extender) {
+    private String whole(ExtenderConfig extender) {
         return """
         # Start with:
         #   kube-scheduler --config=THIS_FILE --feature-gates=SchedulerPopFromBackoffQ=false
@@ -194,7 +195,7 @@ public final class SchedulerConfigCommand implements Callable<Integer> {
                         extenders(extender));
     }
 
-    private String part(Configuration.Extender extender) {
+    private String part(ExtenderConfig extender) {
         return """
         # Add this to the configuration of the kube-scheduler that is there, and start it with
         #   --feature-gates=SchedulerPopFromBackoffQ=false
@@ -212,7 +213,7 @@ public final class SchedulerConfigCommand implements Callable<Integer> {
                 .formatted(extenders(extender), WellKnown.MEMBER);
     }
 
-    private String extenders(Configuration.Extender extender) {
+    private String extenders(ExtenderConfig extender) {
         return """
         extenders:
         - urlPrefix: %1$s
@@ -236,7 +237,7 @@ public final class SchedulerConfigCommand implements Callable<Integer> {
                         url,
                         tls(),
                         ignorable,
-                        extender.limits().deadline().toMillis(),
+                        extender.listenerLimits().deadline().toMillis(),
                         extender.httpTimeout().toMillis());
     }
 

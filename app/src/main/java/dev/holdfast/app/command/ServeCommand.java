@@ -4,15 +4,17 @@ import com.sun.management.UnixOperatingSystemMXBean;
 import dev.holdfast.app.config.Configuration;
 import dev.holdfast.app.config.ConfigurationFile;
 import dev.holdfast.app.config.InvalidConfiguration;
+import dev.holdfast.app.config.Settings;
 import dev.holdfast.app.exit.CommandFailed;
 import dev.holdfast.app.exit.ExitCode;
 import dev.holdfast.app.service.Service;
-import dev.holdfast.serving.ListenAt;
 import dev.holdfast.serving.log.LogQueue;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
@@ -96,7 +98,7 @@ public final class ServeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws CommandFailed {
-        return serve(configuration(), _ -> {});
+        return serve(settings(), _ -> {});
     }
 
     /**
@@ -104,7 +106,14 @@ public final class ServeCommand implements Callable<Integer> {
      *
      * @param started is called once the listeners are open
      */
-    static int serve(Configuration configuration, Consumer<Service> started) throws CommandFailed {
+    static int serve(Settings settings, Consumer<Service> started) throws CommandFailed {
+        Configuration configuration;
+        try {
+            configuration = settings.configuration();
+        } catch (IllegalArgumentException e) {
+            // The file was checked alone, so a flag is wrong.
+            throw CommandFailed.because(ExitCode.USAGE, e);
+        }
         if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
                 && system.getMaxFileDescriptorCount() < LEAST_FILES) {
             throw new CommandFailed(
@@ -131,73 +140,41 @@ public final class ServeCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    private Configuration configuration() throws CommandFailed {
+    /** The keys of the file, and those of the flags over them. */
+    Settings settings() throws CommandFailed {
+        Settings settings;
         try {
-            Configuration read =
-                    config.isPresent()
-                            ? ConfigurationFile.read(config.get())
-                            : Configuration.DEFAULT;
-            return new Configuration(
-                    new Configuration.Extender(
-                            at(read.extender().listen(), extenderPort),
-                            read.extender().failurePolicy(),
-                            read.extender().limits(),
-                            read.extender().schedulers()),
-                    at(read.probes(), probesPort),
-                    new Configuration.Source(
-                            state.isEmpty() ? read.source().state() : state,
-                            kubeconfig.or(() -> read.source().kubeconfig()),
-                            profiles.isEmpty() ? read.source().profiles() : profiles,
-                            read.source().storage(),
-                            read.source().podSelector(),
-                            read.source().trust()),
-                    read.drain(),
-                    read.warmUp(),
-                    of(read.leader()),
-                    read.admission().map(this::at),
-                    read.certificates(),
-                    read.dryRun().map(this::at));
+            settings =
+                    config.isPresent() ? ConfigurationFile.settings(config.get()) : Settings.NONE;
         } catch (InvalidConfiguration e) {
-            throw new CommandFailed(ExitCode.DATA, e.getMessage());
-        } catch (IllegalArgumentException e) {
-            throw new CommandFailed(ExitCode.USAGE, e.getMessage());
+            throw CommandFailed.because(ExitCode.DATA, e);
         }
+        Map<String, Optional<?>> flags = new LinkedHashMap<>();
+        flags.put("source.state", names(state));
+        flags.put("source.profiles", names(profiles));
+        flags.put("source.kubeconfig", kubeconfig.map(Path::toString));
+        flags.put("extender.listen.host", host);
+        flags.put("extender.listen.port", extenderPort);
+        flags.put("probes.host", host);
+        flags.put("probes.port", probesPort);
+        flags.put("dryRun.listen.port", pagePort);
+        flags.put("leader.deployment", deployment);
+        // A flag does not turn the hooks on.
+        if (settings.get("admission").isPresent()) {
+            flags.put("admission.listen.host", host);
+            flags.put("admission.schedulerLease", schedulerLease);
+        }
+        for (Map.Entry<String, Optional<?>> flag : flags.entrySet()) {
+            if (flag.getValue().isPresent()) {
+                settings = settings.with(flag.getKey(), flag.getValue().get());
+            }
+        }
+        return settings;
     }
 
-    private Configuration.Leader of(Configuration.Leader read) {
-        return new Configuration.Leader(
-                read.elect(),
-                read.lease(),
-                read.namespace(),
-                read.nominate(),
-                read.nominationLimit(),
-                read.placeholders(),
-                deployment.or(read::deployment),
-                read.keepApart());
-    }
-
-    private Configuration.DryRun at(Configuration.DryRun read) {
-        ListenAt listen = read.listen();
-        return new Configuration.DryRun(
-                new ListenAt(listen.host(), pagePort.orElse(listen.port()), listen.tls()),
-                read.limits());
-    }
-
-    private Configuration.Admission at(Configuration.Admission read) {
-        return new Configuration.Admission(
-                at(read.listen(), Optional.empty()),
-                read.limits(),
-                read.failurePolicy(),
-                read.schedulerName(),
-                read.replaceSchedulers(),
-                schedulerLease.or(read::schedulerLease),
-                read.service(),
-                read.url(),
-                read.caBundle(),
-                read.operators());
-    }
-
-    private ListenAt at(ListenAt read, Optional<Integer> port) {
-        return new ListenAt(host.orElse(read.host()), port.orElse(read.port()), read.tls());
+    private static Optional<List<String>> names(List<Path> files) {
+        return files.isEmpty()
+                ? Optional.empty()
+                : Optional.of(files.stream().map(Path::toString).toList());
     }
 }

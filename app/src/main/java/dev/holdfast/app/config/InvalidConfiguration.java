@@ -1,20 +1,28 @@
 package dev.holdfast.app.config;
 
 import dev.holdfast.cluster.document.UnreadableDocumentException;
+import dev.holdfast.policy.document.Printable;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** A configuration that cannot be used, with all that is wrong with it. */
 public final class InvalidConfiguration extends Exception {
     private static final long serialVersionUID = 1L;
 
     InvalidConfiguration(UnreadableDocumentException unreadable) {
-        super(unreadable.getMessage());
+        super(Printable.escape(String.valueOf(unreadable.getMessage())));
     }
 
-    InvalidConfiguration(String file, List<String> problems) {
+    /**
+     * @param problems a line each
+     */
+    InvalidConfiguration(Path file, List<String> problems) {
         super(
-                problems.size() == 1
-                        ? file + ": " + problems.getFirst()
-                        : file + ":\n  " + String.join("\n  ", problems));
+                Printable.escape(file.toString())
+                        + (problems.size() == 1 ? ": " : ":\n  ")
+                        + problems.stream()
+                                .map(Printable::escape)
+                                .collect(Collectors.joining("\n  ")));
     }
 }

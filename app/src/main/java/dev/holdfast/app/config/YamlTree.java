@@ -4,7 +4,6 @@ import dev.holdfast.cluster.document.UnreadableDocumentException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadFeature;
@@ -29,7 +28,7 @@ final class YamlTree {
             throw new InvalidConfiguration(new UnreadableDocumentException(file.toString(), e));
         } catch (JacksonException e) {
             throw new InvalidConfiguration(
-                    file.toString(), List.of("is no YAML: " + e.getOriginalMessage()));
+                    file, ("is no YAML: " + e.getOriginalMessage()).lines().toList());
         }
     }
 }

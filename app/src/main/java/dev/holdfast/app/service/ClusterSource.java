@@ -1,6 +1,7 @@
 package dev.holdfast.app.service;
 
 import dev.holdfast.app.config.Configuration;
+import dev.holdfast.app.config.SourceConfig;
 import dev.holdfast.app.exit.CommandFailed;
 import dev.holdfast.app.exit.ExitCode;
 import dev.holdfast.cluster.live.LiveOptions;
@@ -29,9 +30,8 @@ sealed interface ClusterSource permits DumpSource, LiveSource {
     static ClusterSource open(
             Configuration configuration, MeterRegistry registry, OpenResources resources)
             throws CommandFailed {
-        Configuration.Source source = configuration.source();
-        if (!source.state().isEmpty()
-                && configuration.dryRun().filter(page -> !page.listen().isLoopback()).isPresent()) {
+        SourceConfig source = configuration.source();
+        if (!source.state().isEmpty() && !configuration.dryRun().listenAt().isLoopback()) {
             throw new CommandFailed(
                     ExitCode.DATA,
                     "a dump is served, so nobody can check the tokens of those who look at the page;"
@@ -52,11 +52,11 @@ sealed interface ClusterSource permits DumpSource, LiveSource {
                 LiveOptions.defaults()
                         .with(profiles, endpoints)
                         .selecting(source.podSelector())
-                        .believedFor(source.trust().staleAfter(), source.trust().lostAfter());
+                        .believedFor(source.staleAfter(), source.lostAfter());
         return LiveSource.watch(options, configuration, registry, resources);
     }
 
-    private static List<StorageProfile> profiles(Configuration.Source source) throws CommandFailed {
+    private static List<StorageProfile> profiles(SourceConfig source) throws CommandFailed {
         try {
             return Profiles.with(source.profiles());
         } catch (InvalidProfileException e) {

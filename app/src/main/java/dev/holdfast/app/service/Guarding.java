@@ -1,9 +1,10 @@
 package dev.holdfast.app.service;
 
-import dev.holdfast.admission.HookAnswer;
 import dev.holdfast.admission.GuardCalls;
 import dev.holdfast.admission.GuardHooks;
+import dev.holdfast.admission.HookAnswer;
 import dev.holdfast.admission.WorkloadHooks;
+import dev.holdfast.app.config.AdmissionConfig;
 import dev.holdfast.app.config.Configuration;
 import dev.holdfast.cluster.live.ClusterClient;
 import dev.holdfast.cluster.storage.Profiles;
@@ -15,8 +16,8 @@ import dev.holdfast.controller.ledger.Ledgers;
 import dev.holdfast.controller.ledger.RefusedRestarts;
 import dev.holdfast.guard.CurrentState;
 import dev.holdfast.guard.Guard;
-import dev.holdfast.guard.RecentBindings;
 import dev.holdfast.guard.Owners;
+import dev.holdfast.guard.RecentBindings;
 import dev.holdfast.guard.Refusal;
 import dev.holdfast.guard.Restarts;
 import dev.holdfast.guard.ScaleDowns;
@@ -77,7 +78,7 @@ final class Guarding implements AutoCloseable {
                         new ScaleDowns(current, owners),
                         configuration
                                 .admission()
-                                .map(Configuration.Admission::operators)
+                                .map(AdmissionConfig::operatorUsers)
                                 .orElse(Set.of()),
                         InstantSource.system());
     }

@@ -1,5 +1,6 @@
 package dev.holdfast.app.service;
 
+import dev.holdfast.app.config.AdmissionConfig;
 import dev.holdfast.app.config.Configuration;
 import dev.holdfast.cluster.storage.Profiles;
 import dev.holdfast.cluster.storage.StorageProfile;
@@ -15,7 +16,6 @@ import dev.holdfast.extender.FailurePolicy;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -79,14 +79,17 @@ record Hooks(
     private static List<String> names(Configuration configuration, String namespace) {
         List<String> names = new ArrayList<>();
         String service =
-                configuration.admission().orElse(Configuration.Admission.DEFAULT).service().name();
+                configuration
+                        .admission()
+                        .map(hooks -> hooks.service().name())
+                        .orElse(AdmissionConfig.SERVICE_NAME);
         names.add(service + "." + namespace + ".svc");
         // For kubectl port-forward.
         names.add("localhost");
         configuration
                 .admission()
-                .flatMap(Configuration.Admission::url)
-                .map(URI::getHost)
+                .flatMap(AdmissionConfig::url)
+                .map(url -> url.uri().getHost())
                 .ifPresent(names::add);
         names.addAll(configuration.certificates().names());
         return names;
@@ -95,13 +98,13 @@ record Hooks(
     private static WebhookConfigurations configurations(
             KubernetesClient client,
             String namespace,
-            Configuration.Admission hooks,
+            AdmissionConfig hooks,
             List<StorageProfile> storage,
             Optional<HookKey> key) {
         HookSettings.Address address =
                 hooks.url()
                         .<HookSettings.Address>map(
-                                url -> new HookSettings.Address.OfUrl(url.toString()))
+                                url -> new HookSettings.Address.OfUrl(url.uri().toString()))
                         .orElseGet(() ->
                                 new HookSettings.Address.OfService(
                                         hooks.service().name(), hooks.service().port()));
@@ -121,7 +124,7 @@ record Hooks(
                         hooks.failurePolicy() == FailurePolicy.Fail,
                         !hooks.schedulerName().isEmpty(),
                         storage.stream().flatMap(profile -> profile.pods().stream()).toList(),
-                        hooks.operators()),
+                        hooks.operatorUsers()),
                 access);
     }
 

@@ -1,6 +1,6 @@
 package dev.holdfast.app.service;
 
-import dev.holdfast.app.config.Configuration;
+import dev.holdfast.app.config.LeaderConfig;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Optional;
 import java.util.UUID;
@@ -13,7 +13,7 @@ final class Instance {
     private Instance() {}
 
     /** The namespace for what all instances share: that of the Lease. */
-    static String namespace(KubernetesClient client, Configuration.Leader leader) {
+    static String namespace(KubernetesClient client, LeaderConfig leader) {
         return leader.namespace()
                 .or(() -> Optional.ofNullable(client.getNamespace()))
                 .orElse("default");

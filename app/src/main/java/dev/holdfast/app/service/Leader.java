@@ -1,6 +1,6 @@
 package dev.holdfast.app.service;
 
-import dev.holdfast.app.config.Configuration;
+import dev.holdfast.app.config.LeaderConfig;
 import dev.holdfast.cluster.live.LiveCluster;
 import dev.holdfast.cluster.live.ViewListener;
 import dev.holdfast.controller.Coverage;
@@ -52,7 +52,7 @@ final class Leader implements AutoCloseable {
      */
     static Leader start(
             KubernetesClient client,
-            Configuration.Leader wanted,
+            LeaderConfig wanted,
             LiveCluster cluster,
             Hooks hooks,
             Supplier<Schedulers> schedulers,
@@ -103,6 +103,7 @@ final class Leader implements AutoCloseable {
         hooks.configurations().ifPresent(_ -> upkeep.add(MissingMembers.of(client)));
         Optional<Placeholders> placeholders =
                 wanted.placeholders()
+                        .settings()
                         .map(settings ->
                                 Placeholders.of(client, terms.namespace(), settings, mayWrite));
         placeholders.ifPresent(each -> ControllerMetrics.register(each, registry));

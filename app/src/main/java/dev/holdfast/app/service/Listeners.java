@@ -2,7 +2,9 @@ package dev.holdfast.app.service;
 
 import dev.holdfast.app.ask.AnswerEndpoints;
 import dev.holdfast.app.ask.Reviews;
+import dev.holdfast.app.config.AdmissionConfig;
 import dev.holdfast.app.config.Configuration;
+import dev.holdfast.app.config.DryRunConfig;
 import dev.holdfast.app.page.Access;
 import dev.holdfast.app.page.Answers;
 import dev.holdfast.app.page.LocalAccess;
@@ -46,10 +48,10 @@ final class Listeners {
 
     /** Opens the listener for kube-scheduler, and returns its port. */
     int openExtender(List<Endpoint> endpoints) throws Shell.OpenFailed {
-        ListenAt listen = configuration.extender().listen();
+        ListenAt listen = configuration.extender().listenAt();
         return shell.openCalls(
                 configuration.certificates().extender() ? managed(listen, true) : listen,
-                configuration.extender().limits(),
+                configuration.extender().listenerLimits(),
                 ExtenderEndpoints.SERVICE,
                 endpoints);
     }
@@ -59,8 +61,8 @@ final class Listeners {
         if (configuration.admission().isEmpty()) {
             return Optional.empty();
         }
-        Configuration.Admission admission = configuration.admission().get();
-        ListenAt listen = admission.listen();
+        AdmissionConfig admission = configuration.admission().get();
+        ListenAt listen = admission.listenAt();
         UnaryOperator<String> paths = UnaryOperator.identity();
         if (listen.tls().isEmpty()) {
             listen = managed(listen, false);
@@ -70,12 +72,17 @@ final class Listeners {
                 AdmissionEndpoints.of(source::state, source::schedulers, guarding);
         return Optional.of(
                 shell.openCalls(
-                        listen, admission.limits(), AdmissionEndpoints.SERVICE, endpoints, paths));
+                        listen,
+                        admission.listenerLimits(),
+                        AdmissionEndpoints.SERVICE,
+                        endpoints,
+                        paths));
     }
 
     /** Opens the listener for the page and the dry-run API, and returns its port. */
-    int openPage(Configuration.DryRun dryRun, Snapshot.Source clusters) throws Shell.OpenFailed {
-        ListenAt listen = dryRun.isManaged() ? managed(dryRun.listen(), false) : dryRun.listen();
+    int openPage(DryRunConfig dryRun, Snapshot.Source clusters) throws Shell.OpenFailed {
+        ListenAt listen =
+                dryRun.isManaged() ? managed(dryRun.listenAt(), false) : dryRun.listenAt();
         Access access =
                 source.client()
                         .<Access>map(client ->
@@ -95,15 +102,15 @@ final class Listeners {
                                 Presets.builtIn())));
         endpoints.addAll(AnswerEndpoints.of(access, clusters));
         try {
-            return shell.openCalls(listen, dryRun.limits(), Pages.SERVICE, endpoints);
+            return shell.openCalls(listen, dryRun.listenerLimits(), Pages.SERVICE, endpoints);
         } catch (Shell.OpenFailed e) {
-            if (!listen.equals(Configuration.DryRun.DEFAULT.listen())) {
+            if (!listen.equals(DryRunConfig.DEFAULT_ADDRESS)) {
                 throw e;
             }
             // A script that starts several instances may set only the other ports.
             LOG.warn("{}; the page takes a free port", e.getMessage());
             ListenAt free = new ListenAt(listen.host(), 0, listen.tls());
-            return shell.openCalls(free, dryRun.limits(), Pages.SERVICE, endpoints);
+            return shell.openCalls(free, dryRun.listenerLimits(), Pages.SERVICE, endpoints);
         }
     }
 

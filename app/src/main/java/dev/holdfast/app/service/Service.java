@@ -37,8 +37,7 @@ public final class Service implements AutoCloseable {
     private final OpenResources chores;
     private final OpenResources watches;
 
-    private record Ports(
-            int probes, int extender, Optional<Integer> admission, Optional<Integer> page) {}
+    private record Ports(int probes, int extender, Optional<Integer> admission, int page) {}
 
     private Service(
             Configuration configuration,
@@ -64,7 +63,7 @@ public final class Service implements AutoCloseable {
      * @throws CommandFailed when an address is taken, or a file cannot be read
      */
     public static Service start(Configuration configuration) throws CommandFailed {
-        configuration.extender().doubt().ifPresent(LOG::warn);
+        configuration.extender().deadlineWarning().ifPresent(LOG::warn);
         Shell shell = new Shell();
         // Chores end before the last requests are answered, watches after.
         OpenResources chores = new OpenResources();
@@ -85,7 +84,7 @@ public final class Service implements AutoCloseable {
             throws CommandFailed, Shell.OpenFailed {
         MeterRegistry registry = shell.registry();
         shell.health().require("start", () -> Optional.of("the service starts"));
-        int probesPort = shell.openProbes(configuration.probes(), Limits.DEFAULT);
+        int probesPort = shell.openProbes(configuration.probesAt(), Limits.DEFAULT);
 
         ClusterSource source = ClusterSource.open(configuration, registry, watches);
         Optional<Guarding> guarding =
@@ -110,10 +109,7 @@ public final class Service implements AutoCloseable {
                         listeners.openExtender(
                                 ExtenderEndpoints.of(extender, sampling::saw, registry)),
                         listeners.openAdmission(guarding),
-                        configuration.dryRun().isPresent()
-                                ? Optional.of(
-                                        listeners.openPage(configuration.dryRun().get(), clusters))
-                                : Optional.empty());
+                        listeners.openPage(configuration.dryRun(), clusters));
 
         chores.add(PolicyCensus.start(source::state, registry));
         chores.add(OldGeneration.watch());
@@ -124,7 +120,7 @@ public final class Service implements AutoCloseable {
         LOG.atInfo()
                 .addKeyValue("extender", ports.extender())
                 .addKeyValue("admission", ports.admission().orElse(0))
-                .addKeyValue("page", ports.page().orElse(0))
+                .addKeyValue("page", ports.page())
                 .addKeyValue("probes", ports.probes())
                 .log("listening");
         return new Service(configuration, shell, source, clusters, ports, chores, watches);
@@ -165,8 +161,8 @@ public final class Service implements AutoCloseable {
         return ports.admission();
     }
 
-    /** The port of the page and the dry-run API; empty when they are not served. */
-    public Optional<Integer> pagePort() {
+    /** The port of the page and the dry-run API. */
+    public int pagePort() {
         return ports.page();
     }
 
@@ -193,7 +189,7 @@ public final class Service implements AutoCloseable {
     /** Ends gracefully: not ready at once, requests that have begun are finished. */
     public void drain() {
         chores.close();
-        shell.drain(configuration.drain().grace(), configuration.drain().limit());
+        shell.drain(configuration.drain().grace().duration(), configuration.drain().limit());
         watches.close();
     }
 

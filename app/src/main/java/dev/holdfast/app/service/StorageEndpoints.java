@@ -1,6 +1,6 @@
 package dev.holdfast.app.service;
 
-import dev.holdfast.app.config.Configuration;
+import dev.holdfast.app.config.StorageConfig;
 import dev.holdfast.app.exit.CommandFailed;
 import dev.holdfast.app.exit.ExitCode;
 import dev.holdfast.cluster.rest.RestEndpoint;
@@ -18,19 +18,19 @@ final class StorageEndpoints {
      * @throws CommandFailed when one names no profile that is read over REST, or its address cannot
      *     be one
      */
-    static List<RestEndpoint> of(List<Configuration.Storage> storage, List<StorageProfile> profiles)
+    static List<RestEndpoint> of(List<StorageConfig> storage, List<StorageProfile> profiles)
             throws CommandFailed {
         List<RestEndpoint> endpoints = new ArrayList<>();
-        for (Configuration.Storage each : storage) {
+        for (StorageConfig each : storage) {
             try {
                 endpoints.add(
                         new RestEndpoint(
                                 profile(each.profile(), profiles),
                                 each.url(),
                                 each.token(),
-                                each.tls(),
+                                each.tlsFiles(),
                                 each.timing(),
-                                each.maxBytes()));
+                                each.bodyBytes()));
             } catch (IllegalArgumentException e) {
                 throw new CommandFailed(
                         ExitCode.DATA, "source.storage, " + each.profile() + ": " + e.getMessage());

@@ -1,5 +1,6 @@
 package dev.holdfast.app.service;
 
+import dev.holdfast.app.config.AdmissionConfig;
 import dev.holdfast.app.config.Configuration;
 import dev.holdfast.cluster.live.ClusterClient;
 import dev.holdfast.controller.SchedulerWatch;
@@ -21,7 +22,7 @@ record WatchedSchedulers(Schedulers configured, Optional<SchedulerWatch> watch)
                 configuration
                         .admission()
                         .filter(hooks -> !hooks.schedulerName().isEmpty())
-                        .flatMap(Configuration.Admission::schedulerLease)
+                        .flatMap(AdmissionConfig::schedulerLease)
                         .map(lease ->
                                 SchedulerWatch.start(
                                         ClusterClient.impatient(client), namespace, lease));

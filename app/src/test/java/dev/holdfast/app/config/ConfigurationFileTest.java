@@ -1,13 +1,21 @@
 package dev.holdfast.app.config;
 
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdfast.cluster.rest.RestEndpoint.Timing;
+import dev.holdfast.cluster.rest.RestEndpoint.TlsFiles;
+import dev.holdfast.controller.placeholder.PlaceholderSettings;
 import dev.holdfast.extender.FailurePolicy;
+import dev.holdfast.serving.Limits;
+import dev.holdfast.serving.ListenAt;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class ConfigurationFileTest {
     @TempDir private Path folder;
@@ -29,8 +38,8 @@ final class ConfigurationFileTest {
 
     @Test
     void anEmptyFileIsTheDefaults() throws InvalidConfiguration {
-        assertThat(read("")).isEqualTo(Configuration.DEFAULT);
-        assertThat(read("{}")).isEqualTo(Configuration.DEFAULT);
+        assertThat(read("")).isEqualTo(Configuration.defaults());
+        assertThat(read("{}")).isEqualTo(Configuration.defaults());
     }
 
     @ParameterizedTest
@@ -49,27 +58,66 @@ final class ConfigurationFileTest {
 
     @Test
     void theDefaultsListenOnLoopbackAndAreStrict() {
-        Configuration defaults = Configuration.DEFAULT;
+        Configuration defaults = Configuration.defaults();
 
-        assertThat(defaults.extender().listen().host()).isEqualTo("127.0.0.1");
-        assertThat(defaults.extender().listen().port()).isEqualTo(9446);
-        assertThat(defaults.probes().port()).isEqualTo(9440);
+        assertThat(defaults.extender().listenAt()).isEqualTo(plain("127.0.0.1", 9446));
+        assertThat(defaults.probesAt()).isEqualTo(plain("127.0.0.1", 9440));
+        assertThat(defaults.dryRun().listenAt()).isEqualTo(plain("127.0.0.1", 9445));
         assertThat(defaults.extender().failurePolicy()).isEqualTo(FailurePolicy.Fail);
-        assertThat(defaults.source().trust().staleAfter()).isEqualTo(Duration.ofSeconds(30));
-        assertThat(defaults.source().trust().lostAfter()).isEqualTo(Duration.ofMinutes(5));
-        assertThat(defaults.extender().limits().idle()).isGreaterThan(Duration.ofSeconds(90));
+        assertThat(defaults.source().staleAfter()).isEqualTo(Duration.ofSeconds(30));
+        assertThat(defaults.source().lostAfter()).isEqualTo(Duration.ofMinutes(5));
+        assertThat(defaults.extender().listenerLimits().idle())
+                .isGreaterThan(Duration.ofSeconds(90));
+        assertThat(defaults.leader().placeholders().settings()).isEmpty();
+    }
+
+    private static ListenAt plain(String host, int port) {
+        return new ListenAt(host, port, Optional.empty());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "extender: {schedulers: %s}",
+                "source: {state: %s}",
+                "source: {profiles: %s}",
+                "admission: {replaceSchedulers: %s}",
+                "certificates: {names: %s}"
+            })
+    void oneTextStandsForAListOfOneAndAListHasNoBound(String keys) throws InvalidConfiguration {
+        assertThat(read(keys.formatted("a"))).isEqualTo(read(keys.formatted("[a]")));
+        assertThat(read(keys.formatted("[" + "a, ".repeat(300) + "last]")).toString())
+                .contains("a, last]");
+    }
+
+    @Test
+    void aKeyWithoutAValueIsNotSet() throws InvalidConfiguration {
+        assertThat(read("admission:\nprobes: {port: , tls: }\nextender: {stance: }"))
+                .isEqualTo(Configuration.defaults());
+    }
+
+    @Test
+    void anEmptyListReplacesNoScheduler() throws InvalidConfiguration {
+        assertThat(read("admission: {replaceSchedulers: []}").schedulers().replaced()).isEmpty();
+    }
+
+    @Test
+    void theGraceMayBeZero() throws InvalidConfiguration {
+        assertThat(read("drain: {grace: 0ms}").drain().grace().duration()).isZero();
     }
 
     @ParameterizedTest(name = "{0}")
     @CsvSource({"1600ms, false", "1999ms, false", "2s, true", "8h, true"})
     void aDeadlineThatKubeSchedulerDoesNotWaitForIsDoubtful(String deadline, boolean doubtful)
             throws InvalidConfiguration {
-        Configuration.Extender extender =
+        ExtenderConfig extender =
                 read("extender: {limits: {deadline: " + deadline + "}}").extender();
 
-        assertThat(extender.httpTimeout()).isGreaterThan(extender.limits().deadline());
-        assertThat(extender.doubt().filter(text -> text.contains("scheduler-config --config")))
-                .as("" + extender.doubt())
+        assertThat(extender.httpTimeout()).isGreaterThan(extender.listenerLimits().deadline());
+        assertThat(
+                        extender.deadlineWarning()
+                                .filter(text -> text.contains("scheduler-config --config")))
+                .as("" + extender.deadlineWarning())
                 .matches(doubt -> doubt.isPresent() == doubtful);
     }
 
@@ -126,25 +174,77 @@ final class ConfigurationFileTest {
                         certificates: {secret: s, names: [hooks.example.org, "2001:db8::7"]}
                         """);
 
-        assertThat(read.toString())
-                .contains("host=0.0.0.0, port=1", "certificate=c.pem", "clientCa=Optional[ca.pem]")
-                .contains("failurePolicy=Ignore", "bodyBytes=2, inFlight=3, connections=4")
-                .contains("bodyTime=PT5S, firstRequest=PT0.006S, idle=PT7M, deadline=PT8H")
-                .contains("host=::1, port=9", "state=[a, b], kubeconfig=Optional[k]")
-                .contains("profiles=[acme.yaml]", "profile=linstor, url=https://linstor:3371")
-                .contains("token=Optional[t]", "authority=Optional[ca.pem]", "maxBytes=18")
-                .contains("poll=PT14S, timeout=PT15S, staleAfter=PT16S, lostAfter=PT17S")
-                .contains("trust=Trust[staleAfter=PT19S, lostAfter=PT20S]")
-                .contains("profile=mayastor, url=http://rest:8081, token=Optional.empty")
-                .contains("podSelector=Optional[example.org/database=true]")
-                .contains("grace=PT10S, limit=PT11S", "requests=12, limit=PT13S")
-                .contains("elect=false, lease=l, namespace=Optional[n]")
-                .contains("nominate=true, nominationLimit=PT14S")
-                .contains("limit=4, image=i, priorityClass=p")
-                .contains("host=h, port=21", "bodyBytes=22", "schedulerName=, ")
-                .contains("service=Service[name=s, port=23], url=Optional[https://hooks:24/path]")
-                .contains("caBundle=Optional[bundle.pem]")
-                .contains("secret=s, names=[hooks.example.org, 2001:db8::7], extender=false");
+        assertThat(read.extender().listenAt())
+                .isEqualTo(
+                        new ListenAt(
+                                "0.0.0.0",
+                                1,
+                                Optional.of(
+                                        new ListenAt.Tls(
+                                                Path.of("c.pem"),
+                                                Path.of("k.pem"),
+                                                file("ca.pem")))));
+        assertThat(read.extender().failurePolicy()).isEqualTo(FailurePolicy.Ignore);
+        assertThat(read.extender().listenerLimits())
+                .isEqualTo(
+                        new Limits(
+                                2,
+                                3,
+                                4,
+                                ofSeconds(5),
+                                Duration.ofMillis(6),
+                                Duration.ofMinutes(7),
+                                Duration.ofHours(8)));
+        assertThat(read.probesAt()).isEqualTo(plain("::1", 9));
+
+        SourceConfig source = read.source();
+        assertThat(source.state()).containsExactly(Path.of("a"), Path.of("b"));
+        assertThat(source.kubeconfig()).isEqualTo(file("k"));
+        assertThat(source.profiles()).containsExactly(Path.of("acme.yaml"));
+        assertThat(source.podSelector()).contains("example.org/database=true");
+        assertThat(source.staleAfter()).hasSeconds(19);
+        assertThat(source.lostAfter()).hasSeconds(20);
+        StorageConfig linstor = source.storage().getFirst();
+        assertThat(linstor.profile()).isEqualTo("linstor");
+        assertThat(linstor.url()).hasToString("https://linstor:3371");
+        assertThat(linstor.token()).isEqualTo(file("t"));
+        assertThat(linstor.tlsFiles())
+                .contains(new TlsFiles(file("ca.pem"), file("c.pem"), file("k.pem")));
+        assertThat(linstor.timing())
+                .isEqualTo(new Timing(ofSeconds(14), ofSeconds(15), ofSeconds(16), ofSeconds(17)));
+        assertThat(linstor.bodyBytes()).isEqualTo(18);
+        assertThat(source.storage().getLast().timing()).isEqualTo(Timing.DEFAULT);
+        assertThat(source.storage().getLast().bodyBytes()).isEqualTo(64 << 20);
+
+        assertThat(read.drain())
+                .isEqualTo(new DrainConfig(new DrainConfig.Grace(ofSeconds(10)), ofSeconds(11)));
+        assertThat(read.warmUp()).isEqualTo(new WarmUpConfig(12, ofSeconds(13)));
+        LeaderConfig leader = read.leader();
+        assertThat(leader.elect()).isFalse();
+        assertThat(leader.lease()).isEqualTo("l");
+        assertThat(leader.namespace()).contains("n");
+        assertThat(leader.nominate()).isTrue();
+        assertThat(leader.nominationLimit()).hasSeconds(14);
+        assertThat(leader.placeholders().settings()).contains(new PlaceholderSettings(4, "i", "p"));
+
+        AdmissionConfig admission = read.admission().orElseThrow();
+        assertThat(admission.listenAt().host()).isEqualTo("h");
+        assertThat(admission.listenAt().port()).isEqualTo(21);
+        assertThat(admission.listenerLimits().bodyBytes()).isEqualTo(22);
+        assertThat(admission.listenerLimits().deadline()).as("its own default").hasSeconds(4);
+        assertThat(admission.failurePolicy()).isEqualTo(FailurePolicy.Ignore);
+        assertThat(admission.schedulerName()).isEmpty();
+        assertThat(admission.service()).isEqualTo(new AdmissionConfig.Service("s", 23));
+        assertThat(admission.url().orElseThrow().uri()).hasToString("https://hooks:24/path");
+        assertThat(admission.caBundle()).isEqualTo(file("bundle.pem"));
+        assertThat(read.certificates())
+                .isEqualTo(
+                        new CertificatesConfig(
+                                "s", List.of("hooks.example.org", "2001:db8::7"), false));
+    }
+
+    private static Optional<Path> file(String name) {
+        return Optional.of(Path.of(name));
     }
 
     @Test
@@ -153,10 +253,10 @@ final class ConfigurationFileTest {
                         read("admission: {operators: [{namespace: elastic-system, name: eck}]}")
                                 .admission()
                                 .orElseThrow()
-                                .operators())
+                                .operatorUsers())
                 .containsExactly("system:serviceaccount:elastic-system:eck");
         assertThatThrownBy(() -> read("admission: {operators: [{name: eck}]}"))
-                .hasMessageContaining("admission.operators[0]: namespace and name");
+                .hasMessageContaining("admission.operators[0].namespace: is needed");
     }
 
     @Test
@@ -182,10 +282,9 @@ final class ConfigurationFileTest {
     void hooksAreServedOnlyWithTheirSection() throws InvalidConfiguration {
         assertThat(read("").admission()).isEmpty();
         assertThat(read("admission: {}").admission())
-                .contains(Configuration.Admission.DEFAULT)
                 .hasValueSatisfying(admission -> {
-                    assertThat(admission.listen().port()).isEqualTo(10250);
-                    assertThat(admission.limits().bodyBytes()).isEqualTo(7 << 20);
+                    assertThat(admission.listenAt().port()).isEqualTo(10250);
+                    assertThat(admission.listenerLimits().bodyBytes()).isEqualTo(7 << 20);
                     assertThat(admission.failurePolicy()).isEqualTo(FailurePolicy.Fail);
                     assertThat(admission.schedulerName()).isEqualTo("holdfast-scheduler");
                 });
@@ -202,49 +301,46 @@ final class ConfigurationFileTest {
 
     static Stream<Arguments> mistakes() {
         return Stream.of(
-                Arguments.of("extendr: {}", "extendr: unknown key; did you mean extender?"),
+                Arguments.of("extendr: {}", "extendr: unknown field; did you mean extender?"),
                 Arguments.of(
                         "extender: {listen: {prt: 1}}",
-                        "extender.listen.prt: unknown key; did you mean port?"),
+                        "extender.listen.prt: unknown field; did you mean port?"),
                 Arguments.of(
                         "zzzzzzzz: 1",
                         "known are admission, certificates, drain, dryRun, extender, leader, probes, source, warmUp"),
                 Arguments.of("admission: {caBundle: x}", "caBundle goes with listen.tls only"),
                 Arguments.of(
                         "admission: {url: 'http://x'}",
-                        "admission: url: https://HOST:PORT expected, found http://x"),
-                Arguments.of("admission: {url: 'a b'}", "expected, found a b"),
-                Arguments.of("extender: 5", "extender: a mapping expected, found 5"),
-                Arguments.of("probes: {port: 70000}", "a whole number from 0 to 65535 expected"),
-                Arguments.of("probes: {port: many}", "probes.port: a whole number"),
+                        "admission.url: must be https://HOST:PORT, not http://x"),
+                Arguments.of("admission: {url: 'a b'}", "admission.url: Illegal character"),
+                Arguments.of("extender: 5", "extender: must be an object, not 5"),
+                Arguments.of("probes: {port: 70000}", "probes.port: must be between 0 and 65535"),
+                Arguments.of("probes: {port: many}", "probes.port: must be a whole number"),
                 Arguments.of(
                         "extender: {failurePolicy: brave}",
-                        "one of Fail, Ignore expected, found brave"),
+                        "extender.failurePolicy: must be one of Fail, Ignore"),
                 Arguments.of(
                         "certificates: {names: [\"https://x\"]}",
                         "certificates: names must be DNS names or IP addresses, not https://x"),
                 Arguments.of(
                         "{certificates: {extender: true}, extender: {listen: {tls: {certificate: c, key: k}}}}",
                         "certificates.extender: extender.listen.tls names other certificates"),
-                Arguments.of("leader: {elect: 1}", "leader.elect: true or false expected, found 1"),
-                Arguments.of("drain: {limit: 5}", "a duration such as 250ms, 5s or 2m expected"),
+                Arguments.of("leader: {elect: 1}", "leader.elect: must be true or false, not 1"),
+                Arguments.of("drain: {limit: 5}", "drain.limit: must be a duration such as 250ms"),
                 Arguments.of(
                         "extender: {limits: {idle: 0s}}",
-                        "extender.limits.idle: a duration above 0 expected"),
-                Arguments.of(
-                        "probes: {tls: {key: k}}",
-                        "probes.tls: certificate and key are both needed"),
-                Arguments.of(
-                        "source: {storage: {}}", "source.storage: a list of mappings expected"),
+                        "extender.limits.idle: must be a duration above 0"),
+                Arguments.of("probes: {tls: {key: k}}", "probes.tls.certificate: is needed"),
+                Arguments.of("source: {storage: {}}", "source.storage: must be a list"),
                 Arguments.of(
                         "source: {storage: [{profile: linstor, urls: x}]}",
-                        "source.storage[0].urls: unknown key; did you mean url?"),
+                        "source.storage[0].urls: unknown field; did you mean url?"),
                 Arguments.of(
                         "source: {storage: [{profile: linstor}]}",
-                        "source.storage[0]: profile and url are both needed"),
+                        "source.storage[0].url: is needed"),
                 Arguments.of(
                         "source: {storage: [{profile: p, url: 'http://a'}, {profile: p, url: 'http://b'}]}",
-                        "source.storage[1]: profile: p is asked at another address already"),
+                        "source.storage[1].profile: \"p\" is there twice"),
                 Arguments.of(
                         "source: {storage: [{profile: p, url: 'http://a', poll: 2m}]}",
                         "source.storage[0]: staleAfter must be above poll"),
@@ -256,7 +352,18 @@ final class ConfigurationFileTest {
                         "source: {storage: [{profile: p, url: 'https://a', tls: {key: k}}]}",
                         "source.storage[0].tls: certificate and key are both needed"),
                 Arguments.of("probes: {port: 1, port: 2}", "is no YAML"),
-                Arguments.of("- a", "a mapping expected"),
+                Arguments.of("- a", "must be a mapping"),
+                Arguments.of("leader: {lease: ''}", "leader.lease: must not be blank"),
+                Arguments.of("source: {state: ''}", "source.state: must not be blank"),
+                Arguments.of("source: {kubeconfig: \"a\\0\"}", "source.kubeconfig: Nul character"),
+                Arguments.of("admission: {schedulerName: ' '}", "schedulerName: must not be blank"),
+                Arguments.of(
+                        "admission: {schedulerName: false}", "schedulerName: must be a string"),
+                Arguments.of(
+                        "admission: {operators: [{namespace: '', name: a}]}",
+                        "admission.operators[0].namespace: must not be blank"),
+                Arguments.of("\"a\\e\\nb\": 1", "[\"a\\u001B\\nb\"]: unknown field"),
+                Arguments.of("{\"a\\e\": 1, \"a\\e\": 2}", "a\\u001B"),
                 Arguments.of("a: [", "is no YAML"));
     }
 
@@ -265,7 +372,7 @@ final class ConfigurationFileTest {
         assertThatThrownBy(() -> read("probes: {port: x, prt: 1}\nq: 1\n"))
                 .hasMessageContaining("probes.port")
                 .hasMessageContaining("probes.prt")
-                .hasMessageContaining("q: unknown key");
+                .hasMessageContaining("q: unknown field");
     }
 
     @Test

@@ -235,27 +235,13 @@ class CertificatesKT {
         cluster.applyCrd(
                 Files.readString(
                         Path.of("../manifests/crd/dataplacementpolicies.holdfast.dev.yaml")));
-        Configuration fallback = Configuration.DEFAULT;
-        Configuration.Leader leader = fallback.leader();
         Configuration configuration =
-                new Configuration(
-                        new Configuration.Extender(
-                                new ListenAt("127.0.0.1", 0, Optional.empty()),
-                                fallback.extender().failurePolicy(),
-                                fallback.extender().limits()),
-                        new ListenAt("127.0.0.1", 0, Optional.empty()),
-                        new Configuration.Source(List.of(), Optional.of(cluster.kubeconfig())),
-                        fallback.drain(),
-                        fallback.warmUp(),
-                        new Configuration.Leader(
-                                true,
-                                leader.lease(),
-                                Optional.of(namespace),
-                                false,
-                                leader.nominationLimit()),
-                        fallback.admission(),
-                        new Configuration.Certificates(SECRET, List.of("127.0.0.1"), true),
-                        Optional.empty());
+                Running.settingsFor(cluster.kubeconfig())
+                        .with("leader.namespace", namespace)
+                        .with("certificates.secret", SECRET)
+                        .with("certificates.names", List.of("127.0.0.1"))
+                        .with("certificates.extender", true)
+                        .configuration();
         try (Running running = Running.configured(configuration)) {
             running.await("ready", () -> running.get("/readyz").statusCode() == 200);
             String client = "holdfast-scheduler-client";

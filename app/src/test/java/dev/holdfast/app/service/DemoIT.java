@@ -5,14 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.app.Run;
 import dev.holdfast.app.config.Configuration;
+import dev.holdfast.app.config.Settings;
 import dev.holdfast.app.exit.CommandFailed;
-import dev.holdfast.serving.ListenAt;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
@@ -84,21 +83,11 @@ final class DemoIT {
 
     @Test
     void aDumpIsShownOnThisMachineOnly() {
-        Configuration fallback = Configuration.DEFAULT;
         Configuration everywhere =
-                new Configuration(
-                        fallback.extender(),
-                        fallback.probes(),
-                        new Configuration.Source(
-                                List.of(DEMO.resolve("cluster")), Optional.empty()),
-                        fallback.drain(),
-                        fallback.warmUp(),
-                        fallback.leader(),
-                        fallback.admission(),
-                        fallback.certificates(),
-                        Optional.of(
-                                Configuration.DryRun.at(
-                                        new ListenAt("0.0.0.0", 0, Optional.empty()))));
+                Settings.NONE
+                        .with("source.state", List.of(DEMO.resolve("cluster").toString()))
+                        .with("dryRun.listen.host", "0.0.0.0")
+                        .configuration();
 
         assertThatThrownBy(() ->
                         ClusterSource.open(

@@ -1,6 +1,8 @@
 package dev.holdfast.app.service;
 
 import dev.holdfast.app.config.Configuration;
+import dev.holdfast.app.config.LeaderConfig;
+import dev.holdfast.app.config.Settings;
 import dev.holdfast.app.exit.CommandFailed;
 import dev.holdfast.serving.ListenAt;
 import java.io.IOException;
@@ -10,14 +12,22 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** A service for a test, and calls to it through its sockets. */
 public final class Running implements AutoCloseable {
     private static final Duration BETWEEN_POLLS = Duration.ofMillis(20);
+    private static final Settings FREE_PORTS =
+            Settings.NONE
+                    .with("extender.listen.port", 0)
+                    .with("probes.port", 0)
+                    .with("dryRun.listen.port", 0)
+                    .with("warmUp.requests", 30);
 
     private final Service service;
     private final HttpClient client =
@@ -29,23 +39,49 @@ public final class Running implements AutoCloseable {
 
     /** On a dump, on free ports; ready. */
     public static Running onDump(Path... state) throws CommandFailed {
-        return start(new Configuration.Source(List.of(state), Optional.empty()), at(0));
+        List<String> files = Stream.of(state).map(Path::toString).toList();
+        return ready(FREE_PORTS.with("source.state", files).configuration());
+    }
+
+    /** The settings of a service on an API server, on free ports of loopback. */
+    public static Settings settingsFor(Path kubeconfig) {
+        return FREE_PORTS.with("source.kubeconfig", kubeconfig.toString());
     }
 
     /** On an API server, on loopback; ready. */
     public static Running onCluster(Path kubeconfig, int extenderPort) throws CommandFailed {
-        return onCluster(kubeconfig, at(extenderPort));
+        return ready(
+                settingsFor(kubeconfig).with("extender.listen.port", extenderPort).configuration());
     }
 
-    /** On an API server; ready. */
+    /** On an API server, with the extender at this address; ready. */
     public static Running onCluster(Path kubeconfig, ListenAt extender) throws CommandFailed {
-        return start(new Configuration.Source(List.of(), Optional.of(kubeconfig)), extender);
+        Map<String, Object> listen =
+                new HashMap<>(Map.of("host", extender.host(), "port", extender.port()));
+        if (extender.tls().orElse(null) instanceof ListenAt.Tls files) {
+            Map<String, String> tls = new HashMap<>();
+            tls.put("certificate", files.certificate().toString());
+            tls.put("key", files.key().toString());
+            files.clientCa().ifPresent(file -> tls.put("clientCa", file.toString()));
+            listen.put("tls", tls);
+        }
+        return ready(settingsFor(kubeconfig).with("extender.listen", listen).configuration());
     }
 
     /** On an API server, on free ports, with another configuration of the leader; ready. */
-    public static Running leading(Path kubeconfig, Configuration.Leader leader)
-            throws CommandFailed {
-        return start(new Configuration.Source(List.of(), Optional.of(kubeconfig)), at(0), leader);
+    public static Running leading(Path kubeconfig, LeaderConfig leader) throws CommandFailed {
+        Configuration usual = settingsFor(kubeconfig).configuration();
+        return ready(
+                new Configuration(
+                        usual.extender(),
+                        usual.probes(),
+                        usual.source(),
+                        usual.drain(),
+                        usual.warmUp(),
+                        leader,
+                        usual.admission(),
+                        usual.certificates(),
+                        usual.dryRun()));
     }
 
     /** As configured, ready or not. */
@@ -53,37 +89,11 @@ public final class Running implements AutoCloseable {
         return new Running(Service.start(configuration));
     }
 
-    private static Running start(Configuration.Source source, ListenAt extender)
-            throws CommandFailed {
-        return start(source, extender, Configuration.DEFAULT.leader());
-    }
-
-    private static Running start(
-            Configuration.Source source, ListenAt extender, Configuration.Leader leader)
-            throws CommandFailed {
-        Configuration fallback = Configuration.DEFAULT;
-        Running running =
-                new Running(
-                        Service.start(
-                                new Configuration(
-                                        new Configuration.Extender(
-                                                extender,
-                                                fallback.extender().failurePolicy(),
-                                                fallback.extender().limits()),
-                                        at(0),
-                                        source,
-                                        fallback.drain(),
-                                        new Configuration.WarmUp(30, Duration.ofSeconds(5)),
-                                        leader,
-                                        fallback.admission(),
-                                        fallback.certificates(),
-                                        Optional.of(Configuration.DryRun.at(at(0))))));
+    /** As configured; ready. */
+    public static Running ready(Configuration configuration) throws CommandFailed {
+        Running running = configured(configuration);
         running.await("ready", () -> running.get("/readyz").statusCode() == 200);
         return running;
-    }
-
-    private static ListenAt at(int port) {
-        return new ListenAt("127.0.0.1", port, Optional.empty());
     }
 
     /** The running service. */
@@ -130,7 +140,7 @@ public final class Running implements AutoCloseable {
 
     /** GET from the page's listener. */
     public HttpResponse<String> page(String path) throws IOException {
-        return send(service.pagePort().orElseThrow(), path, HttpRequest.Builder::GET);
+        return send(service.pagePort(), path, HttpRequest.Builder::GET);
     }
 
     /** The value of a metric's line that starts so; 0 when there is none. */

@@ -3,14 +3,13 @@ package dev.holdfast.app.service;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.holdfast.app.config.Configuration;
+import dev.holdfast.app.config.Settings;
 import dev.holdfast.app.exit.CommandFailed;
 import dev.holdfast.cluster.rest.RestEndpoint;
 import dev.holdfast.cluster.storage.Profiles;
-import java.net.URI;
-import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -47,23 +46,16 @@ final class StorageEndpointsTest {
     }
 
     private static List<RestEndpoint> of(String profile, String url) throws CommandFailed {
-        Optional<RestEndpoint.TlsFiles> tls =
-                profile.equals("mayastor")
-                        ? Optional.of(
-                                new RestEndpoint.TlsFiles(
-                                        Optional.of(Path.of("ca.pem")),
-                                        Optional.empty(),
-                                        Optional.empty()))
-                        : Optional.empty();
+        Map<String, Object> keys = new HashMap<>(Map.of("profile", profile, "url", url));
+        if (profile.equals("mayastor")) {
+            keys.put("tls", Map.of("ca", "ca.pem"));
+        }
         return StorageEndpoints.of(
-                List.of(
-                        new Configuration.Storage(
-                                profile,
-                                URI.create(url),
-                                Optional.empty(),
-                                tls,
-                                RestEndpoint.Timing.DEFAULT,
-                                RestEndpoint.MAX_BYTES)),
+                Settings.NONE
+                        .with("source.storage", List.of(keys))
+                        .configuration()
+                        .source()
+                        .storage(),
                 Profiles.with(List.of()));
     }
 }

@@ -1,0 +1,110 @@
+package dev.holdfast.app.config;
+
+import dev.holdfast.extender.FailurePolicy;
+import dev.holdfast.policy.Schema;
+import dev.holdfast.policy.ServiceAccount;
+import dev.holdfast.serving.Limits;
+import dev.holdfast.serving.ListenAt;
+import dev.holdfast.view.Schedulers;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The API server's hooks.
+ *
+ * @param listen with certificates of our own authority where it has no {@code tls}
+ * @param failurePolicy what happens to pods of policies with {@code Enforce} while no instance
+ *     answers; those of others are always created
+ * @param schedulerName what members get instead of {@code replaceSchedulers}; empty leaves it
+ * @param replaceSchedulers those of {@link Schedulers#of} when absent
+ * @param schedulerLease the Lease of that scheduler, in the instance's namespace
+ * @param service how the API server reaches the hooks, in the instance's namespace
+ * @param url how it reaches them instead, where it is not in the cluster's network
+ * @param caBundle the authority of the certificate in {@code listen.tls}
+ * @param operators service accounts that are operators of all policies
+ */
+public record AdmissionConfig(
+        ListenConfig listen,
+        LimitsConfig limits,
+        @Schema.Default("\"Fail\"") FailurePolicy failurePolicy,
+        @Schema.Default("\"holdfast-scheduler\"") String schedulerName,
+        @Schema.Size(max = Configuration.UNBOUNDED) Optional<List<String>> replaceSchedulers,
+        Optional<String> schedulerLease,
+        Service service,
+        Optional<HookUrl> url,
+        Optional<Path> caBundle,
+        @Schema.Size(max = Configuration.UNBOUNDED) List<Operator> operators) {
+    /** The default name of the Service. Certificates have it also where no hooks are served. */
+    public static final String SERVICE_NAME = "holdfast";
+
+    /** Two objects of 3 MiB, and what is around them. */
+    private static final int BODY_BYTES = 7 * 1024 * 1024;
+
+    /** Below the timeout of the hooks. */
+    private static final Duration DEADLINE = Duration.ofSeconds(4);
+
+    /** Bindings and evictions mostly wait for the API server. */
+    private static final int THREADS = 32;
+
+    private static final int WAITING = 512;
+
+    public AdmissionConfig {
+        replaceSchedulers = replaceSchedulers.map(List::copyOf);
+        operators = List.copyOf(operators);
+        if (caBundle.isPresent() && listen.tls().isEmpty()) {
+            throw new IllegalArgumentException("caBundle goes with listen.tls only");
+        }
+    }
+
+    /** A Service by its name. */
+    public record Service(
+            @Schema.Default('"' + SERVICE_NAME + '"') String name,
+            @Schema.Range(min = 1, max = 65535) @Schema.Default("443") int port) {}
+
+    /** A service account. */
+    public record Operator(@Schema.Required String namespace, @Schema.Required String name) {}
+
+    /** Kubernetes takes https without a query or a fragment only; the hooks add their path. */
+    public record HookUrl(URI uri) {
+        public HookUrl {
+            if (!"https".equals(uri.getScheme())
+                    || uri.getHost() == null
+                    || uri.getRawQuery() != null
+                    || uri.getRawFragment() != null) {
+                throw new IllegalArgumentException("must be https://HOST:PORT, not " + uri);
+            }
+        }
+    }
+
+    /** The address, with the defaults. */
+    public ListenAt listenAt() {
+        return listen.orElse("0.0.0.0", 10250);
+    }
+
+    /** The limits, with the defaults. */
+    public Limits listenerLimits() {
+        return limits.orElse(
+                new Limits(
+                        BODY_BYTES,
+                        Limits.DEFAULT.inFlight(),
+                        Limits.DEFAULT.connections(),
+                        Limits.DEFAULT.bodyTime(),
+                        Limits.DEFAULT.firstRequest(),
+                        Limits.DEFAULT.idle(),
+                        DEADLINE,
+                        THREADS,
+                        WAITING));
+    }
+
+    /** The user names by which the API server knows the operators. */
+    public Set<String> operatorUsers() {
+        return operators.stream()
+                .map(operator -> ServiceAccount.user(operator.namespace(), operator.name()))
+                .collect(Collectors.toUnmodifiableSet());
+    }
+}

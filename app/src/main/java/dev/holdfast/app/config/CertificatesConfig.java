@@ -1,0 +1,27 @@
+package dev.holdfast.app.config;
+
+import dev.holdfast.policy.Schema;
+import java.util.List;
+
+/**
+ * Our own certificate authority.
+ *
+ * @param secret where it is kept, in the instance's own namespace
+ * @param names DNS names and IP addresses by which we are called besides that of the Service
+ * @param extender whether the listener for kube-scheduler has a certificate of the authority, and
+ *     asks its callers for one
+ */
+public record CertificatesConfig(
+        @Schema.Default("\"holdfast-ca\"") String secret,
+        @Schema.Size(max = Configuration.UNBOUNDED) List<String> names,
+        @Schema.Default("false") boolean extender) {
+    public CertificatesConfig {
+        names = List.copyOf(names);
+        List<String> wrong =
+                names.stream().filter(name -> !name.matches("[A-Za-z0-9.:-]+")).toList();
+        if (!wrong.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "names must be DNS names or IP addresses, not " + String.join(", ", wrong));
+        }
+    }
+}

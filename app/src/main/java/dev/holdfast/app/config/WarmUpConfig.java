@@ -1,0 +1,14 @@
+package dev.holdfast.app.config;
+
+import dev.holdfast.policy.Schema;
+import java.time.Duration;
+
+/**
+ * Requests that the process makes to itself before it is ready: the first ones are slow.
+ *
+ * @param requests how many, at most
+ * @param limit how long, at most
+ */
+public record WarmUpConfig(
+        @Schema.Range(min = 0, max = 100_000) @Schema.Default("300") int requests,
+        @Schema.Default("\"5s\"") Duration limit) {}
