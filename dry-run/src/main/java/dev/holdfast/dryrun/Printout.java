@@ -69,7 +69,7 @@ public record Printout(Supplier<?> json, Supplier<Lines> text, Lint findings, Re
         return new Printout(
                 () ->
                         PlacementReview.ANSWER.write(
-                                new PlacementReview.Answer(
+                                new PlacementReview.AnswerDocument(
                                         PlacementReview.API_VERSION, PlacementReview.KIND, answer)),
                 () -> PlacementText.of(answer),
                 new Lint(List.of()),

@@ -142,7 +142,7 @@ public final class Questions {
      * @param applied the objects of {@code spec.apply}, read by the caller, as is {@code
      *     spec.state}
      */
-    public PlacementReview.Result plan(List<Change> applied, PlacementReview.Spec spec) {
+    public PlacementReview.Conclusion plan(List<Change> applied, PlacementReview.Spec spec) {
         return PlacementReview.answer(situation, applied, spec);
     }
 

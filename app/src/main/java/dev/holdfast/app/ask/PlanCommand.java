@@ -6,7 +6,7 @@ import dev.holdfast.cluster.Applied;
 import dev.holdfast.dryrun.Printout;
 import dev.holdfast.dryrun.Questions;
 import dev.holdfast.dryrun.plan.PlacementReview;
-import dev.holdfast.dryrun.plan.PlacementReview.Result;
+import dev.holdfast.dryrun.plan.PlacementReview.Conclusion;
 import dev.holdfast.dryrun.plan.PlacementReview.Spec;
 import dev.holdfast.dryrun.plan.PlacementReview.Status;
 import dev.holdfast.dryrun.plan.PlacementReview.Subject;
@@ -107,8 +107,8 @@ public final class PlanCommand implements Callable<Integer> {
         List<Change> changes = new ArrayList<>(source.candidates(situation.view(), err));
         changes.addAll(applied.changes());
         return switch (new Questions(situation, System::nanoTime).plan(changes, spec)) {
-            case Result.Answered answered -> answered.status();
-            case Result.Refused refused -> throw refused(refused.problems());
+            case Conclusion.Answered answered -> answered.status();
+            case Conclusion.Refused refused -> throw refused(refused.problems());
         };
     }
 

@@ -15,7 +15,7 @@ import dev.holdfast.dryrun.Format;
 import dev.holdfast.dryrun.Printout;
 import dev.holdfast.dryrun.Questions;
 import dev.holdfast.dryrun.plan.PlacementReview;
-import dev.holdfast.dryrun.plan.PlacementReview.Result;
+import dev.holdfast.dryrun.plan.PlacementReview.Conclusion;
 import dev.holdfast.dryrun.plan.PlacementReview.Spec;
 import dev.holdfast.dryrun.preset.Preset;
 import dev.holdfast.dryrun.situation.Situation;
@@ -87,11 +87,11 @@ public final class Reviews implements ReviewEndpoint.Reviewer {
             }
         }
         return switch (new Questions(situation, System::nanoTime).plan(applied.changes(), spec)) {
-            case Result.Answered answered ->
+            case Conclusion.Answered answered ->
                     Reply.json(
                             Printout.of(answered.status()).in(Format.json, false).getBytes(UTF_8),
                             "ok");
-            case Result.Refused refused -> Failure.INVALID.reply(refused.problems());
+            case Conclusion.Refused refused -> Failure.INVALID.reply(refused.problems());
         };
     }
 

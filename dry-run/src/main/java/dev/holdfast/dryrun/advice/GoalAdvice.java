@@ -29,6 +29,6 @@ public record GoalAdvice(
      */
     public static List<GoalAdvice> of(
             ClusterView view, PolicyMembers policy, int role, Instant now, Budget budget) {
-        return Search.of(view, policy, role, now, budget);
+        return AdviceSearch.of(view, policy, role, now, budget);
     }
 }

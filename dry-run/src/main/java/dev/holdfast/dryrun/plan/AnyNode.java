@@ -39,7 +39,7 @@ final class AnyNode {
      */
     boolean isSafe(ClusterView view, List<PodState> members) {
         if (members.isEmpty()) {
-            return Goals.hold(WhatIf.lost(view, lost), policy, !lost.isEmpty());
+            return GoalChanges.hold(WhatIf.lost(view, lost), policy, !lost.isEmpty());
         }
         PodState member = members.getFirst();
         NodeRoom room = new NodeRoom(view);

@@ -3,7 +3,7 @@ package dev.holdfast.dryrun.plan;
 import dev.holdfast.dryrun.drain.NeededCopies;
 import dev.holdfast.dryrun.plan.PlacementReview.Member;
 import dev.holdfast.dryrun.plan.PlacementReview.Move;
-import dev.holdfast.dryrun.plan.PlacementReview.Result;
+import dev.holdfast.dryrun.plan.PlacementReview.Conclusion;
 import dev.holdfast.dryrun.plan.PlacementReview.Spec;
 import dev.holdfast.dryrun.preset.Databases;
 import dev.holdfast.dryrun.preset.EmptyStatefulSets;
@@ -47,7 +47,7 @@ final class PlacementAnswer {
     private final List<Change> applied;
     private final Spec spec;
     private final Databases before;
-    private final Findings findings = new Findings();
+    private final Objections findings = new Objections();
     private final Map<String, Member> members = new LinkedHashMap<>();
 
     PlacementAnswer(Situation situation, List<Change> applied, Spec spec) {
@@ -57,7 +57,7 @@ final class PlacementAnswer {
         this.before = situation.databases(situation.view());
     }
 
-    Result result() {
+    Conclusion conclusion() {
         ClusterView changed = situation.view();
         for (Change change : applied) {
             changed = changed.apply(change);
@@ -65,7 +65,7 @@ final class PlacementAnswer {
         List<Problem> problems = new ArrayList<>();
         Scope scope = Scope.of(changed, situation.everyPod(), applied, spec, problems);
         if (!problems.isEmpty()) {
-            return new Result.Refused(problems);
+            return new Conclusion.Refused(problems);
         }
         ClusterView scaled = scaled(changed, scope);
         Databases databases = scaled == situation.view() ? before : situation.databases(scaled);
@@ -74,7 +74,7 @@ final class PlacementAnswer {
         ClusterView after = WhatIf.lost(placed, scope.lost());
         replace(databases, after, scope, policies);
         PlacementStatus status = new PlacementStatus(situation, spec, before, findings, members);
-        return new Result.Answered(status.of(databases, after, scope, policies));
+        return new Conclusion.Answered(status.of(databases, after, scope, policies));
     }
 
     /** With the pods that the StatefulSets are to have. */
@@ -322,7 +322,7 @@ final class PlacementAnswer {
             }
         }
         ours.sort(IN_TURN);
-        Placing placing = new Placing(situation, open, scope.lost(), new Findings());
+        Placing placing = new Placing(situation, open, scope.lost(), new Objections());
         placing.settle(others);
         for (PodState pod : ours) {
             members.put(pod.key(), placing.member(pod.namespace(), pod.name()));

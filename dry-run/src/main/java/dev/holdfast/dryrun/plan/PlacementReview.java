@@ -40,7 +40,8 @@ public record PlacementReview(
             RecordDocument.of(PlacementReview.class);
 
     /** Writes answers. */
-    public static final RecordDocument<Answer> ANSWER = RecordDocument.of(Answer.class);
+    public static final RecordDocument<AnswerDocument> ANSWER =
+            RecordDocument.of(AnswerDocument.class);
 
     /** The question. */
     @Doc(
@@ -95,18 +96,18 @@ public record PlacementReview(
 
     /** The document that answers. */
     @Doc("The answer to a PlacementReview.")
-    public record Answer(
+    public record AnswerDocument(
             @Doc("`review.holdfast.dev/v1alpha1`.") @Schema.Required String apiVersion,
             @Doc("`PlacementReview`.") @Schema.Required String kind,
             @Doc("The answer.") @Schema.Required Status status) {}
 
     /** What comes of a question. */
-    public sealed interface Result {
+    public sealed interface Conclusion {
         /** It was answered. */
-        record Answered(Status status) implements Result {}
+        record Answered(Status status) implements Conclusion {}
 
         /** It cannot be answered as it was asked. */
-        record Refused(List<Problem> problems) implements Result {
+        record Refused(List<Problem> problems) implements Conclusion {
             public Refused {
                 problems = List.copyOf(problems);
             }
@@ -241,13 +242,13 @@ public record PlacementReview(
             @Doc("The name of its role.") @Schema.Required String role,
             @Doc("The goal, for example `lose 1 zone`.") @Schema.Required String goal,
             @Doc("As it is now; nothing where the policy has no member yet.")
-                    Optional<Outcome> before,
+                    Optional<GoalState> before,
             @Doc("As it would be; nothing where the policy would be gone.")
-                    Optional<Outcome> after) {}
+                    Optional<GoalState> after) {}
 
     /** How a goal stands. */
     @Doc("Whether a goal holds, and why.")
-    public record Outcome(
+    public record GoalState(
             @Doc("Whether it holds.") @Schema.Required PolicyStatus.Result result,
             @Doc("Whether the data works then, without a further failure.") @Schema.Required
                     boolean works,
@@ -261,7 +262,7 @@ public record PlacementReview(
      *     there
      * @param applied the objects of {@link Spec#apply}, read by the caller
      */
-    public static Result answer(Situation situation, List<Change> applied, Spec spec) {
-        return new PlacementAnswer(situation, applied, spec).result();
+    public static Conclusion answer(Situation situation, List<Change> applied, Spec spec) {
+        return new PlacementAnswer(situation, applied, spec).conclusion();
     }
 }

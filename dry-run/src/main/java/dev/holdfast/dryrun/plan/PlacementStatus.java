@@ -25,14 +25,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Judges the state that a {@link PlacementAnswer} has made.
  *
- * @param findings what was found on the way; the goals' results are added
+ * @param objections what was found on the way; the goals' results are added
  * @param members where they went, by {@code namespace/name}
  */
 record PlacementStatus(
         Situation situation,
         Spec spec,
         Databases before,
-        Findings findings,
+        Objections objections,
         Map<String, Member> members) {
     /** So many changes are tried for advice; each costs a millisecond or more. */
     private static final int MOST_TRIALS = 100;
@@ -48,12 +48,12 @@ record PlacementStatus(
                                 .forEach(policy -> all.add(policy.policy().key()));
                     }
                 });
-        List<GoalChange> goals = Goals.compare(before.view(), after, all);
+        List<GoalChange> goals = GoalChanges.compare(before.view(), after, all);
         if (spec.lose().isEmpty()) {
             for (GoalChange goal : goals) {
-                goal.after().ifPresent(outcome -> findings.judge(goal, outcome));
+                goal.after().ifPresent(outcome -> objections.judge(goal, outcome));
             }
-            if (findings.isNo()) {
+            if (objections.isNo()) {
                 List<GoalChange> broken =
                         goals.stream()
                                 .filter(goal -> fails(goal) && !goal.before().equals(goal.after()))
@@ -63,16 +63,16 @@ record PlacementStatus(
         } else {
             Remaining.after(spec.lose(), after, policies)
                     .forEach((policy, health) ->
-                            findings.judge(policy, health, spec.lose(), stuck(after, policy)));
+                            objections.judge(policy, health, spec.lose(), stuck(after, policy)));
         }
         if (scope.isEverything() && !situation.everyPod()) {
-            findings.add(
+            objections.add(
                     false,
                     "not all namespaces were read, and the others may have databases",
                     Optional.of("ask about one StatefulSet, or give the pods of all namespaces"));
         }
-        situation.causes().forEach(cause -> findings.add(false, cause, Optional.empty()));
-        return findings.status(
+        situation.causes().forEach(cause -> objections.add(false, cause, Optional.empty()));
+        return objections.status(
                 scope.who(),
                 spec.lose(),
                 List.copyOf(members.values()),
@@ -117,7 +117,7 @@ record PlacementStatus(
                                         && fails(goal))) {
                     Advice.of(after, policy, role, situation.now(), budget)
                             .best()
-                            .ifPresent(best -> findings.help(best.text()));
+                            .ifPresent(best -> objections.help(best.text()));
                     return;
                 }
             }

@@ -6,7 +6,7 @@ import static java.util.stream.Collectors.toSet;
 
 import dev.holdfast.dryrun.plan.PlacementReview.GoalChange;
 import dev.holdfast.dryrun.plan.PlacementReview.Member;
-import dev.holdfast.dryrun.plan.PlacementReview.Outcome;
+import dev.holdfast.dryrun.plan.PlacementReview.GoalState;
 import dev.holdfast.dryrun.plan.PlacementReview.Status;
 import dev.holdfast.dryrun.text.Lines;
 import dev.holdfast.dryrun.text.Lines.Cell;
@@ -83,13 +83,13 @@ public final class PlacementText {
                             Cell.of(
                                     goal.after()
                                             .or(goal::before)
-                                            .map(Outcome::because)
+                                            .map(GoalState::because)
                                             .orElse(""))));
         }
         return rows;
     }
 
-    private static Cell word(Optional<Outcome> outcome) {
+    private static Cell word(Optional<GoalState> outcome) {
         if (outcome.isEmpty()) {
             return Cell.of("-");
         }

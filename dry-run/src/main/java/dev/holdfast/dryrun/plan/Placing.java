@@ -39,7 +39,7 @@ final class Placing {
             Set.of(ReasonCode.COPIES_UNKNOWN.code(), ReasonCode.GROUP_UNKNOWN.code());
 
     private final Situation situation;
-    private final Findings findings;
+    private final Objections objections;
     private final NodeRoom room;
     private final Set<String> leaving = new HashSet<>();
     private final List<NodeState> nodes = new ArrayList<>();
@@ -56,11 +56,11 @@ final class Placing {
     /**
      * @param leaving nodes that members have to leave, which are no news to who asks
      */
-    Placing(Situation situation, ClusterView view, List<NodeState> leaving, Findings findings) {
+    Placing(Situation situation, ClusterView view, List<NodeState> leaving, Objections objections) {
         leaving.forEach(node -> this.leaving.add(node.name()));
         this.situation = situation;
         this.view = view;
-        this.findings = findings;
+        this.objections = objections;
         this.room = new NodeRoom(view);
         for (int id = 0; id < view.nodeBound(); id++) {
             @Nullable NodeState node = view.node(id);
@@ -85,7 +85,7 @@ final class Placing {
     void settle(List<PodState> others) {
         room.settle(others, nodes);
         if (!others.isEmpty()) {
-            findings.assume(
+            objections.assume(
                     (others.size() == 1
                                     ? "1 other pod of these nodes finds"
                                     : others.size() + " other pods of these nodes find")
@@ -182,7 +182,7 @@ final class Placing {
                 (pod.needs().mayPreempt() && isTaken(pod, decision))
                         || refused.stream()
                                 .anyMatch(one -> one.code().filter(OPEN::contains).isPresent());
-        findings.add(
+        objections.add(
                 !open,
                 pod.key() + (open ? " may have no node; " : " has no node; ") + because,
                 reason.flatMap(one -> one.fixes().stream().findFirst()));
@@ -216,10 +216,10 @@ final class Placing {
 
     /** What may lead the member elsewhere, or nowhere. */
     private void doubt(PodState pod, PlacementDecision decision, String node) {
-        pod.needs().notModelled().forEach(findings::notModelled);
+        pod.needs().notModelled().forEach(objections::notModelled);
         @Nullable NodeState chosen = view.node(view.nodeId(node));
         if (!situation.everyPod() || (chosen != null && !NodeRoom.isKnown(chosen))) {
-            findings.notModelled("how much room the nodes have");
+            objections.notModelled("how much room the nodes have");
         }
         for (DataVolume volume : DataVolume.allOf(view, pod)) {
             if (volume.claim() == null || volume.unbound()) {
@@ -236,17 +236,17 @@ final class Placing {
         Optional<String> named =
                 volume.claim() == null ? Optional.empty() : volume.claim().storageClass();
         if (chooses != null) {
-            findings.notModelled(
+            objections.notModelled(
                     "where StorageClass "
                             + chooses
                             + " makes volumes: it does not wait for the pod");
         } else if (named.map(view::storageClass).isEmpty()) {
-            findings.notModelled(
+            objections.notModelled(
                     "where volumes can be made: "
                             + named.map(name -> "StorageClass " + name + " is not in the state")
                                     .orElse("there is not one default StorageClass"));
         } else {
-            findings.assume("The storage has room for new volumes on the chosen nodes.");
+            objections.assume("The storage has room for new volumes on the chosen nodes.");
         }
     }
 }

@@ -77,7 +77,7 @@ final class OpenApiTest {
                                 "PlacementReview",
                                 ShapeSchema.of(PlacementReview.class),
                                 "PlacementReviewAnswer",
-                                ShapeSchema.of(PlacementReview.Answer.class),
+                                ShapeSchema.of(PlacementReview.AnswerDocument.class),
                                 "Status",
                                 map(
                                         "type",

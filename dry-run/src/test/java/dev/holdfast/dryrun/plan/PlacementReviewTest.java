@@ -5,7 +5,7 @@ import static dev.holdfast.testkit.SmallCluster.DB;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.type;
 
-import dev.holdfast.dryrun.plan.PlacementReview.Result;
+import dev.holdfast.dryrun.plan.PlacementReview.Conclusion;
 import dev.holdfast.dryrun.plan.PlacementReview.Spec;
 import dev.holdfast.dryrun.plan.PlacementReview.Status;
 import dev.holdfast.dryrun.plan.PlacementReview.Verdict;
@@ -180,7 +180,7 @@ final class PlacementReviewTest extends Planned {
     @Test
     void moreReplicasThanAnybodyCanPlaceAreRefused() {
         assertThat(ask(NOTHING, set(1001, ONE_CPU)))
-                .asInstanceOf(type(Result.Refused.class))
+                .asInstanceOf(type(Conclusion.Refused.class))
                 .satisfies(refused ->
                         assertThat(refused.problems())
                                 .extracting(Problem::toString)
@@ -273,7 +273,7 @@ final class PlacementReviewTest extends Planned {
     @Test
     void whatIsNotThereIsNamedWithItsField() {
         assertThat(ask(spec(Optional.empty(), List.of("z9"), List.of("zone=z"))))
-                .asInstanceOf(type(Result.Refused.class))
+                .asInstanceOf(type(Conclusion.Refused.class))
                 .satisfies(refused ->
                         assertThat(refused.problems())
                                 .extracting(Problem::toString)
@@ -328,7 +328,7 @@ final class PlacementReviewTest extends Planned {
                         List.of("zone=a"));
 
         assertThat(PlacementReview.answer(some, List.of(), all))
-                .asInstanceOf(type(Result.Answered.class))
+                .asInstanceOf(type(Conclusion.Answered.class))
                 .satisfies(answered ->
                         assertThat(answered.status().verdict()).isEqualTo(Verdict.UNKNOWN));
         assertThat(
@@ -336,7 +336,7 @@ final class PlacementReviewTest extends Planned {
                                 some,
                                 List.of(),
                                 spec(Optional.empty(), List.of(), List.of("zone=a"))))
-                .asInstanceOf(type(Result.Answered.class))
+                .asInstanceOf(type(Conclusion.Answered.class))
                 .satisfies(
                         answered -> assertThat(answered.status().verdict()).isEqualTo(Verdict.YES));
     }

@@ -5,7 +5,7 @@ import static dev.holdfast.testkit.SmallCluster.DB;
 
 import dev.holdfast.dryrun.Examples;
 import dev.holdfast.dryrun.plan.PlacementReview.Member;
-import dev.holdfast.dryrun.plan.PlacementReview.Result;
+import dev.holdfast.dryrun.plan.PlacementReview.Conclusion;
 import dev.holdfast.dryrun.plan.PlacementReview.Spec;
 import dev.holdfast.dryrun.plan.PlacementReview.Status;
 import dev.holdfast.dryrun.plan.PlacementReview.Subject;
@@ -96,7 +96,7 @@ abstract class Planned {
                 lose);
     }
 
-    Result ask(Spec spec, Change... applied) {
+    Conclusion ask(Spec spec, Change... applied) {
         return PlacementReview.answer(
                 new Situation(cluster.view(), List.of(), Resources.NONE, NOW, true, List.of()),
                 List.of(applied),
@@ -104,7 +104,7 @@ abstract class Planned {
     }
 
     Status answer(Spec spec, Change... applied) {
-        return ((Result.Answered) ask(spec, applied)).status();
+        return ((Conclusion.Answered) ask(spec, applied)).status();
     }
 
     static List<String> places(Status status) {

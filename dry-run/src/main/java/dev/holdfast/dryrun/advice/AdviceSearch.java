@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * the engine is asked again. The cheapest kinds come first, and few changes are enough: this is
  * advice for a person, not a search for the best of all clusters.
  */
-final class Search {
+final class AdviceSearch {
     private static final int MOST_STEPS = 6;
 
     /** Changes of one kind that may help a failing goal, made one by one. */
@@ -32,7 +32,7 @@ final class Search {
     private final MemberChanges members;
     private final NewMembers added;
 
-    private Search(Trial now, Instant time, Budget budget) {
+    private AdviceSearch(Trial now, Instant time, Budget budget) {
         this.now = now;
         this.budget = budget;
         this.members = new MemberChanges(time);
@@ -47,7 +47,7 @@ final class Search {
      */
     static List<GoalAdvice> of(
             ClusterView view, PolicyMembers policy, int role, Instant time, Budget budget) {
-        Search advice = new Search(Trial.now(view, policy, role), time, budget.half());
+        AdviceSearch advice = new AdviceSearch(Trial.now(view, policy, role), time, budget.half());
         List<GoalAdvice> goals = new ArrayList<>();
         for (GoalReport goal : advice.now.goals()) {
             if (goal.result() != Result.HOLD) {

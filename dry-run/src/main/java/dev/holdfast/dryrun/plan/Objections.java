@@ -3,7 +3,7 @@ package dev.holdfast.dryrun.plan;
 import dev.holdfast.dryrun.plan.PlacementReview.GoalChange;
 import dev.holdfast.dryrun.plan.PlacementReview.Member;
 import dev.holdfast.dryrun.plan.PlacementReview.Move;
-import dev.holdfast.dryrun.plan.PlacementReview.Outcome;
+import dev.holdfast.dryrun.plan.PlacementReview.GoalState;
 import dev.holdfast.dryrun.plan.PlacementReview.Status;
 import dev.holdfast.dryrun.plan.PlacementReview.Verdict;
 import dev.holdfast.dryrun.survive.Health;
@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** Collects what speaks against a yes while a {@link PlacementReview} is answered. */
-final class Findings {
+final class Objections {
     private final Set<String> against = new LinkedHashSet<>();
     private final Set<String> already = new LinkedHashSet<>();
     private final Set<String> unknown = new LinkedHashSet<>();
@@ -64,7 +64,7 @@ final class Findings {
     }
 
     /** Counts a goal as it would be. */
-    void judge(GoalChange goal, Outcome after) {
+    void judge(GoalChange goal, GoalState after) {
         if (after.result() == PolicyStatus.Result.UNKNOWN) {
             add(
                     false,

@@ -1,7 +1,7 @@
 package dev.holdfast.dryrun.plan;
 
 import dev.holdfast.dryrun.plan.PlacementReview.GoalChange;
-import dev.holdfast.dryrun.plan.PlacementReview.Outcome;
+import dev.holdfast.dryrun.plan.PlacementReview.GoalState;
 import dev.holdfast.dryrun.preset.EmptyStatefulSets;
 import dev.holdfast.dryrun.text.GoalText;
 import dev.holdfast.policy.PolicyStatus.Result;
@@ -21,8 +21,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** The goals of some policies in two states of a cluster. */
-final class Goals {
-    private Goals() {}
+final class GoalChanges {
+    private GoalChanges() {}
 
     /** One goal; the same goal of the same role has an equal key in both states. */
     private record Key(String policy, String role, int index, String goal)
@@ -45,8 +45,8 @@ final class Goals {
      * @param policies {@code namespace/name}
      */
     static List<GoalChange> compare(ClusterView before, ClusterView after, Set<String> policies) {
-        Map<Key, Outcome> then = outcomes(before, policies);
-        Map<Key, Outcome> now = outcomes(after, policies);
+        Map<Key, GoalState> then = outcomes(before, policies);
+        Map<Key, GoalState> now = outcomes(after, policies);
         Set<Key> keys = new TreeSet<>(then.keySet());
         keys.addAll(now.keySet());
         return keys.stream()
@@ -72,8 +72,8 @@ final class Goals {
                                 || (lost && outcome.result() == Result.FAIL && outcome.works()));
     }
 
-    private static Map<Key, Outcome> outcomes(ClusterView view, Set<String> policies) {
-        Map<Key, Outcome> outcomes = new TreeMap<>();
+    private static Map<Key, GoalState> outcomes(ClusterView view, Set<String> policies) {
+        Map<Key, GoalState> outcomes = new TreeMap<>();
         List<PolicyMembers> found = new ArrayList<>();
         view.forEachPolicy(found::add);
         for (PolicyMembers policy : found) {
@@ -96,7 +96,7 @@ final class Goals {
         return outcomes;
     }
 
-    private static Outcome outcome(RoleMembers members, GoalReport goal) {
+    private static GoalState outcome(RoleMembers members, GoalReport goal) {
         Replication replication = members.role().replication();
         boolean chosen =
                 replication.sharing() == Replication.By.Any
@@ -105,6 +105,6 @@ final class Goals {
                 goal.result() == Result.HOLD
                         || (goal.result() == Result.FAIL
                                 && !goal.breakingFailure().orElse(List.of()).isEmpty());
-        return new Outcome(goal.result(), works, GoalText.because(chosen, goal));
+        return new GoalState(goal.result(), works, GoalText.because(chosen, goal));
     }
 }
