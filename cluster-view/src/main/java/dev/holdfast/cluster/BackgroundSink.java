@@ -43,6 +43,11 @@ final class BackgroundSink implements ObjectSink, AutoCloseable {
     }
 
     @Override
+    public void suspicious(String file, int line, String message) {
+        hand(() -> sink.suspicious(file, line, message));
+    }
+
+    @Override
     public Unread unread() {
         return sink.unread();
     }

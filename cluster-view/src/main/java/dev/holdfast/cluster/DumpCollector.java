@@ -94,6 +94,11 @@ final class DumpCollector implements ObjectSink {
         foreign.add(file);
     }
 
+    @Override
+    public void suspicious(String file, int line, String message) {
+        warnings.add(new Finding(file, line, "", "", message));
+    }
+
     private static long version(Map<String, Object> object) {
         if (object.get("metadata") instanceof Map<?, ?> metadata
                 && metadata.get("resourceVersion") instanceof String version

@@ -1,17 +1,17 @@
 package dev.holdfast.cluster.document;
 
 import java.io.BufferedInputStream;
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -107,17 +107,24 @@ public final class Documents {
         } catch (UnreadableDocumentException e) {
             throw e;
         } catch (IOException e) {
-            throw broken(name, 0, e);
+            throw ParserFailures.of(name).explain(e);
         }
     }
 
     private static void parse(
-            InputStream text, String name, int linesBefore, Unread unread, ObjectSink sink)
+            InputStream in, String name, int linesBefore, Unread unread, ObjectSink sink)
             throws IOException {
-        try (JsonParser parser = parser(text.markSupported() ? text : buffered(text))) {
-            new Lists(new Trees(parser, name, linesBefore), name, unread, sink).readAll();
+        InputStream text = in.markSupported() ? in : buffered(in);
+        boolean json = looksLikeJson(text);
+        Charset charset = isUtf16(text) ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
+        ParserFailures failures =
+                new ParserFailures(
+                        name, linesBefore, Optional.of(TextStart.of(text, charset, json)));
+        try (JsonParser parser =
+                json ? JSON.createParser(ObjectReadContext.empty(), text) : yaml(text, charset)) {
+            new Lists(new Trees(parser, failures, sink), name, unread, sink).readAll();
         } catch (JacksonException | YamlEngineException e) {
-            throw broken(name, linesBefore, e);
+            throw failures.explain(e);
         }
     }
 
@@ -137,16 +144,11 @@ public final class Documents {
         }
     }
 
-    private static JsonParser parser(InputStream text) throws IOException {
-        if (looksLikeJson(text)) {
-            return JSON.createParser(ObjectReadContext.empty(), text);
-        }
-        boolean wide = isUtf16(text);
+    private static JsonParser yaml(InputStream text, Charset charset) {
         InputStream lines = new ShortLines(text, LONGEST_LINE);
-        return wide
+        return charset.equals(StandardCharsets.UTF_16)
                 ? YAML.createParser(
-                        ObjectReadContext.empty(),
-                        new InputStreamReader(lines, StandardCharsets.UTF_16))
+                        ObjectReadContext.empty(), new InputStreamReader(lines, charset))
                 : YAML.createParser(ObjectReadContext.empty(), lines);
     }
 
@@ -168,7 +170,7 @@ public final class Documents {
     public static @Nullable Object value(InputStream in, String name)
             throws UnreadableDocumentException {
         try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), in)) {
-            Trees trees = new Trees(parser, name, 0);
+            Trees trees = new Trees(parser, ParserFailures.of(name), (_, _, _) -> {});
             @Nullable Object value = trees.value(trees.next());
             if (trees.next() != null) {
                 throw trees.refused("goes on after its end");
@@ -177,38 +179,8 @@ public final class Documents {
         } catch (UnreadableDocumentException e) {
             throw e;
         } catch (JacksonException | IOException e) {
-            throw broken(name, 0, e);
+            throw ParserFailures.of(name).explain(e);
         }
-    }
-
-    /** The libraries wrap what the stream said; that is what a person needs to know. */
-    private static UnreadableDocumentException broken(
-            String name, int linesBefore, Exception cause) {
-        int line = 0;
-        String message = String.valueOf(cause.getMessage());
-        if (cause instanceof JacksonException e) {
-            boolean located = e.getLocation() != null && e.getLocation().getLineNr() > 0;
-            line = located ? linesBefore + e.getLocation().getLineNr() : 0;
-            message = e.getOriginalMessage();
-        }
-        for (@Nullable Throwable t = cause; t != null; t = t.getCause()) {
-            if (t instanceof MarkedYamlEngineException marked) {
-                int at =
-                        marked.getProblemMark()
-                                .map(mark -> linesBefore + mark.getLine() + 1)
-                                .orElse(line);
-                return new UnreadableDocumentException(name, at, marked.getProblem(), cause);
-            }
-            if (t instanceof EOFException) {
-                return new UnreadableDocumentException(
-                        name, line, "ends too early: the file is truncated", cause);
-            }
-            if (t instanceof IOException) {
-                return new UnreadableDocumentException(
-                        name, line, String.valueOf(t.getMessage()), cause);
-            }
-        }
-        return new UnreadableDocumentException(name, line, message, cause);
     }
 
     private static InputStream buffered(InputStream in) {

@@ -10,6 +10,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
@@ -103,13 +104,23 @@ final class ListParts {
         void tell(ObjectSink sink) throws IOException;
     }
 
+    /** Keeps what a parser finds, for the caller's thread. */
+    private record Recorder(List<Step> steps) implements ObjectSink {
+        @Override
+        public void accept(Map<String, Object> object, String file, int line) {
+            steps.add(sink -> sink.accept(object, file, line));
+        }
+
+        @Override
+        public void suspicious(String file, int line, String message) {
+            steps.add(sink -> sink.suspicious(file, line, message));
+        }
+    }
+
     private static List<Step> steps(String items, int linesBefore, Parser parser) {
         List<Step> steps = new ArrayList<>();
         try {
-            parser.parse(
-                    bytes(HEAD + items + TAIL),
-                    linesBefore,
-                    (object, file, line) -> steps.add(sink -> sink.accept(object, file, line)));
+            parser.parse(bytes(HEAD + items + TAIL), linesBefore, new Recorder(steps));
         } catch (IOException e) {
             steps.add(_ -> {
                 throw e;

@@ -34,7 +34,7 @@ final class Lists {
                 case START_OBJECT -> document();
                 case VALUE_NULL -> {} // an empty document between two separators
                 case VALUE_STRING ->
-                        throw trees.refused(
+                        throw trees.misread(
                                 "is text, not a Kubernetes object; kubectl get needs -o yaml");
                 default -> throw trees.refused("a document must be an object");
             }

@@ -16,6 +16,13 @@ public interface ObjectSink {
     /** A file of a directory that was left out, since it has no Kubernetes objects. */
     default void skipped(String file) {}
 
+    /**
+     * Something that can be read and is probably a mistake, such as a no-break space in a name.
+     *
+     * @param line where it stands, from 1
+     */
+    default void suspicious(String file, int line, String message) {}
+
     /** The fields that may be left out of the trees. Any thread may ask. */
     default Unread unread() {
         return Unread.NOTHING;

@@ -1,13 +1,17 @@
 package dev.holdfast.cluster.document;
 
+import dev.holdfast.policy.document.Printable;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
+import tools.jackson.core.TokenStreamContext;
 import tools.jackson.dataformat.yaml.YAMLParser;
 
 /**
@@ -15,23 +19,53 @@ import tools.jackson.dataformat.yaml.YAMLParser;
  * an alias as the anchor's name, which would silently be a wrong value.
  */
 final class Trees {
-    private final JsonParser parser;
-    private final String file;
-    private final int linesBefore;
+    /** Fields that hold what people write, in which any character may stand. */
+    private static final Set<String> FREE_TEXT =
+            Set.of("annotations", "data", "stringData", "message", "description");
 
-    Trees(JsonParser parser, String file, int linesBefore) {
-        this.linesBefore = linesBefore;
+    private final JsonParser parser;
+    private final ParserFailures failures;
+    private final ObjectSink sink;
+
+    /**
+     * @param sink is told of invisible characters
+     */
+    Trees(JsonParser parser, ParserFailures failures, ObjectSink sink) {
         this.parser = parser;
-        this.file = file;
+        this.failures = failures;
+        this.sink = sink;
     }
 
     /** The line of the current token. */
     int line() {
-        return linesBefore + parser.currentTokenLocation().getLineNr();
+        return failures.linesBefore() + parser.currentTokenLocation().getLineNr();
     }
 
     UnreadableDocumentException refused(String message) {
-        return new UnreadableDocumentException(file, line(), message, null);
+        return new UnreadableDocumentException(failures.file(), line(), message, null);
+    }
+
+    /** The current token has the wrong form. Its line may show a better cause than this message. */
+    UnreadableDocumentException misread(String message) {
+        return failures.syntax(parser.currentTokenLocation().getLineNr(), message, null);
+    }
+
+    /** A name or value with an invisible character is valid, but is not what it looks like. */
+    private String checked(String text) {
+        Optional<String> invisible = Printable.invisible(text);
+        if (invisible.isPresent() && !isInFreeText()) {
+            sink.suspicious(failures.file(), line(), "has " + invisible.get());
+        }
+        return text;
+    }
+
+    private boolean isInFreeText() {
+        for (TokenStreamContext at = parser.streamReadContext(); at != null; at = at.getParent()) {
+            if (at.hasCurrentName() && FREE_TEXT.contains(at.currentName())) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** The next token, null at the end. */
@@ -61,7 +95,7 @@ final class Trees {
         if (name.equals("<<")) {
             throw refused("merge keys (<<) are not read here: write the fields out");
         }
-        return name;
+        return checked(name);
     }
 
     /** The Kubernetes object that the parser stands at the beginning of. */
@@ -137,7 +171,7 @@ final class Trees {
         return switch (token) {
             case START_OBJECT -> object(unread);
             case START_ARRAY -> list(unread);
-            case VALUE_STRING -> parser.getString();
+            case VALUE_STRING -> checked(parser.getString());
             case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> parser.getNumberValue();
             case VALUE_TRUE -> true;
             case VALUE_FALSE -> false;

@@ -25,7 +25,7 @@ public final class Unread {
     public static Unread of(String table) {
         Unread kinds = new Unread();
         for (String line : table.split("\n", 0)) {
-            String[] words = line.split(" ", 0);
+            String[] words = line.strip().split(" ", 0);
             Unread parent = kinds;
             for (String name : words[0].split("\\.", 0)) {
                 parent = parent.add(name);

@@ -1,5 +1,6 @@
 package dev.holdfast.cluster.live;
 
+import dev.holdfast.policy.document.Printable;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.UnknownHostException;
 import org.jspecify.annotations.Nullable;
@@ -10,6 +11,10 @@ public final class Causes {
 
     /** The API server's own words where it answered, else what the connection said. */
     public static String of(Throwable failure) {
+        return Printable.escape(root(failure));
+    }
+
+    private static String root(Throwable failure) {
         @Nullable Throwable cause = failure;
         while (true) {
             if (cause instanceof KubernetesClientException answer && answer.getCode() > 0) {

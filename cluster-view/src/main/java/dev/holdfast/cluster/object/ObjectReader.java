@@ -27,24 +27,24 @@ Node.status runtimeHandlers volumesAttached volumesInUse
 Node.status.conditions message reason
 PersistentVolume.metadata annotations finalizers managedFields
 PersistentVolume.spec accessModes capacity persistentVolumeReclaimPolicy volumeMode
-                    PersistentVolume.spec.claimRef apiVersion kind resourceVersion uid
+PersistentVolume.spec.claimRef apiVersion kind resourceVersion uid
 PersistentVolumeClaim.status accessModes capacity
 PersistentVolumeClaim.metadata finalizers managedFields
 PersistentVolumeClaim.spec accessModes resources
 Pod.metadata managedFields
-                    Pod.metadata.ownerReferences apiVersion blockOwnerDeletion uid
+Pod.metadata.ownerReferences apiVersion blockOwnerDeletion uid
 Pod.spec dnsPolicy enableServiceLinks securityContext serviceAccount
 Pod.spec serviceAccountName terminationGracePeriodSeconds
 Pod.spec.containers args command env envFrom image imagePullPolicy lifecycle
 Pod.spec.containers livenessProbe readinessProbe securityContext startupProbe
 Pod.spec.containers terminationMessagePath terminationMessagePolicy
 Pod.spec.containers.ports name protocol
-                    Pod.spec.containers.volumeMounts mountPath
+Pod.spec.containers.volumeMounts mountPath
 Pod.spec.initContainers args command env envFrom securityContext volumeMounts
 Pod.spec.volumes.projected sources
-                    Pod.spec.tolerations tolerationSeconds
+Pod.spec.tolerations tolerationSeconds
 Pod.status containerStatuses hostIPs initContainerStatuses podIPs
-                    Pod.status.conditions lastProbeTime observedGeneration
+Pod.status.conditions lastProbeTime observedGeneration
 """);
 
     private static final Set<String> NAMESPACED =

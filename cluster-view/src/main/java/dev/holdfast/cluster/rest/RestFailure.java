@@ -1,5 +1,6 @@
 package dev.holdfast.cluster.rest;
 
+import dev.holdfast.policy.document.Printable;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +13,6 @@ final class RestFailure extends IOException {
     }
 
     RestFailure(String message, @Nullable Throwable cause) {
-        super(message, cause);
+        super(Printable.escape(message), cause);
     }
 }

@@ -1,0 +1,82 @@
+package dev.holdfast.cluster.document;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
+import org.snakeyaml.engine.v2.exceptions.ReaderException;
+import tools.jackson.core.JacksonException;
+
+/**
+ * Turns what the parsers throw into what a person needs to know.
+ *
+ * @param file what messages call the text
+ * @param linesBefore how many lines further down the text stands in its file
+ * @param start of the text, if it was kept
+ */
+record ParserFailures(String file, int linesBefore, Optional<TextStart> start) {
+    /** Jackson names settings of its own, which no user can change. */
+    private static final Pattern SETTING =
+            Pattern.compile(": enable `[^`]*` to allow| \\(not recognized as one since [^)]*\\)");
+
+    /** For a whole file of which nothing was kept. */
+    static ParserFailures of(String file) {
+        return new ParserFailures(file, 0, Optional.empty());
+    }
+
+    /** The libraries wrap what the stream said, and that is the cause. */
+    UnreadableDocumentException explain(Exception failure) {
+        int line = 0;
+        String message = String.valueOf(failure.getMessage());
+        if (failure instanceof JacksonException e) {
+            line = e.getLocation() == null ? 0 : e.getLocation().getLineNr();
+            message = SETTING.matcher(e.getOriginalMessage()).replaceAll("");
+        }
+        for (@Nullable Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            switch (cause) {
+                case MarkedYamlEngineException marked -> {
+                    int at = marked.getProblemMark().map(mark -> mark.getLine() + 1).orElse(line);
+                    return syntax(at, marked.getProblem(), failure);
+                }
+                case ReaderException _ -> {
+                    return at(
+                            start.flatMap(TextStart::controlCharacter)
+                                    .orElse(new TextStart.Cause(0, message)),
+                            failure);
+                }
+                case EOFException _ -> {
+                    return at(line, "ends too early: the file is truncated", failure);
+                }
+                case IOException _ -> {
+                    return at(line, String.valueOf(cause.getMessage()), failure);
+                }
+                default -> {}
+            }
+        }
+        return syntax(line, message, failure);
+    }
+
+    /**
+     * A text that does not parse as Kubernetes objects.
+     *
+     * @param line in the text, from 1
+     * @param otherwise what is said unless the line shows a usual mistake
+     */
+    UnreadableDocumentException syntax(int line, String otherwise, @Nullable Exception failure) {
+        return at(
+                start.flatMap(text -> text.cause(line))
+                        .orElse(new TextStart.Cause(line, otherwise)),
+                failure);
+    }
+
+    private UnreadableDocumentException at(TextStart.Cause cause, @Nullable Exception failure) {
+        return at(cause.line(), cause.message(), failure);
+    }
+
+    private UnreadableDocumentException at(int line, String message, @Nullable Exception failure) {
+        return new UnreadableDocumentException(
+                file, line > 0 ? linesBefore + line : 0, message, failure);
+    }
+}
