@@ -2,11 +2,10 @@ package dev.holdfast.controller;
 
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.view.PodState;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.net.HttpURLConnection;
 import java.time.Clock;
 import java.time.Instant;
@@ -54,18 +53,12 @@ public final class WaitingPods {
                 return Outcome.NOT_WAITING;
             }
             Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
-            client.pods()
-                    .inNamespace(pod.namespace())
-                    .withName(pod.name())
-                    .patch(
-                            PatchContext.of(PatchType.JSON_MERGE),
-                            """
-                            {"metadata": {"resourceVersion": "%s", "annotations": {"%s": "%s"}}}
-                            """
-                                    .formatted(
-                                            read.getMetadata().getResourceVersion(),
-                                            WellKnown.COPIES_CHANGED_AT,
-                                            now));
+            new PodPatch(client, pod)
+                    .metadata(
+                            new ObjectMetaBuilder()
+                                    .withResourceVersion(read.getMetadata().getResourceVersion())
+                                    .addToAnnotations(WellKnown.COPIES_CHANGED_AT, now.toString())
+                                    .build());
             return Outcome.WRITTEN;
         } catch (KubernetesClientException e) {
             return failed("wake", pod, e);

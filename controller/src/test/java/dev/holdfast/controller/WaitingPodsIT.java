@@ -88,8 +88,9 @@ final class WaitingPodsIT {
                 .asString()
                 .isEqualToIgnoringWhitespace(
                         """
-                        {"metadata": {"resourceVersion": "7", "annotations":
-                         {"holdfast.dev/copies-changed-at": "2026-01-02T03:04:05.006Z"}}}
+                        {"apiVersion": "v1", "kind": "Pod", "metadata": {"annotations":
+                         {"holdfast.dev/copies-changed-at": "2026-01-02T03:04:05.006Z"},
+                         "resourceVersion": "7"}}
                         """);
 
         patchStatus = 409;

@@ -21,6 +21,14 @@ public record SchedulingConstraints(NodeAffinity affinity, List<Toleration> tole
                 .allMatch(taint -> tolerations.stream().anyMatch(each -> each.tolerates(taint)));
     }
 
+    /** Whether the pod tolerates each taint of a node that keeps pods away. */
+    public boolean toleratesTaintsOf(NodeState node) {
+        return tolerates(
+                node.taints().stream()
+                        .filter(taint -> !taint.effect().equals("PreferNoSchedule"))
+                        .toList());
+    }
+
     /** A toleration (core/v1): empty key or effect match every one; {@code Exists} any value. */
     public record Toleration(String key, String operator, String value, String effect) {
         boolean tolerates(NodeState.Taint taint) {

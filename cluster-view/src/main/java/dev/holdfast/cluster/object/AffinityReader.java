@@ -4,11 +4,11 @@ import dev.holdfast.view.NodeAffinity;
 import java.util.List;
 
 /** Reads a core/v1 NodeSelector: terms of which one must match a node. */
-public final class AffinityReader {
+final class AffinityReader {
     private AffinityReader() {}
 
     /** The affinity of a node selector; an absent one matches every node. */
-    public static NodeAffinity read(Field selector) {
+    static NodeAffinity read(Field selector) {
         return Shared.of(
                 new NodeAffinity(
                         selector.at("nodeSelectorTerms").items().stream()

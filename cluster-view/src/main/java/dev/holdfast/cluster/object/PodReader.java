@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Reads a core/v1 Pod. */
-final class PodReader {
+public final class PodReader {
     private static final int SHARED_ANNOTATIONS = 16;
 
     /** What the code of every reason against a node begins with. */
@@ -102,7 +102,8 @@ final class PodReader {
                         .anyMatch(key -> String.valueOf(key).startsWith(WellKnown.DOMAIN));
     }
 
-    private static SchedulingConstraints constraints(Field spec) {
+    /** Where a pod may run by its own spec. */
+    public static SchedulingConstraints constraints(Field spec) {
         NodeAffinity required =
                 AffinityReader.read(
                         spec.at("affinity")

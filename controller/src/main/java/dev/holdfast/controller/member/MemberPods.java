@@ -2,19 +2,18 @@ package dev.holdfast.controller.member;
 
 import dev.holdfast.cluster.live.ClusterClient;
 import dev.holdfast.controller.Evictions;
+import dev.holdfast.controller.PodPatch;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.view.PodState;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.net.HttpURLConnection;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -45,7 +44,7 @@ final class MemberPods implements Members.Writes {
             @Nullable Pod read = read(pod);
             if (read != null) {
                 String version = read.getMetadata().getResourceVersion();
-                write(pod, policy, "resourceVersion", version);
+                patch(pod, labelled(policy).withResourceVersion(version).build());
             }
         } catch (KubernetesClientException e) {
             failed("label", pod, e);
@@ -95,34 +94,22 @@ final class MemberPods implements Members.Writes {
     }
 
     private void patch(PodState pod, ObjectMeta metadata) {
-        patch(
-                pod,
-                client.getKubernetesSerialization()
-                        .asJson(new PodBuilder().withMetadata(metadata).build()));
-    }
-
-    private void patch(PodState pod, String merged) {
-        client.pods()
-                .inNamespace(pod.namespace())
-                .withName(pod.name())
-                .patch(PatchContext.of(PatchType.JSON_MERGE), merged);
+        new PodPatch(client, pod).metadata(metadata);
     }
 
     @Override
     public void forget(PodState pod) {
         try {
             // The API server refuses the change of another pod's uid.
-            write(pod, Optional.empty(), "uid", pod.uid());
+            patch(pod, labelled(Optional.empty()).withUid(pod.uid()).build());
         } catch (KubernetesClientException e) {
             failed("take the label from", pod, e);
         }
     }
 
-    private void write(PodState pod, Optional<String> policy, String condition, String value) {
-        Map<String, @Nullable String> label = new HashMap<>();
-        label.put(WellKnown.POLICY, policy.orElse(null));
-        Map<String, Object> metadata = Map.of(condition, value, "labels", label);
-        patch(pod, client.getKubernetesSerialization().asJson(Map.of("metadata", metadata)));
+    private static ObjectMetaBuilder labelled(Optional<String> policy) {
+        return new ObjectMetaBuilder()
+                .withLabels(Collections.singletonMap(WellKnown.POLICY, policy.orElse(null)));
     }
 
     @Override

@@ -1,11 +1,11 @@
 package dev.holdfast.controller.nominate;
 
+import dev.holdfast.placement.FreeRoom;
 import dev.holdfast.placement.Plan;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -49,14 +49,14 @@ final class NodeResources {
     }
 
     private Map<String, SeenPod> subset(Collection<String> uids) {
-        Map<String, SeenPod> some = new HashMap<>();
+        Map<String, SeenPod> found = new HashMap<>();
         for (String uid : uids) {
             @Nullable SeenPod pod = pods.get(uid);
             if (pod != null) {
-                some.put(uid, pod);
+                found.put(uid, pod);
             }
         }
-        return some;
+        return found;
     }
 
     private synchronized long usedOf(String node, String resource) {
@@ -137,30 +137,19 @@ final class NodeResources {
                     || !asks.mayEnter(node)) {
                 return false;
             }
-            for (Map.Entry<String, Long> ask : asks.requests().entrySet()) {
-                if (left(node, ask.getKey()) < ask.getValue()) {
-                    return false;
-                }
-            }
-            return true;
+            return free(node).lacking(asks.requests()).isEmpty();
         }
 
-        private long left(NodeState node, String resource) {
-            long all = node.allocatable().getOrDefault(resource, 0L);
-            long ours = taken.getOrDefault(node.name(), Map.of()).getOrDefault(resource, 0L);
-            return all - usedOf(node.name(), resource) - ours;
+        private FreeRoom free(NodeState node) {
+            Map<String, Long> ours = taken.getOrDefault(node.name(), Map.of());
+            return new FreeRoom(
+                    node,
+                    resource -> usedOf(node.name(), resource) + ours.getOrDefault(resource, 0L));
         }
 
         @Override
         public double left(NodeState node) {
-            double least = 1;
-            for (String resource : List.of("cpu", "memory", "pods")) {
-                long all = node.allocatable().getOrDefault(resource, 0L);
-                if (all > 0) {
-                    least = Math.min(least, (double) left(node, resource) / all);
-                }
-            }
-            return least;
+            return free(node).share();
         }
 
         @Override

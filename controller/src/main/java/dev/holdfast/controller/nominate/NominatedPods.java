@@ -1,14 +1,19 @@
 package dev.holdfast.controller.nominate;
 
+import dev.holdfast.controller.PodPatch;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.view.PodState;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.PodStatusBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.net.HttpURLConnection;
+import java.util.Collections;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Writes {@code status.nominatedNodeName}, together with a mark that tells our nominations from
@@ -18,6 +23,9 @@ import org.slf4j.LoggerFactory;
 final class NominatedPods {
     /** Value of {@link WellKnown#NOMINATED} of a pod that is not to be nominated again. */
     static final String SPENT = "-";
+
+    /** To the API server an empty name is no name. The model would leave a null out. */
+    private static final String NO_NODE = "";
 
     private static final Logger LOG = LoggerFactory.getLogger(NominatedPods.class);
 
@@ -29,46 +37,41 @@ final class NominatedPods {
 
     /** Expects the pod on a node; whether that was written. */
     boolean nominate(PodState pod, String version, String node) {
-        return patch(pod, version, quoted(node), quoted(node));
+        return patch(pod, version, node, node);
     }
 
     /** Takes a nomination back. */
     boolean takeBack(PodState pod, String version) {
-        return patch(pod, version, "null", "null");
+        return patch(pod, version, null, NO_NODE);
     }
 
     /** Takes a nomination back for good. */
     boolean spend(PodState pod, String version) {
-        return patch(pod, version, quoted(SPENT), "null");
+        return patch(pod, version, SPENT, NO_NODE);
     }
 
-    private boolean patch(PodState pod, String version, String mark, String node) {
+    /**
+     * @param mark null removes it
+     */
+    private boolean patch(PodState pod, String version, @Nullable String mark, String node) {
+        ObjectMeta metadata =
+                new ObjectMetaBuilder()
+                        .withUid(pod.uid())
+                        .withResourceVersion(version)
+                        .withAnnotations(Collections.singletonMap(WellKnown.NOMINATED, mark))
+                        .build();
         try {
-            client.pods()
-                    .inNamespace(pod.namespace())
-                    .withName(pod.name())
-                    .subresource("status")
-                    .patch(
-                            PatchContext.of(PatchType.JSON_MERGE),
-                            """
-                            {"metadata": {"uid": "%s", "resourceVersion": "%s", "annotations": {"%s": %s}},
-                             "status": {"nominatedNodeName": %s}}
-                            """
-                                    .formatted(
-                                            pod.uid(), version, WellKnown.NOMINATED, mark, node));
+            new PodPatch(client, pod)
+                    .status(metadata, new PodStatusBuilder().withNominatedNodeName(node).build());
             return true;
         } catch (KubernetesClientException e) {
             boolean late =
                     e.getCode() == HttpURLConnection.HTTP_CONFLICT
                             || e.getCode() == HttpURLConnection.HTTP_NOT_FOUND;
-            LOG.atLevel(late ? org.slf4j.event.Level.DEBUG : org.slf4j.event.Level.WARN)
+            LOG.atLevel(late ? Level.DEBUG : Level.WARN)
                     .addKeyValue("pod", pod.key())
                     .log("could not write a nomination: {}", e.getMessage());
             return false;
         }
-    }
-
-    private static String quoted(String text) {
-        return "\"" + text + "\"";
     }
 }

@@ -1,12 +1,11 @@
 package dev.holdfast.controller.nominate;
 
-import dev.holdfast.cluster.object.AffinityReader;
 import dev.holdfast.cluster.object.Field;
+import dev.holdfast.cluster.object.PodReader;
 import dev.holdfast.cluster.object.Requests;
 import dev.holdfast.policy.WellKnown;
-import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.NodeState;
-import java.util.List;
+import dev.holdfast.view.SchedulingConstraints;
 import java.util.Map;
 import java.util.Optional;
 
@@ -19,7 +18,6 @@ import java.util.Optional;
  * @param mark the annotation {@link WellKnown#NOMINATED}
  * @param gated it has scheduling gates
  * @param requests in thousandths
- * @param affinity required node affinity
  */
 record SeenPod(
         String uid,
@@ -29,18 +27,7 @@ record SeenPod(
         Optional<String> mark,
         boolean gated,
         Map<String, Long> requests,
-        Map<String, String> selector,
-        NodeAffinity affinity,
-        List<Tolerated> tolerations) {
-
-    /** A toleration (core/v1); empty texts stand for anything. */
-    record Tolerated(String key, String operator, String value, String effect) {
-        boolean covers(NodeState.Taint taint) {
-            return (effect.isEmpty() || effect.equals(taint.effect()))
-                    && (key.isEmpty() || key.equals(taint.key()))
-                    && (operator.equals("Exists") || value.equals(taint.value()));
-        }
-    }
+        SchedulingConstraints constraints) {
 
     static SeenPod of(Field pod) {
         Field spec = pod.at("spec");
@@ -58,9 +45,7 @@ record SeenPod(
                     Optional.empty(),
                     false,
                     requests,
-                    Map.of(),
-                    NodeAffinity.ANYWHERE,
-                    List.of());
+                    SchedulingConstraints.NONE);
         }
         return new SeenPod(
                 uid,
@@ -70,12 +55,7 @@ record SeenPod(
                 meta.at("annotations").at(WellKnown.NOMINATED).nonEmptyText(),
                 !spec.at("schedulingGates").items().isEmpty(),
                 requests,
-                spec.at("nodeSelector").texts(),
-                AffinityReader.read(
-                        spec.at("affinity")
-                                .at("nodeAffinity")
-                                .at("requiredDuringSchedulingIgnoredDuringExecution")),
-                spec.at("tolerations").items().stream().map(SeenPod::tolerated).toList());
+                PodReader.constraints(spec));
     }
 
     /** Where it counts against a node's room: bound to it, or expected there. */
@@ -85,20 +65,6 @@ record SeenPod(
 
     /** Whether taints, labels and affinity let it on the node. */
     boolean mayEnter(NodeState to) {
-        for (NodeState.Taint taint : to.taints()) {
-            boolean hard = !taint.effect().equals("PreferNoSchedule");
-            if (hard && tolerations.stream().noneMatch(each -> each.covers(taint))) {
-                return false;
-            }
-        }
-        return to.labels().entrySet().containsAll(selector.entrySet()) && affinity.matches(to);
-    }
-
-    private static Tolerated tolerated(Field toleration) {
-        return new Tolerated(
-                toleration.at("key").text(),
-                toleration.at("operator").text(),
-                toleration.at("value").text(),
-                toleration.at("effect").text());
+        return constraints.toleratesTaintsOf(to) && constraints.affinity().matches(to);
     }
 }

@@ -11,13 +11,15 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The policies' status in the cluster. */
 final class PolicyObjects implements PolicyStatuses.Store {
     private final KubernetesClient client;
+
+    /** One step of a JSON patch (RFC 6902), for which fabric8 has no model. */
+    record Operation(String op, String path, Object value) {}
 
     /** The client stays the caller's. */
     PolicyObjects(KubernetesClient client) {
@@ -35,11 +37,10 @@ final class PolicyObjects implements PolicyStatuses.Store {
     @Override
     public void write(
             String namespace, String name, PolicyStatus status, Optional<String> checkedAt) {
-        List<Map<String, Object>> patch = new ArrayList<>();
+        List<Operation> patch = new ArrayList<>();
         // Another leader may have written meanwhile.
-        checkedAt.ifPresent(time ->
-                patch.add(Map.of("op", "test", "path", "/status/checkedAt", "value", time)));
-        patch.add(Map.of("op", "add", "path", "/status", "value", PolicyEncoder.encode(status)));
+        checkedAt.ifPresent(time -> patch.add(new Operation("test", "/status/checkedAt", time)));
+        patch.add(new Operation("add", "/status", PolicyEncoder.encode(status)));
         named(namespace, name)
                 .subresource("status")
                 .patch(

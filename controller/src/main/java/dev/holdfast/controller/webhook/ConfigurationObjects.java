@@ -17,7 +17,6 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -118,17 +117,17 @@ final class ConfigurationObjects {
         return client.resource(object).fieldManager(MANAGER).serverSideApply();
     }
 
+    /** A merge patch of a configuration. fabric8's models would leave an empty list out. */
+    record Patch(ObjectMeta metadata, List<?> webhooks) {}
+
     /**
      * The whole list at once: a server-side apply would leave in place what somebody else added to
-     * one of our entries. The patch is a map because the model would leave out an empty list.
+     * one of our entries.
      */
     private <C extends HasMetadata> C patch(C read, List<?> webhooks) {
-        Map<String, Object> patch =
-                Map.of(
-                        "metadata",
-                        Map.of("resourceVersion", read.getMetadata().getResourceVersion()),
-                        "webhooks",
-                        webhooks);
+        String version = read.getMetadata().getResourceVersion();
+        Patch patch =
+                new Patch(new ObjectMetaBuilder().withResourceVersion(version).build(), webhooks);
         return client.resource(read)
                 .patch(
                         new PatchContext.Builder()

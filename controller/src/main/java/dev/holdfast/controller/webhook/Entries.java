@@ -2,12 +2,14 @@ package dev.holdfast.controller.webhook;
 
 import dev.holdfast.controller.webhook.HookSettings.Address;
 import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.admissionregistration.v1.MutatingWebhook;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.MutatingWebhookBuilder;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.RuleWithOperations;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.RuleWithOperationsBuilder;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhookBuilder;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.WebhookClientConfig;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.WebhookClientConfigBuilder;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 
@@ -23,24 +25,17 @@ record Entries(HookSettings settings, HookAccess access) {
 
     private static final String SUFFIX = ".holdfast.dev";
     private static final int TIMEOUT_SECONDS = 5;
+    private static final KubernetesSerialization MODELS = new KubernetesSerialization();
 
     /** The {@code failurePolicy} of entries that enforce something. */
     String enforcing() {
         return settings.failClosed() ? "Fail" : IGNORE;
     }
 
+    /** A mutating entry has the fields of a validating one and one more, but no common type. */
     MutatingWebhookBuilder mutating(String name, String hook, RuleWithOperations rule) {
-        return new MutatingWebhookBuilder()
-                .withName(name + SUFFIX)
-                .withClientConfig(client(hook))
-                .withRules(rule)
-                .withFailurePolicy(IGNORE)
-                .withMatchPolicy("Equivalent")
-                .withNamespaceSelector(new LabelSelector())
-                .withObjectSelector(new LabelSelector())
-                .withSideEffects("None")
-                .withTimeoutSeconds(TIMEOUT_SECONDS)
-                .withAdmissionReviewVersions("v1")
+        return MODELS.convertValue(validating(name, hook, rule).build(), MutatingWebhook.class)
+                .edit()
                 .withReinvocationPolicy("Never");
     }
 
