@@ -43,14 +43,20 @@ final class Exclusions {
         boolean groupKnown =
                 roles.stream().noneMatch(each -> each.role().members().groupsOf(pod).isEmpty());
         this.ofClass = new byte[nodes.classes().count()];
-        for (int some = 0; some < ofClass.length; some++) {
-            ofClass[some] =
-                    !nodes.isLabelled(some)
-                            ? number(ReasonCode.DOMAIN_LABEL_MISSING)
-                            : !nodes.tolerates(pod, some)
-                                    ? number(ReasonCode.NOT_FOR_POD)
-                                    : groupKnown ? PLACE : number(ReasonCode.GROUP_UNKNOWN);
+        for (int nodeClass = 0; nodeClass < ofClass.length; nodeClass++) {
+            ofClass[nodeClass] = exclusionOf(nodeClass, nodes, pod, groupKnown);
         }
+    }
+
+    private static byte exclusionOf(
+            int nodeClass, PodNodes nodes, PodState pod, boolean groupKnown) {
+        if (!nodes.isLabelled(nodeClass)) {
+            return number(ReasonCode.DOMAIN_LABEL_MISSING);
+        }
+        if (!nodes.tolerates(pod, nodeClass)) {
+            return number(ReasonCode.NOT_FOR_POD);
+        }
+        return groupKnown ? PLACE : number(ReasonCode.GROUP_UNKNOWN);
     }
 
     /** The nodes that affinities leave; null for all. */
@@ -77,17 +83,17 @@ final class Exclusions {
     }
 
     /** What excludes a whole class of nodes: {@link #PLACE}, or the number of the reason. */
-    byte ofClass(int some) {
-        return ofClass[some];
+    byte ofClass(int nodeClass) {
+        return ofClass[nodeClass];
     }
 
     /**
      * What excludes a node by itself: {@link #PLACE}, or the number of the reason.
      *
-     * @param some its class
+     * @param nodeClass its class
      */
-    byte of(int node, int some) {
-        if (some < 0) {
+    byte of(int node, int nodeClass) {
+        if (nodeClass < 0) {
             return number(ReasonCode.NODE_UNKNOWN);
         }
         if (lost.get(node)) {
@@ -99,7 +105,7 @@ final class Exclusions {
         if (chosen != null && !chosen.get(node)) {
             return number(ReasonCode.NOT_FOR_POD);
         }
-        return ofClass[some];
+        return ofClass[nodeClass];
     }
 
     /** What excludes a node and all that are alike; members that wait may keep their room. */

@@ -47,8 +47,8 @@ final class ExpectedNodes {
         this.pod = pod;
         zoneKeys.add(domains.getFirst().key());
         NodeClasses classes = view.classes(policy.policy());
-        for (int some = 0; some < classes.count(); some++) {
-            int[] ids = classes.nodes(some);
+        for (int nodeClass = 0; nodeClass < classes.count(); nodeClass++) {
+            int[] ids = classes.nodes(nodeClass);
             @Nullable NodeState node = ids.length == 0 ? null : view.node(ids[0]);
             if (node != null) {
                 learn(node.labels());
@@ -91,10 +91,10 @@ final class ExpectedNodes {
         ExpectedNodes expected = new ExpectedNodes(view, policy, pod);
         List<NodeState> nodes = new ArrayList<>();
         for (String zone : listed) {
-            List<NodeState> some = usable.contains(zone) ? List.of() : expected.in(zone);
+            List<NodeState> inZone = usable.contains(zone) ? List.of() : expected.in(zone);
             // An empty zone counts for the other members, even if this pod cannot go there.
-            if (!some.isEmpty() && (!withNodes.contains(zone) || suits(view, pod, some))) {
-                nodes.addAll(some);
+            if (!inZone.isEmpty() && (!withNodes.contains(zone) || suits(view, pod, inZone))) {
+                nodes.addAll(inZone);
             }
         }
         return nodes;

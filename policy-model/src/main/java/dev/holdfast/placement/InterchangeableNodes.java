@@ -71,8 +71,8 @@ final class InterchangeableNodes {
     }
 
     /** The kind of a node of a class. */
-    int of(int node, int some) {
-        return occupied.get(node) ? kinds[Arrays.binarySearch(nodes, node)] : some;
+    int of(int node, int nodeClass) {
+        return occupied.get(node) ? kinds[Arrays.binarySearch(nodes, node)] : nodeClass;
     }
 
     /** The nodes with anything on them, ascending. */

@@ -41,13 +41,13 @@ final class PodNodes {
     }
 
     /** Whether every domain of a class is known. */
-    boolean isLabelled(int some) {
-        return classes.cell(some) != Topology.UNKNOWN;
+    boolean isLabelled(int nodeClass) {
+        return classes.cell(nodeClass) != Topology.UNKNOWN;
     }
 
     /** Whether the pod tolerates what lasts of a class' taints. */
-    boolean tolerates(PodState pod, int some) {
-        return pod.constraints().tolerates(classes.condition(some).taints());
+    boolean tolerates(PodState pod, int nodeClass) {
+        return pod.constraints().tolerates(classes.condition(nodeClass).taints());
     }
 
     /** The nodes that all of these affinities match; null when there is no affinity. */
@@ -57,14 +57,14 @@ final class PodNodes {
             if (affinity.isEmpty()) {
                 continue;
             }
-            BitSet some = new BitSet();
+            BitSet matched = new BitSet();
             for (int node : view.matching(affinity)) {
-                some.set(node);
+                matched.set(node);
             }
             if (all == null) {
-                all = some;
+                all = matched;
             } else {
-                all.and(some);
+                all.and(matched);
             }
         }
         return all;
@@ -97,18 +97,24 @@ final class PodNodes {
                 List.of(affinities, pod.constraints().tolerations()),
                 _ ->
                         affinities.stream().allMatch(NodeAffinity::isEmpty)
-                                ? cells(some -> tolerates(pod, some))
+                                ? cells(nodeClass -> tolerates(pod, nodeClass))
                                 : cellsOfClasses(Arrays.stream(nodesOf(pod)).map(classes::of)));
     }
 
     /** The cells of classes that pass a test and have a node that is not lost, each once. */
     private int[] cells(IntPredicate test) {
-        IntPredicate alive = some -> !Arrays.stream(classes.nodes(some)).allMatch(lost::get);
+        IntPredicate alive =
+                nodeClass -> !Arrays.stream(classes.nodes(nodeClass)).allMatch(lost::get);
         return cellsOfClasses(IntStream.range(0, classes.count()).filter(test.and(alive)));
     }
 
-    private int[] cellsOfClasses(IntStream some) {
-        return some.filter(this::isLabelled).map(classes::cell).sorted().distinct().toArray();
+    private int[] cellsOfClasses(IntStream nodeClasses) {
+        return nodeClasses
+                .filter(this::isLabelled)
+                .map(classes::cell)
+                .sorted()
+                .distinct()
+                .toArray();
     }
 
     /** The cells with a node that is not lost, each once. */
@@ -124,11 +130,12 @@ final class PodNodes {
     static BitSet lost(ClusterView view, DataPlacementPolicy policy, long now) {
         BitSet lost = new BitSet();
         NodeClasses classes = view.classes(policy);
-        for (int some = 0; some < classes.count(); some++) {
-            if (classes.condition(some).ready() && !classes.condition(some).outOfService()) {
+        for (int nodeClass = 0; nodeClass < classes.count(); nodeClass++) {
+            if (classes.condition(nodeClass).ready()
+                    && !classes.condition(nodeClass).outOfService()) {
                 continue;
             }
-            for (int node : classes.nodes(some)) {
+            for (int node : classes.nodes(nodeClass)) {
                 @Nullable NodeState state = view.node(node);
                 if (state != null && state.isLost(now, policy.spec().maxWaitSeconds())) {
                     lost.set(node);

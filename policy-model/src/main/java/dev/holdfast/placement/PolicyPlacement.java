@@ -131,9 +131,10 @@ final class PolicyPlacement {
             return;
         }
         alike.occupied().forEach(node -> example(node, keepRoom));
-        for (int some = 0; some < classes.count(); some++) {
-            int[] nodes = exclusions.ofClass(some) == PLACE ? classes.nodes(some) : new int[0];
-            for (int i = 0; i < nodes.length && kinds[some].excluded == NOT_JUDGED; i++) {
+        for (int nodeClass = 0; nodeClass < classes.count(); nodeClass++) {
+            int[] nodes =
+                    exclusions.ofClass(nodeClass) == PLACE ? classes.nodes(nodeClass) : new int[0];
+            for (int i = 0; i < nodes.length && kinds[nodeClass].excluded == NOT_JUDGED; i++) {
                 example(nodes[i], keepRoom);
             }
         }
@@ -152,8 +153,10 @@ final class PolicyPlacement {
     }
 
     private Kind kind(int node) {
-        int some = classes.of(node);
-        return exclusions.of(node, some) == PLACE ? kinds[alike.of(node, some)] : EXCLUDED;
+        int nodeClass = classes.of(node);
+        return exclusions.of(node, nodeClass) == PLACE
+                ? kinds[alike.of(node, nodeClass)]
+                : EXCLUDED;
     }
 
     // --- the value of places
@@ -328,14 +331,14 @@ final class PolicyPlacement {
 
     /** In {@code ofClass}, each answer is kept plus 1, so that 0 means none yet. */
     private byte oncePerClass(IntUnaryOperator answer, int node, int[] ofClass) {
-        int some = classes.of(node);
-        if (some < 0 || exceptions.get(node)) {
+        int nodeClass = classes.of(node);
+        if (nodeClass < 0 || exceptions.get(node)) {
             return (byte) answer.applyAsInt(node);
         }
-        if (ofClass[some] == 0) {
-            ofClass[some] = answer.applyAsInt(node) + 1;
+        if (ofClass[nodeClass] == 0) {
+            ofClass[nodeClass] = answer.applyAsInt(node) + 1;
         }
-        return (byte) (ofClass[some] - 1);
+        return (byte) (ofClass[nodeClass] - 1);
     }
 
     /** How good a node is, 0 to 10; 0 for those that are excluded. */

@@ -106,12 +106,12 @@ public final class WantedNodes {
     private List<NodeState> starting(PolicyMembers policy, PolicyPlacement placement) {
         List<NodeState> starting = new ArrayList<>();
         NodeClasses classes = view.classes(policy.policy());
-        for (int some = 0; some < classes.count(); some++) {
-            NodeClasses.Condition condition = classes.condition(some);
+        for (int nodeClass = 0; nodeClass < classes.count(); nodeClass++) {
+            NodeClasses.Condition condition = classes.condition(nodeClass);
             if (condition.ready() || !condition.schedulable()) {
                 continue;
             }
-            for (int id : classes.nodes(some)) {
+            for (int id : classes.nodes(nodeClass)) {
                 @Nullable NodeState node = view.node(id);
                 if (node != null
                         && !node.isSilent()

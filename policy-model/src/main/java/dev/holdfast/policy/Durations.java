@@ -12,10 +12,23 @@ final class Durations {
         long seconds = 0;
         long number = 0;
         for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            seconds += number * (c == 'h' ? 3600 : c == 'm' ? 60 : c == 's' ? 1 : 0);
-            number = Character.isDigit(c) ? number * 10 + Character.digit(c, 10) : 0;
+            char next = text.charAt(i);
+            if (Character.isDigit(next)) {
+                number = number * 10 + Character.digit(next, 10);
+            } else {
+                seconds += number * secondsOf(next);
+                number = 0;
+            }
         }
         return seconds;
+    }
+
+    private static int secondsOf(char unit) {
+        return switch (unit) {
+            case 'h' -> 3600;
+            case 'm' -> 60;
+            case 's' -> 1;
+            default -> throw new IllegalArgumentException("no unit of time: " + unit);
+        };
     }
 }

@@ -60,7 +60,10 @@ public record PolicyStatus(
 
         /** The one of two that says less for the data: a failure, then what is unknown. */
         public static Result worse(Result one, Result other) {
-            return one == FAIL || other == HOLD ? one : other == FAIL || one == HOLD ? other : one;
+            if (one == FAIL || other == FAIL) {
+                return FAIL;
+            }
+            return one == UNKNOWN || other == UNKNOWN ? UNKNOWN : HOLD;
         }
     }
 

@@ -14,8 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Volumes whose data is gone for good: all copies lay on nodes that were deleted. Their member
- * stays Pending, for its claim asks for a node that is gone, until somebody deletes claim and pod
- * (kubernetes issues 113139 and 89910).
+ * stays Pending, for its claim asks for a node that is gone, until somebody deletes claim and pod.
  */
 final class LostData {
     /** How label keys end whose values are single nodes. */

@@ -147,9 +147,11 @@ final class RoleTally {
     }
 
     private OptionalInt nodes(Operation operation) {
-        @Nullable Integer nodes =
-                unknownNodes.contains(operation) ? null : nodesToLose.get(operation);
-        return nodes == null ? OptionalInt.empty() : OptionalInt.of(nodes);
+        @Nullable Integer nodes = nodesToLose.get(operation);
+        if (nodes == null || unknownNodes.contains(operation)) {
+            return OptionalInt.empty();
+        }
+        return OptionalInt.of(nodes);
     }
 
     /** One goal over the groups so far. */

@@ -7,7 +7,7 @@ import dev.holdfast.oracle.Engine.Result;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.regex.Pattern;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
@@ -62,7 +62,7 @@ class EngineComparisonTest {
                 String name = World.name(node);
                 boolean allowed = Engine.UNDER_TEST.mayDrainStorageOn(world, name);
                 // The reference looks at reads and writes only, whatever the policy keeps.
-                if (allowed || !world.policy().toString().contains("keep: \"Survive\"")) {
+                if (allowed || !hasRole(world, role -> role.evictionsKeepGoals)) {
                     evictions(
                             allowed,
                             reference.storageEvictions(name),
@@ -85,7 +85,7 @@ class EngineComparisonTest {
     private static boolean isBounded(Tree role, Tree goal) {
         return new Role(role).any()
                 && goal.at("after").text("").equals("Failover")
-                && role.at("spread").toString().contains("Required");
+                && !new Role(role).spread.isEmpty();
     }
 
     private static boolean isBounded(World world, GoalAnswer answer) {
@@ -102,6 +102,10 @@ class EngineComparisonTest {
                 .anyMatch(role ->
                         role.at("survive").items().stream()
                                 .anyMatch(goal -> isBounded(role, goal)));
+    }
+
+    private static boolean hasRole(World world, Predicate<Role> which) {
+        return world.policy().at("spec", "roles").items().stream().map(Role::new).anyMatch(which);
     }
 
     private static void lower(GoalAnswer answer, ReferenceModel.GoalAnswers expected, World world) {
@@ -142,8 +146,7 @@ class EngineComparisonTest {
      * The engine names one replica group and what that loses, the reference what all of them do.
      */
     private static boolean isLost(GoalAnswer answer, Survival.Breaking failure, World world) {
-        boolean groups =
-                Pattern.compile("by: \"(Labels|Pattern)").matcher(world.policy().toString()).find();
+        boolean groups = hasRole(world, role -> Set.of("Labels", "Pattern").contains(role.by));
         return !answer.lost().isEmpty()
                 && failure.lost().containsAll(answer.lost())
                 && (groups || failure.lost().size() == answer.lost().size());
@@ -174,9 +177,8 @@ class EngineComparisonTest {
     }
 
     /**
-     * The reference's values are exact where everything is known. Elsewhere the page only asks that
-     * a pod is refused no last place; with Required data locality an unknown copy refuses even
-     * that.
+     * The reference's values are exact where everything is known. Elsewhere the engine must only
+     * allow a place if there is one; with Required data locality an unknown copy refuses even that.
      */
     private static void placements(
             ReferenceModel reference, World world, String pod, boolean waited) {
@@ -186,7 +188,7 @@ class EngineComparisonTest {
             assertThat(allowed)
                     .as("%s, waited %s: %s%n%s", pod, waited, places.values(waited), world)
                     .isEqualTo(places.allowed(waited));
-        } else if (!world.policy().toString().contains("mode: \"Required\"")) {
+        } else if (!hasRole(world, role -> role.localityRequired)) {
             Set<String> possible = places.values(waited).keySet();
             assertThat(possible).as("%s%n%s", pod, world).containsAll(allowed);
             assertThat(allowed.isEmpty()).as("%s%n%s", pod, world).isEqualTo(possible.isEmpty());

@@ -25,7 +25,7 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** A cluster put together by hand, everything Ready. */
+/** A cluster that a test puts together, everything Ready. */
 public final class SmallCluster {
     private static final String ZONE = "topology.kubernetes.io/zone";
 

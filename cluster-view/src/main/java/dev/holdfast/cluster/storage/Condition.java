@@ -64,13 +64,20 @@ public record Condition(
         if (value == null) {
             return hasNone.isPresent();
         }
-        if (has.isPresent() || hasNone.isPresent()) {
-            List<String> words = has.orElseGet(hasNone::orElseThrow);
-            return value instanceof List<?> list
-                    && list.stream().map(String::valueOf).anyMatch(words::contains)
-                            == has.isPresent();
+        if (in.isPresent()) {
+            return in.get().contains(path.text(tree));
         }
-        return in.orElseGet(notIn::orElseThrow).contains(path.text(tree)) == in.isPresent();
+        if (notIn.isPresent()) {
+            return !notIn.get().contains(path.text(tree));
+        }
+        if (!(value instanceof List<?> items)) {
+            return false;
+        }
+        return has.isPresent() ? hasAny(items, has.get()) : !hasAny(items, hasNone.orElseThrow());
+    }
+
+    private static boolean hasAny(List<?> items, List<String> words) {
+        return items.stream().map(String::valueOf).anyMatch(words::contains);
     }
 
     private static boolean empty(@Nullable Object value) {

@@ -86,14 +86,15 @@ public final class PolicyDecoder {
     }
 
     private static boolean version(@Nullable Object given, TreeReader reader) {
-        if (!API_VERSION.equals(given)) {
-            String wrong =
-                    given instanceof String
-                            ? "\"" + given + "\" is not served; use "
-                            : "is needed: ";
-            reader.problem(JsonPath.ROOT.field("apiVersion"), wrong + API_VERSION);
+        if (API_VERSION.equals(given)) {
+            return true;
         }
-        return API_VERSION.equals(given);
+        reader.problem(
+                JsonPath.ROOT.field("apiVersion"),
+                given instanceof String other
+                        ? Printable.quote(other) + " is not served; use " + API_VERSION
+                        : "is needed: " + API_VERSION);
+        return false;
     }
 
     private static void kind(Map<?, ?> document, TreeReader reader) {
