@@ -26,6 +26,7 @@
     <module>scheduler-extender</module>
     <module>admission-webhook</module>
     <module>serving</module>
+    <module>web</module>
     <module>app</module>
     <module>test-harness</module>
     <module>benchmarks</module>
@@ -107,6 +108,11 @@
       <dependency>
         <groupId>dev.holdfast</groupId>
         <artifactId>holdfast-serving</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.holdfast</groupId>
+        <artifactId>holdfast-web</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

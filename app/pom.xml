@@ -53,6 +53,10 @@
       <artifactId>holdfast-serving</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.holdfast</groupId>
+      <artifactId>holdfast-web</artifactId>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
@@ -75,11 +79,6 @@
     <dependency>
       <groupId>dev.holdfast</groupId>
       <artifactId>holdfast-test-harness</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.deque.html.axe-core</groupId>
-      <artifactId>selenium</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -69,6 +69,8 @@ final class ModuleDirectionsTest {
     private static final Module DRY_RUN =
             new Module("dry-run", List.of("dev.holdfast.dryrun.."), POLICY_MODEL);
     private static final Module SERVING = new Module("serving", List.of("dev.holdfast.serving.."));
+    private static final Module WEB =
+            new Module("web", List.of("dev.holdfast.web.."), DRY_RUN, SERVING, POLICY_MODEL);
     private static final Module APP =
             new Module(
                     "app",
@@ -81,7 +83,8 @@ final class ModuleDirectionsTest {
                     ADMISSION_WEBHOOK,
                     CERTS,
                     DRY_RUN,
-                    SERVING);
+                    SERVING,
+                    WEB);
     private static final Module TEST_HARNESS =
             new Module("test-harness", List.of("dev.holdfast.harness.."));
     private static final Module PACKAGING =
@@ -107,6 +110,7 @@ final class ModuleDirectionsTest {
                     ADMISSION_WEBHOOK,
                     DRY_RUN,
                     SERVING,
+                    WEB,
                     APP,
                     TEST_HARNESS,
                     PACKAGING,

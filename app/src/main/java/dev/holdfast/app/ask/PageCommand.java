@@ -3,13 +3,14 @@ package dev.holdfast.app.ask;
 import dev.holdfast.app.config.DryRunConfig;
 import dev.holdfast.app.exit.CommandFailed;
 import dev.holdfast.app.exit.ExitCode;
-import dev.holdfast.app.page.Answers;
-import dev.holdfast.app.page.LocalAccess;
-import dev.holdfast.app.page.Pages;
-import dev.holdfast.app.page.Snapshot;
 import dev.holdfast.dryrun.Questions;
 import dev.holdfast.serving.ListenAt;
 import dev.holdfast.serving.Shell;
+import dev.holdfast.web.access.LocalAccess;
+import dev.holdfast.web.api.AnswerEndpoints;
+import dev.holdfast.web.page.OverviewCache;
+import dev.holdfast.web.page.Pages;
+import dev.holdfast.web.snapshot.Snapshot;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Path;
@@ -64,10 +65,10 @@ public final class PageCommand implements Callable<Integer> {
                     shell.openCalls(
                             new ListenAt("127.0.0.1", port, Optional.empty()),
                             DryRunConfig.DEFAULT_LIMITS,
-                            Pages.SERVICE,
+                            AnswerEndpoints.SERVICE,
                             Pages.of(
                                     new LocalAccess(),
-                                    new Answers(clusters, Watch.PAUSE, System::nanoTime)));
+                                    new OverviewCache(clusters, Watch.PAUSE, System::nanoTime)));
             out.println("Open http://127.0.0.1:" + open + " in your browser. Ctrl-C ends it.");
             out.flush();
             new CountDownLatch(1).await();

@@ -10,6 +10,7 @@ import dev.holdfast.cluster.live.ClusterClient;
 import dev.holdfast.dryrun.Format;
 import dev.holdfast.policy.document.RecordDocument;
 import dev.holdfast.serving.ListenAt;
+import dev.holdfast.web.api.AnswerEndpoints;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;

@@ -1,17 +1,9 @@
 package dev.holdfast.app.service;
 
-import dev.holdfast.app.ask.AnswerEndpoints;
-import dev.holdfast.app.ask.Reviews;
+import dev.holdfast.app.ask.ReviewObjects;
 import dev.holdfast.app.config.AdmissionConfig;
 import dev.holdfast.app.config.Configuration;
 import dev.holdfast.app.config.DryRunConfig;
-import dev.holdfast.app.page.Access;
-import dev.holdfast.app.page.Answers;
-import dev.holdfast.app.page.LocalAccess;
-import dev.holdfast.app.page.Pages;
-import dev.holdfast.app.page.ReviewEndpoint;
-import dev.holdfast.app.page.Snapshot;
-import dev.holdfast.app.page.TokenAccess;
 import dev.holdfast.cluster.live.ClusterClient;
 import dev.holdfast.cluster.storage.Profiles;
 import dev.holdfast.controller.certificate.OwnCertificates;
@@ -19,6 +11,15 @@ import dev.holdfast.dryrun.preset.Presets;
 import dev.holdfast.serving.Endpoint;
 import dev.holdfast.serving.ListenAt;
 import dev.holdfast.serving.Shell;
+import dev.holdfast.web.access.Access;
+import dev.holdfast.web.access.LocalAccess;
+import dev.holdfast.web.access.TokenAccess;
+import dev.holdfast.web.api.AnswerEndpoints;
+import dev.holdfast.web.api.PlacementReviews;
+import dev.holdfast.web.api.ReviewEndpoint;
+import dev.holdfast.web.page.OverviewCache;
+import dev.holdfast.web.page.Pages;
+import dev.holdfast.web.snapshot.Snapshot;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -87,22 +88,25 @@ final class Listeners {
                 source.client()
                         .<Access>map(client ->
                                 new TokenAccess(
-                                        ClusterClient.impatient(client),
+                                        new ClusterAccounts(ClusterClient.impatient(client)),
                                         listen.tls().isPresent(),
                                         cookieKey()))
                         .orElseGet(LocalAccess::new);
         List<Endpoint> endpoints =
-                new ArrayList<>(Pages.of(access, new Answers(clusters, FRESH, System::nanoTime)));
+                new ArrayList<>(
+                        Pages.of(access, new OverviewCache(clusters, FRESH, System::nanoTime)));
         endpoints.add(
                 ReviewEndpoint.of(
                         access,
                         clusters,
-                        new Reviews(
-                                Profiles.with(configuration.source().profiles()),
-                                Presets.builtIn())));
+                        new PlacementReviews(
+                                new ReviewObjects(
+                                        Profiles.with(configuration.source().profiles()),
+                                        Presets.builtIn()))));
         endpoints.addAll(AnswerEndpoints.of(access, clusters));
         try {
-            return shell.openCalls(listen, dryRun.listenerLimits(), Pages.SERVICE, endpoints);
+            return shell.openCalls(
+                    listen, dryRun.listenerLimits(), AnswerEndpoints.SERVICE, endpoints);
         } catch (Shell.OpenFailed e) {
             if (!listen.equals(DryRunConfig.DEFAULT_ADDRESS)) {
                 throw e;
@@ -110,7 +114,8 @@ final class Listeners {
             // A script that starts several instances may set only the other ports.
             LOG.warn("{}; the page takes a free port", e.getMessage());
             ListenAt free = new ListenAt(listen.host(), 0, listen.tls());
-            return shell.openCalls(free, dryRun.listenerLimits(), Pages.SERVICE, endpoints);
+            return shell.openCalls(
+                    free, dryRun.listenerLimits(), AnswerEndpoints.SERVICE, endpoints);
         }
     }
 

@@ -1,12 +1,12 @@
 package dev.holdfast.app.service;
 
-import dev.holdfast.app.page.Snapshot;
 import dev.holdfast.dryrun.preset.Preset;
 import dev.holdfast.dryrun.preset.Presets;
 import dev.holdfast.dryrun.preset.Resources;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.ViewState;
+import dev.holdfast.web.snapshot.Snapshot;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.cluster.Dump;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.serving.Reply;
+import dev.holdfast.web.api.PlacementReviews;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -21,7 +22,8 @@ final class ReviewsTest {
     private static final Path EXAMPLES = Path.of("../manifests/examples");
     private static final JsonMapper JSON = new JsonMapper();
 
-    private final Reviews reviews = new Reviews(Dump.Options.defaults().profiles(), List.of());
+    private final PlacementReviews reviews =
+            new PlacementReviews(new ReviewObjects(Dump.Options.defaults().profiles(), List.of()));
 
     private static Map<String, Object> list(String file) throws IOException {
         List<Object> objects = new ArrayList<>();

@@ -1,18 +1,19 @@
 package dev.holdfast.app.fuzz;
 
-import dev.holdfast.app.ask.Reviews;
+import dev.holdfast.app.ask.ReviewObjects;
 import dev.holdfast.cluster.Dump;
 import dev.holdfast.dryrun.preset.Resources;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.serving.Reply;
+import dev.holdfast.web.api.PlacementReviews;
 import java.util.List;
 
 /** PlacementReviews, as the dry-run API gets them. */
 public final class PlanFuzz {
     private static final Situation RUNNING =
             new Situation(Cluster.VIEW, List.of(), Resources.NONE, Cluster.NOW, true, List.of());
-    private static final Reviews REVIEWS =
-            new Reviews(Dump.Options.defaults().profiles(), List.of());
+    private static final PlacementReviews REVIEWS =
+            new PlacementReviews(new ReviewObjects(Dump.Options.defaults().profiles(), List.of()));
 
     private PlanFuzz() {}
 

@@ -1,0 +1,105 @@
+package dev.holdfast.app.service;
+
+import dev.holdfast.app.ask.ReviewObjects;
+import dev.holdfast.cluster.Dump;
+import dev.holdfast.cluster.document.UnreadableDocumentException;
+import dev.holdfast.cluster.storage.Profiles;
+import dev.holdfast.dryrun.preset.Presets;
+import dev.holdfast.dryrun.preset.Resources;
+import dev.holdfast.dryrun.situation.Situation;
+import dev.holdfast.serving.Endpoint;
+import dev.holdfast.serving.Limits;
+import dev.holdfast.serving.ListenAt;
+import dev.holdfast.serving.Shell;
+import dev.holdfast.serving.TlsSource;
+import dev.holdfast.web.access.Access;
+import dev.holdfast.web.api.AnswerEndpoints;
+import dev.holdfast.web.api.PlacementReviews;
+import dev.holdfast.web.api.ReviewEndpoint;
+import dev.holdfast.web.page.OverviewCache;
+import dev.holdfast.web.page.Pages;
+import dev.holdfast.web.snapshot.Snapshot;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The page on a free port, on a cluster from files. */
+final class ServedPage implements AutoCloseable {
+    /** The example cluster. */
+    static final Path DEMO = Path.of("../manifests/examples/demo/cluster");
+
+    private final Shell shell = new Shell();
+    private final HttpClient client = HttpClient.newHttpClient();
+    private final String url;
+
+    ServedPage(Access access, Path cluster) throws Shell.OpenFailed, UnreadableDocumentException {
+        this(access, cluster, Optional.empty());
+    }
+
+    ServedPage(Access access, Path cluster, Optional<TlsSource> tls)
+            throws Shell.OpenFailed, UnreadableDocumentException {
+        Dump.Result read = Dump.read(List.of(cluster), Dump.Options.defaults());
+        Snapshot snapshot =
+                Snapshot.of(
+                        new Situation(
+                                read.view(),
+                                Presets.builtIn(),
+                                Resources.NONE,
+                                read.newest().orElseGet(Instant::now),
+                                true,
+                                List.of()),
+                        "");
+        List<Endpoint> endpoints =
+                new ArrayList<>(
+                        Pages.of(
+                                access,
+                                new OverviewCache(
+                                        () -> snapshot, Duration.ZERO, System::nanoTime)));
+        endpoints.add(
+                ReviewEndpoint.of(
+                        access,
+                        () -> snapshot,
+                        new PlacementReviews(
+                                new ReviewObjects(Profiles.builtIn(), Presets.builtIn()))));
+        endpoints.addAll(AnswerEndpoints.of(access, () -> snapshot));
+        int port =
+                shell.openCalls(
+                        new ListenAt("127.0.0.1", 0, tls),
+                        Limits.DEFAULT,
+                        AnswerEndpoints.SERVICE,
+                        endpoints);
+        this.url = (tls.isPresent() ? "https://localhost:" : "http://127.0.0.1:") + port;
+    }
+
+    /** Of a path. */
+    String url(String path) {
+        return url + path;
+    }
+
+    /** What it answers to a GET, or to a POST of a body that is not empty. */
+    HttpResponse<String> ask(String path, String body, String... headers)
+            throws IOException, InterruptedException {
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url(path)));
+        if (headers.length > 0) {
+            request.headers(headers);
+        }
+        if (!body.isEmpty()) {
+            request.POST(HttpRequest.BodyPublishers.ofString(body));
+        }
+        return client.send(request.build(), HttpResponse.BodyHandlers.ofString());
+    }
+
+    @Override
+    public void close() {
+        client.close();
+        shell.close();
+    }
+}

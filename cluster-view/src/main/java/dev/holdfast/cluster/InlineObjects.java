@@ -1,0 +1,82 @@
+package dev.holdfast.cluster;
+
+import dev.holdfast.cluster.document.Documents;
+import dev.holdfast.cluster.document.ObjectSink;
+import dev.holdfast.cluster.document.UnreadableDocumentException;
+import dev.holdfast.cluster.storage.StorageProfile;
+import dev.holdfast.policy.document.Problem;
+import dev.holdfast.view.Change;
+import java.io.ByteArrayInputStream;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Kubernetes objects in a field of a request. Each method adds what it cannot read to {@code
+ * problems}, with its path in the request.
+ *
+ * @param field for example {@code spec.state}
+ * @param value one object or a List
+ */
+public record InlineObjects(String field, Map<String, Object> value) {
+    /** The documents of a request's body in JSON or YAML, as plain trees. */
+    public static List<Map<String, Object>> documents(byte[] body, List<Problem> problems) {
+        List<Map<String, Object>> objects = new ArrayList<>();
+        try {
+            Documents.read(
+                    new ByteArrayInputStream(body),
+                    "the body",
+                    body.length,
+                    (object, _, _) -> objects.add(object));
+        } catch (UnreadableDocumentException e) {
+            problems.add(new Problem("", String.valueOf(e.getMessage())));
+        }
+        return objects;
+    }
+
+    /**
+     * The objects as a whole cluster.
+     *
+     * @param others as in {@link Dump.Options}
+     */
+    public Dump.Result asDump(
+            List<StorageProfile> profiles, Set<String> others, List<Problem> problems) {
+        Dump.Result read = Dump.of(this::feed, profiles, others);
+        read.errors().forEach(error -> problems.add(problem(error)));
+        return read;
+    }
+
+    /**
+     * The objects as applied to a cluster.
+     *
+     * @param namespace of objects that name none
+     */
+    public List<Change> asChanges(String namespace, List<Problem> problems) {
+        Applied applied = new Applied(namespace);
+        feed(applied);
+        applied.errors().forEach(error -> problems.add(problem(error)));
+        return applied.changes();
+    }
+
+    private static Problem problem(Finding error) {
+        String object = error.object().isEmpty() ? "" : error.object() + ": ";
+        String path = error.path().isEmpty() ? "" : error.path() + " ";
+        return new Problem(error.file(), object + path + error.message());
+    }
+
+    private void feed(ObjectSink sink) {
+        if (!(value.get("items") instanceof List<?> items)) {
+            sink.accept(value, field, 0);
+            return;
+        }
+        for (int i = 0; i < items.size(); i++) {
+            Map<String, Object> object = new LinkedHashMap<>();
+            if (items.get(i) instanceof Map<?, ?> item) {
+                item.forEach((key, its) -> object.put(String.valueOf(key), its));
+            }
+            sink.accept(object, field + ".items[" + i + "]", 0);
+        }
+    }
+}

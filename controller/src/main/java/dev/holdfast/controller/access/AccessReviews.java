@@ -1,0 +1,114 @@
+package dev.holdfast.controller.access;
+
+import io.fabric8.kubernetes.api.model.authentication.TokenReview;
+import io.fabric8.kubernetes.api.model.authentication.TokenReviewBuilder;
+import io.fabric8.kubernetes.api.model.authentication.UserInfo;
+import io.fabric8.kubernetes.api.model.authorization.v1.SubjectAccessReview;
+import io.fabric8.kubernetes.api.model.authorization.v1.SubjectAccessReviewBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * TokenReviews and SubjectAccessReviews. Their answers are cached for some seconds. Safe for
+ * concurrent use.
+ */
+public final class AccessReviews {
+    private static final Duration BELIEVED = Duration.ofSeconds(10);
+    private static final int MOST = 1_000;
+
+    private final KubernetesClient client;
+    private final LongSupplier clock;
+    private final Map<Object, Said<?>> said = new LinkedHashMap<>();
+
+    private record Said<T>(T answer, long until) {}
+
+    private record MayList(String user, String namespace) {}
+
+    /**
+     * @param clock nanoseconds from any origin, as {@link System#nanoTime}
+     */
+    public AccessReviews(KubernetesClient client, LongSupplier clock) {
+        this.client = client;
+        this.clock = clock;
+    }
+
+    /**
+     * Whose token it is; empty when it is nobody's.
+     *
+     * @throws io.fabric8.kubernetes.client.KubernetesClientException when the API server does not
+     *     say
+     */
+    public Optional<UserInfo> userOf(String token) {
+        return remembered(
+                token,
+                () -> {
+                    TokenReview review =
+                            client.resource(
+                                            new TokenReviewBuilder()
+                                                    .withNewSpec()
+                                                    .withToken(token)
+                                                    .endSpec()
+                                                    .build())
+                                    .create();
+                    return Boolean.TRUE.equals(review.getStatus().getAuthenticated())
+                            ? Optional.of(review.getStatus().getUser())
+                            : Optional.<UserInfo>empty();
+                });
+    }
+
+    /**
+     * Whether somebody may list pods.
+     *
+     * @param namespace empty for all of them
+     * @throws io.fabric8.kubernetes.client.KubernetesClientException when the API server does not
+     *     say
+     */
+    public boolean mayListPods(UserInfo user, String namespace) {
+        return remembered(
+                new MayList(user.toString(), namespace),
+                () -> {
+                    SubjectAccessReview review =
+                            client.resource(
+                                            new SubjectAccessReviewBuilder()
+                                                    .withNewSpec()
+                                                    .withUser(user.getUsername())
+                                                    .withUid(user.getUid())
+                                                    .withGroups(user.getGroups())
+                                                    .withExtra(user.getExtra())
+                                                    .withNewResourceAttributes()
+                                                    .withNamespace(namespace)
+                                                    .withVerb("list")
+                                                    .withResource("pods")
+                                                    .endResourceAttributes()
+                                                    .endSpec()
+                                                    .build())
+                                    .create();
+                    return Boolean.TRUE.equals(review.getStatus().getAllowed());
+                });
+    }
+
+    @SuppressWarnings("unchecked") // A question has answers of one type.
+    private <T> T remembered(Object question, Supplier<T> ask) {
+        synchronized (said) {
+            @Nullable Said<?> known = said.get(question);
+            if (known != null && clock.getAsLong() - known.until < 0) {
+                return (T) known.answer;
+            }
+        }
+        T answer = ask.get();
+        synchronized (said) {
+            said.remove(question);
+            said.put(question, new Said<>(answer, clock.getAsLong() + BELIEVED.toNanos()));
+            if (said.size() > MOST) {
+                said.remove(said.keySet().iterator().next());
+            }
+        }
+        return answer;
+    }
+}

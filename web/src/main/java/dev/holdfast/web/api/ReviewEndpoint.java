@@ -1,0 +1,98 @@
+package dev.holdfast.web.api;
+
+import dev.holdfast.dryrun.plan.PlacementReview;
+import dev.holdfast.dryrun.situation.Situation;
+import dev.holdfast.serving.Endpoint;
+import dev.holdfast.serving.Endpoint.Runs;
+import dev.holdfast.serving.Reply;
+import dev.holdfast.serving.Request;
+import dev.holdfast.web.access.Access;
+import dev.holdfast.web.snapshot.Snapshot;
+import io.vertx.core.Future;
+import java.util.Optional;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.dataformat.yaml.YAMLMapper;
+
+/** The dry-run API: takes a {@link PlacementReview} by POST, and stores nothing. */
+public final class ReviewEndpoint {
+    private static final JsonMapper JSON = new JsonMapper();
+    private static final YAMLMapper YAML = new YAMLMapper();
+
+    private final Access access;
+    private final Snapshot.Source source;
+    private final PlacementReviews reviews;
+
+    private ReviewEndpoint(Access access, Snapshot.Source source, PlacementReviews reviews) {
+        this.access = access;
+        this.source = source;
+        this.reviews = reviews;
+    }
+
+    /** The endpoint. */
+    public static Endpoint of(Access access, Snapshot.Source source, PlacementReviews reviews) {
+        ReviewEndpoint endpoint = new ReviewEndpoint(access, source, reviews);
+        return new Endpoint(
+                AnswerEndpoints.SERVICE,
+                "review",
+                PlacementReview.PATH,
+                Runs.ON_VIRTUAL_THREAD,
+                request -> Future.succeededFuture(endpoint.review(request)),
+                Optional.of(() ->
+                        FailureStatus.TOO_LARGE.reply(
+                                "the question is longer than dryRun.limits.bodyBytes allows; leave out"
+                                        + " objects that it does not need, or ask holdfast plan without"
+                                        + " --server")));
+    }
+
+    private Reply review(Request request) {
+        if (!Access.isFromOurPage(request)) {
+            return FailureStatus.FORBIDDEN.reply("pages of other sites may not ask");
+        }
+        try {
+            // A state that the question brings along is nobody's secret, but work.
+            require(request, Optional.empty());
+            Reply reply = reviews.answer(request.body(), namespace -> live(request, namespace));
+            return request.header("accept").orElse("").contains("yaml") ? yaml(reply) : reply;
+        } catch (Refused e) {
+            return e.reply;
+        }
+    }
+
+    private Situation live(Request request, Optional<String> namespace) {
+        require(request, Optional.of(namespace.orElse("")));
+        try {
+            return source.read().questions().situation();
+        } catch (Snapshot.NotKnown e) {
+            throw new Refused(FailureStatus.UNAVAILABLE.reply(String.valueOf(e.getMessage())));
+        }
+    }
+
+    private void require(Request request, Optional<String> namespace) {
+        Optional<Reply> refusal = FailureStatus.refusal(access.decide(request, namespace));
+        if (refusal.isPresent()) {
+            throw new Refused(refusal.get());
+        }
+    }
+
+    private static Reply yaml(Reply reply) {
+        return new Reply(
+                reply.status(),
+                "application/yaml",
+                YAML.writeValueAsBytes(JSON.readTree(reply.body())),
+                reply.outcome(),
+                reply.problem(),
+                reply.headers());
+    }
+
+    /** Ends a question whose answer the caller may not have, or not now. */
+    private static final class Refused extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        private final transient Reply reply;
+
+        Refused(Reply reply) {
+            super(null, null, false, false);
+            this.reply = reply;
+        }
+    }
+}

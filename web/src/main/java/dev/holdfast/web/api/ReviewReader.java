@@ -1,0 +1,26 @@
+package dev.holdfast.web.api;
+
+import dev.holdfast.dryrun.situation.Situation;
+import dev.holdfast.policy.document.Problem;
+import dev.holdfast.view.Change;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Reads the Kubernetes objects in a {@code PlacementReview}. Each method adds what it cannot read
+ * to {@code problems}. Safe for concurrent use.
+ */
+public interface ReviewReader {
+    /** The documents of a body in JSON or YAML, as plain trees. */
+    List<Map<String, Object>> documents(byte[] body, List<Problem> problems);
+
+    /** The cluster in {@code spec.state}: one object or a List. */
+    Situation state(Map<String, Object> objects, List<Problem> problems);
+
+    /**
+     * The changes in {@code spec.apply}: one object or a List.
+     *
+     * @param namespace of objects that name none
+     */
+    List<Change> applied(Map<String, Object> objects, String namespace, List<Problem> problems);
+}

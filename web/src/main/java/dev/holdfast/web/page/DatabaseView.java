@@ -1,0 +1,291 @@
+package dev.holdfast.web.page;
+
+import dev.holdfast.dryrun.PodName;
+import dev.holdfast.dryrun.Unanswerable;
+import dev.holdfast.dryrun.advice.GoalAdvice;
+import dev.holdfast.dryrun.overview.Overview;
+import dev.holdfast.dryrun.overview.Overview.Database;
+import dev.holdfast.dryrun.overview.Overview.Member;
+import dev.holdfast.dryrun.survive.GoalAnswer;
+import dev.holdfast.dryrun.survive.Health;
+import dev.holdfast.dryrun.survive.Survive;
+import dev.holdfast.dryrun.why.Why;
+import dev.holdfast.policy.PolicyStatus.Result;
+import dev.holdfast.web.api.Query;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * One database: its members on their nodes, what it survives, why, and what to do.
+ *
+ * @param lost the zone or node that is taken away, {@code zone/a}; empty for none
+ */
+record DatabaseView(OverviewCache.Known known, Database database, String lost) {
+    /** So many members without a node are explained. */
+    private static final int EXPLAINED = 3;
+
+    /** The same page with a zone or a node taken away. */
+    static String losing(String url, String domain, String value) {
+        return url + Query.url("", "lose", domain + "/" + value).replace('?', '&') + "#members";
+    }
+
+    private String url() {
+        return Query.url("/database", "name", database.policy());
+    }
+
+    private String namespace() {
+        return database.policy().substring(0, database.policy().indexOf('/'));
+    }
+
+    Html content() {
+        Survive survive = known.survive(database.policy());
+        return Html.all(
+                Html.of(
+                        "<p class=\"path\"><a href=\"/\">All databases</a> /"
+                                + " <a href=\"{}\">{}</a></p>\n<h1>{}</h1>\n<p class=\"lead\">{}</p>\n",
+                        Query.url("/", "namespace", namespace()),
+                        namespace(),
+                        database.policy().substring(namespace().length() + 1),
+                        now()),
+                Html.all(survive.roles().stream().map(role -> role(role, survive.roles().size()))),
+                members(),
+                waiting());
+    }
+
+    private String now() {
+        List<String> fatal = new ArrayList<>();
+        if (database.anyZone().result() == Result.FAIL) {
+            fatal.add("a zone");
+        }
+        if (database.anyNode().result() == Result.FAIL) {
+            fatal.add("a node");
+        }
+        return "Now %s, and %d of %d members run.%s"
+                .formatted(
+                        database.now().text(),
+                        database.running(),
+                        database.members().size(),
+                        fatal.isEmpty() || database.now().result() == Result.FAIL
+                                ? ""
+                                : " The loss of "
+                                        + String.join(" or ", fatal)
+                                        + " would change that.");
+    }
+
+    // --- members, before and after
+
+    private Html members() {
+        Map<String, List<Member>> zones = new TreeMap<>();
+        known.overview().zones().forEach(zone -> zones.put(zone, new ArrayList<>()));
+        List<Member> nowhere = new ArrayList<>();
+        for (Member member : database.members()) {
+            if (member.node().isEmpty()) {
+                nowhere.add(member);
+            } else {
+                zones.computeIfAbsent(member.zone(), _ -> new ArrayList<>()).add(member);
+            }
+        }
+        List<Html> columns = new ArrayList<>();
+        zones.forEach((zone, members) -> columns.add(zone(zone, members)));
+        if (!nowhere.isEmpty()) {
+            columns.add(
+                    Html.of(
+                            "<section class=\"zone\"><h3>On no node</h3><ul>{}</ul></section>\n",
+                            Html.all(nowhere.stream().map(this::member))));
+        }
+        return Html.of(
+                "<h2 id=\"members\">Members</h2>\n{}<div class=\"zones\">\n{}</div>\n",
+                comparison(),
+                Html.all(columns.stream()));
+    }
+
+    private Html comparison() {
+        Optional<Health> after = after();
+        if (after.isEmpty()) {
+            return Html.NONE;
+        }
+        return Html.of(
+                """
+                <dl class="compare">
+                <div><dt>Now</dt><dd>{} {}</dd></div>
+                <div><dt>Without {}</dt><dd>{} {}</dd></div>
+                </dl>
+                """,
+                Cells.health(database.now()),
+                database.now().text(),
+                lost.replace('/', ' '),
+                Cells.health(after.get()),
+                after.get().text());
+    }
+
+    /** What is left without the zone or node; empty when none is taken away, or it is not there. */
+    private Optional<Health> after() {
+        if (lost.startsWith("zone/")) {
+            int zone = known.overview().zones().indexOf(lost.substring("zone/".length()));
+            return zone < 0 ? Optional.empty() : Optional.of(database.zones().get(zone));
+        }
+        return known.overview().nodes().stream()
+                .filter(node -> lost.equals("node/" + node.name()))
+                .findFirst()
+                .map(node ->
+                        node.databases().stream()
+                                .filter(hit -> hit.policy().equals(database.policy()))
+                                .findFirst()
+                                .map(Overview.Hit::health)
+                                .orElse(database.now()));
+    }
+
+    private Html zone(String zone, List<Member> members) {
+        boolean isLost = lost.equals("zone/" + zone);
+        Html lose =
+                zone.isEmpty()
+                        ? Html.NONE
+                        : Html.of(
+                                "<a class=\"switch\" href=\"{}\">{}</a>",
+                                isLost ? url() + "#members" : losing(url(), "zone", zone),
+                                isLost ? "Bring it back" : "Lose this zone");
+        return Html.of(
+                "<section class=\"zone{}\"><h3>{}</h3>{}<ul>{}</ul></section>\n",
+                isLost ? " lost" : "",
+                zone.isEmpty() ? "Zone unknown" : "Zone " + zone,
+                lose,
+                members.isEmpty()
+                        ? new Html("<li class=\"quiet\">no member</li>")
+                        : Html.all(members.stream().map(this::member)));
+    }
+
+    private Html member(Member member) {
+        boolean isLost =
+                !member.node().isEmpty()
+                        && (lost.equals("node/" + member.node())
+                                || lost.equals("zone/" + member.zone()));
+        return Html.of(
+                "<li><span class=\"pod\">{}</span> {}{}</li>",
+                member.pod(),
+                Cells.running(member.running(), isLost),
+                member.node().isEmpty()
+                        ? Html.NONE
+                        : Html.of("<span class=\"quiet\">node {}</span>", member.node()));
+    }
+
+    // --- what it survives, and what to do
+
+    private static Html role(Survive.OfRole role, int roles) {
+        return Html.of(
+                """
+                <h2>{}</h2>
+                {}<div class="scroll" tabindex="0" role="region" aria-label="{}">
+                <table>
+                <thead><tr><th scope="col">If this fails</th><th scope="col">Still works?</th>\
+                <th scope="col">Because</th></tr></thead>
+                <tbody>
+                {}</tbody>
+                </table>
+                </div>
+                {}{}{}\
+                """,
+                roles == 1 ? "What it survives" : "What its " + role.report().name() + " survive",
+                role.preset()
+                        .map(preset ->
+                                Html.of(
+                                        "<p class=\"note\">{}, no policy. {}</p>\n",
+                                        preset.database(),
+                                        preset.basis().text()))
+                        .orElse(Html.NONE),
+                "Failures that " + role.title() + " is to survive",
+                Html.all(role.answers().stream().map(DatabaseView::answer)),
+                Html.all(
+                        role.report().conditions().stream()
+                                .map(text -> Html.of("<p class=\"note\">{}</p>\n", text))),
+                role.fix()
+                        .map(fix -> Html.of("<p class=\"todo\">{}.</p>\n", fix))
+                        .orElse(Html.NONE),
+                advice(role));
+    }
+
+    private static Html answer(GoalAnswer answer) {
+        return Html.of(
+                "<tr><th scope=\"row\">{}</th><td>{}</td><td>{}</td></tr>\n",
+                answer.failure(),
+                Cells.result(answer.result()),
+                answer.because());
+    }
+
+    private static Html advice(Survive.OfRole role) {
+        List<GoalAdvice> goals = role.advice().goals();
+        return goals.isEmpty()
+                ? Html.NONE
+                : Html.of(
+                        "<details><summary>Everything that would help</summary>\n{}</details>\n",
+                        Html.all(goals.stream().map(DatabaseView::advice)));
+    }
+
+    private static Html advice(GoalAdvice goal) {
+        return Html.of(
+                "<h3>To survive \u201c{}\u201d, do one of these</h3>\n<ul>{}{}</ul>\n",
+                goal.goal().text(),
+                Html.all(
+                        goal.suggestions().stream()
+                                .map(each ->
+                                        Html.of(
+                                                "<li>{}{}</li>\n",
+                                                each.text(),
+                                                each.givesUp().isEmpty()
+                                                        ? ""
+                                                        : ". But: "
+                                                                + String.join(
+                                                                        "; ", each.givesUp())))),
+                Html.all(
+                        goal.notes().stream()
+                                .map(note -> Html.of("<li class=\"quiet\">{}</li>\n", note))));
+    }
+
+    // --- members without a node
+
+    private Html waiting() {
+        List<Why> waiting = new ArrayList<>();
+        for (Member member : database.members()) {
+            if (member.node().isEmpty() && waiting.size() < EXPLAINED) {
+                try {
+                    waiting.add(
+                            known.snapshot()
+                                    .questions()
+                                    .why(new PodName(namespace(), member.pod())));
+                } catch (Unanswerable _) {
+                    // The pod does not exist, or something was not read. The page says both above.
+                }
+            }
+        }
+        return Html.all(waiting.stream().map(DatabaseView::why));
+    }
+
+    private static Html why(Why why) {
+        return Html.of(
+                """
+                <h2>Where may {} run?</h2>
+                <p>{}</p>
+                <div class="scroll" tabindex="0" role="region" aria-label="Nodes for {}">
+                <table>
+                <thead><tr><th scope="col">Not on</th><th scope="col">Because</th>\
+                <th scope="col">Code</th></tr></thead>
+                <tbody>
+                {}</tbody>
+                </table>
+                </div>
+                """,
+                why.pod(),
+                why.allowed(),
+                why.pod(),
+                Html.all(
+                        why.refusals().stream()
+                                .map(each ->
+                                        Html.of(
+                                                "<tr><td>{}</td><td>{}</td><td>{}</td></tr>\n",
+                                                each.nodes(),
+                                                each.because(),
+                                                each.code()))));
+    }
+}

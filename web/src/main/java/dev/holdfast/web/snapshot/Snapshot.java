@@ -1,0 +1,52 @@
+package dev.holdfast.web.snapshot;
+
+import dev.holdfast.dryrun.Questions;
+import dev.holdfast.dryrun.situation.Situation;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+
+/**
+ * A cluster as it was read at some time.
+ *
+ * @param questions answers what is asked about it
+ * @param about where it comes from and what it leaves out, in whole sentences
+ */
+public record Snapshot(Questions questions, String about) {
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("d MMM uuuu, HH:mm:ss", Locale.ENGLISH)
+                    .withZone(ZoneOffset.UTC);
+
+    /**
+     * A cluster.
+     *
+     * @param more what to know about it besides its time, in whole sentences; may be empty
+     */
+    public static Snapshot of(Situation situation, String more) {
+        return new Snapshot(
+                new Questions(situation, System::nanoTime),
+                "The cluster as of "
+                        + TIME.format(situation.now())
+                        + " UTC."
+                        + (more.isEmpty() ? "" : " " + more));
+    }
+
+    /** Where clusters come from. */
+    public interface Source {
+        /**
+         * The cluster as it is now; the same object while nothing has changed.
+         *
+         * @throws NotKnown when there is nothing to judge
+         */
+        Snapshot read() throws NotKnown;
+    }
+
+    /** Nothing can be said about the cluster; the message says why. */
+    public static final class NotKnown extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        public NotKnown(String message) {
+            super(message);
+        }
+    }
+}

@@ -1,0 +1,90 @@
+package dev.holdfast.web;
+
+import dev.holdfast.cluster.Dump;
+import dev.holdfast.cluster.document.UnreadableDocumentException;
+import dev.holdfast.dryrun.preset.Presets;
+import dev.holdfast.dryrun.preset.Resources;
+import dev.holdfast.dryrun.situation.Situation;
+import dev.holdfast.serving.Endpoint;
+import dev.holdfast.serving.Limits;
+import dev.holdfast.serving.ListenAt;
+import dev.holdfast.serving.Shell;
+import dev.holdfast.web.access.Access;
+import dev.holdfast.web.api.AnswerEndpoints;
+import dev.holdfast.web.page.OverviewCache;
+import dev.holdfast.web.page.Pages;
+import dev.holdfast.web.snapshot.Snapshot;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The page and the answers by GET on a free port, on a cluster from files. */
+public final class ServedPage implements AutoCloseable {
+    /** The example cluster. */
+    public static final Path DEMO = Path.of("../manifests/examples/demo/cluster");
+
+    private final Shell shell = new Shell();
+    private final HttpClient client = HttpClient.newHttpClient();
+    private final String url;
+
+    public ServedPage(Access access, Path cluster)
+            throws Shell.OpenFailed, UnreadableDocumentException {
+        Dump.Result read = Dump.read(List.of(cluster), Dump.Options.defaults());
+        Snapshot snapshot =
+                Snapshot.of(
+                        new Situation(
+                                read.view(),
+                                Presets.builtIn(),
+                                Resources.NONE,
+                                read.newest().orElseGet(Instant::now),
+                                true,
+                                List.of()),
+                        "");
+        List<Endpoint> endpoints =
+                new ArrayList<>(
+                        Pages.of(
+                                access,
+                                new OverviewCache(
+                                        () -> snapshot, Duration.ZERO, System::nanoTime)));
+        endpoints.addAll(AnswerEndpoints.of(access, () -> snapshot));
+        int port =
+                shell.openCalls(
+                        new ListenAt("127.0.0.1", 0, Optional.empty()),
+                        Limits.DEFAULT,
+                        AnswerEndpoints.SERVICE,
+                        endpoints);
+        this.url = "http://127.0.0.1:" + port;
+    }
+
+    /** Of a path. */
+    public String url(String path) {
+        return url + path;
+    }
+
+    /** What it answers to a GET, or to a POST of a body that is not empty. */
+    public HttpResponse<String> ask(String path, String body, String... headers)
+            throws IOException, InterruptedException {
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url(path)));
+        if (headers.length > 0) {
+            request.headers(headers);
+        }
+        if (!body.isEmpty()) {
+            request.POST(HttpRequest.BodyPublishers.ofString(body));
+        }
+        return client.send(request.build(), HttpResponse.BodyHandlers.ofString());
+    }
+
+    @Override
+    public void close() {
+        client.close();
+        shell.close();
+    }
+}

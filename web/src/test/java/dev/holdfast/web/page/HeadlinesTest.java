@@ -1,0 +1,102 @@
+package dev.holdfast.web.page;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.dryrun.drain.DrainCheck;
+import dev.holdfast.dryrun.lint.Lint;
+import dev.holdfast.dryrun.overview.Overview;
+import dev.holdfast.dryrun.survive.Health;
+import dev.holdfast.eviction.EvictionAnswer;
+import dev.holdfast.eviction.EvictionResult;
+import dev.holdfast.policy.PolicyStatus.Result;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** The first sentence of a page promises nothing that is not known. */
+final class HeadlinesTest {
+    private static final Health UNKNOWN =
+            new Health(Result.UNKNOWN, List.of(), false, false, List.of("where the copies are"));
+
+    private static Overview.Database database(String name, Health withoutZone) {
+        return new Overview.Database(
+                "db/" + name,
+                Optional.empty(),
+                List.of(),
+                Health.WORKS,
+                List.of(withoutZone),
+                Health.WORKS);
+    }
+
+    private static String headline(List<String> unjudged, Overview.Database... databases) {
+        Overview overview = new Overview(List.of("a"), List.of(databases), List.of(), unjudged);
+        return new OverviewView(overview, "").answer().getFirst();
+    }
+
+    @Test
+    void databasesThatNobodyJudgedAreNotAmongAll() {
+        Overview.Database one = database("one", Health.WORKS);
+        Overview.Database two = database("two", Health.WORKS);
+
+        assertThat(headline(List.of(), one, two))
+                .isEqualTo("All 2 databases survive the loss of any one zone.");
+        assertThat(headline(List.of("db/other"), one, two))
+                .isEqualTo("All 2 judged databases survive the loss of any one zone.");
+        assertThat(headline(List.of(), one, database("two", UNKNOWN)))
+                .isEqualTo("It is unknown whether 1 of 2 databases survives the loss of a zone.");
+    }
+
+    @Test
+    void databasesWithoutAPolicyAreNamedAsPartlyAssumed() {
+        Overview.Database assumed =
+                new Overview.Database(
+                        "db/kafka-bus",
+                        Optional.of("Kafka (Strimzi)"),
+                        List.of(),
+                        Health.WORKS,
+                        List.of(Health.WORKS),
+                        Health.WORKS);
+        Overview overview =
+                new Overview(
+                        List.of("a"),
+                        List.of(assumed, database("own", Health.WORKS)),
+                        List.of(),
+                        List.of());
+
+        assertThat(new OverviewView(overview, "").content().markup())
+                .contains("<strong>Partly assumed</strong>")
+                .contains("what is assumed: db/kafka-bus.");
+    }
+
+    @Test
+    void nodesAreSafeToDrainOnlyAsFarAsNamespacesWereRead() {
+        Overview nothing = new Overview(List.of(), List.of(), List.of(), List.of());
+
+        assertThat(new NodesView(nothing, false).content().markup())
+                .contains("As far as Holdfast sees, ", "Not all namespaces were read");
+        assertThat(new NodesView(nothing, true).content().markup())
+                .doesNotContain("As far as", "Not all");
+    }
+
+    @Test
+    void aNodeWhoseDrainStopsADatabaseForAWhileIsNotCountedAsSafe() {
+        EvictionAnswer drained =
+                new EvictionAnswer(
+                        EvictionResult.ALLOWED, List.of(), List.of("db/own is down for a while"));
+        DrainCheck drain =
+                new DrainCheck(
+                        new DrainCheck.Subject(DrainCheck.Kind.NODE, "a1"),
+                        drained,
+                        List.of(),
+                        new Lint(List.of()));
+        Overview one =
+                new Overview(
+                        List.of("a"),
+                        List.of(),
+                        List.of(new Overview.OfNode("a1", "a", List.of(), drain)),
+                        List.of());
+
+        assertThat(new NodesView(one, true).content().markup())
+                .contains("0 of 1 nodes are safe to drain", "But db/own is down for a while.");
+    }
+}
