@@ -156,6 +156,8 @@ public final class GuardCalls {
             case Verdict.Allowed(PodState _, String _, List<String> warnings) ->
                     HookAnswer.allowed(
                             review, JsonPatch.between(review.object(), changed), warnings);
+            case Verdict.Warned(List<String> warnings) ->
+                    HookAnswer.allowed(review, Json.MAPPER.createArrayNode(), warnings);
             case Verdict.Refused(List<Reason> reasons) ->
                     HookAnswer.denied(review, code, Reason.withFixes(reasons));
             case Verdict.Exempted(String because, List<Reason> reasons) ->

@@ -1,29 +1,21 @@
 package dev.holdfast.admission;
 
 import dev.holdfast.eviction.Caller;
-import dev.holdfast.eviction.ScaleDown;
+import dev.holdfast.eviction.Parking;
 import dev.holdfast.guard.Guard;
 import dev.holdfast.guard.Refusal;
 import dev.holdfast.guard.Restarts;
 import dev.holdfast.guard.ScaleDowns;
 import dev.holdfast.guard.Verdict;
-import dev.holdfast.policy.Role;
 import dev.holdfast.policy.WellKnown;
-import dev.holdfast.reason.Reason;
-import dev.holdfast.reason.ReasonCode;
-import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
-import dev.holdfast.view.PodState;
 import dev.holdfast.view.StatefulSetState;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -154,57 +146,17 @@ public final class WorkloadHooks {
                         GuardCalls.FORBIDDEN));
     }
 
-    /** Says at once what the eviction of the members that are to stay away would hear. */
     private HookAnswer park(AdmissionReview review, ClusterView view) throws IOException {
         ObjectNode statefulSet = review.object();
-        String ordinals =
-                statefulSet
-                        .path("metadata")
-                        .path("annotations")
-                        .path(WellKnown.PARKED)
-                        .asString("");
-        Optional<Role.Members> parked = Role.Members.of(ordinals);
-        Verdict verdict = new Verdict.NotAsked();
-        if (!statefulSet.path("spec").path("podManagementPolicy").asString("").equals("Parallel")) {
-            verdict =
-                    cannotPark(
-                            review.name()
-                                    + " starts its pods in order: without this member all after it"
-                                    + " would stay away, too",
-                            "use podManagementPolicy: Parallel");
-        } else if (parked.isEmpty()) {
-            verdict =
-                    cannotPark(
-                            "\"" + ordinals + "\" names no members of " + review.name(),
-                            "write their ordinals, for example 1 or 0,3-4");
-        } else {
-            ClusterView then = view;
-            for (PodState pod : running(view, review, parked.get())) {
-                if (!(verdict instanceof Verdict.Refused)) {
-                    Verdict next = guard.park(then, pod.namespace(), pod.name());
-                    // An exemption is to be told.
-                    if (next instanceof Verdict.Refused || !(verdict instanceof Verdict.Exempted)) {
-                        verdict = next;
-                    }
-                    then = then.apply(new Change.PodPut(pod.with(gone -> gone.terminating = true)));
-                }
-            }
-        }
-        return GuardCalls.answer(review, statefulSet, verdict, GuardCalls.FORBIDDEN);
-    }
-
-    private static Verdict cannotPark(String why, String fix) {
-        return new Verdict.Refused(List.of(Reason.of(ReasonCode.PARKING, why, fix)));
-    }
-
-    private static List<PodState> running(
-            ClusterView view, AdmissionReview review, Role.Members members) {
-        @Nullable StatefulSetState statefulSet = view.owner(review.namespace(), review.name());
-        return statefulSet == null
-                ? List.of()
-                : ScaleDown.leaving(view, statefulSet, 0).stream()
-                        .filter(pod -> !pod.isParked())
-                        .filter(pod -> pod.ordinal().filter(members::contains).isPresent())
-                        .toList();
+        JsonNode annotations = statefulSet.path("metadata").path("annotations");
+        String order = statefulSet.path("spec").path("podManagementPolicy").asString("");
+        Parking.Request request =
+                new Parking.Request(
+                        review.namespace(),
+                        review.name(),
+                        annotations.path(WellKnown.PARKED).asString(""),
+                        order.equals("Parallel"));
+        return GuardCalls.answer(
+                review, statefulSet, guard.park(view, request), GuardCalls.FORBIDDEN);
     }
 }

@@ -73,8 +73,7 @@ final class EvictionHookTest {
                                 .put(
                                         "message",
                                         "HF4001: ns/p (db) would lose Reads and Writes: 1 member"
-                                                + " short. Already down: db-0; wait until the"
-                                                + " members that are down are back"));
+                                                + " short. Already down: db-0; wait until db-0 is back"));
     }
 
     @Test

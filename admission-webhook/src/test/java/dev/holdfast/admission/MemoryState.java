@@ -1,9 +1,10 @@
 package dev.holdfast.admission;
 
+import dev.holdfast.eviction.DisruptionBudget;
+import dev.holdfast.eviction.Exemption;
 import dev.holdfast.guard.CurrentState;
 import dev.holdfast.guard.CurrentState.CurrentClaim;
 import dev.holdfast.guard.CurrentState.CurrentPod;
-import dev.holdfast.guard.Exemption;
 import dev.holdfast.guard.Guard;
 import dev.holdfast.guard.Ledger;
 import dev.holdfast.guard.Owners;
@@ -118,8 +119,8 @@ class MemoryState implements CurrentState, Owners {
     }
 
     @Override
-    public Optional<String> budgetAgainst(PodState pod) {
-        return Optional.empty();
+    public List<DisruptionBudget> budgets(String namespace) {
+        return List.of();
     }
 
     @Override

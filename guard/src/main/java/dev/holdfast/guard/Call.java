@@ -1,5 +1,6 @@
 package dev.holdfast.guard;
 
+import dev.holdfast.eviction.Departure;
 import dev.holdfast.guard.CurrentState.CurrentPod;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PolicyMembers;
@@ -45,7 +46,7 @@ record Call(
      *
      * @param dryRun leaves no trace
      */
-    record Leave(Way way, CurrentPod pod, boolean dryRun) implements Question {}
+    record Leave(Departure departure, CurrentPod pod, boolean dryRun) implements Question {}
 
     boolean isPlacing() {
         return question instanceof Placing;

@@ -1,5 +1,8 @@
 package dev.holdfast.guard;
 
+import dev.holdfast.eviction.DisruptionBudget;
+import dev.holdfast.eviction.Exemption;
+import dev.holdfast.eviction.StorageNode;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.PodState;
@@ -26,7 +29,14 @@ public interface CurrentState {
      *     is a storage system's
      */
     record CurrentPod(
-            PodState pod, String version, Optional<Exemption> exemption, Set<String> drivers) {}
+            PodState pod, String version, Optional<Exemption> exemption, Set<String> drivers) {
+        /** The node that it serves copies on; empty unless it is a storage system's. */
+        Optional<StorageNode> storageNode() {
+            return drivers.isEmpty()
+                    ? Optional.empty()
+                    : pod.node().map(node -> new StorageNode(node, drivers));
+        }
+    }
 
     /** A claim as it is now, and its resourceVersion. */
     record CurrentClaim(ClaimState claim, String version) {}
@@ -88,11 +98,8 @@ public interface CurrentState {
         return found;
     }
 
-    /**
-     * The PodDisruptionBudget that allows no eviction of a Ready pod now, or several, which allow
-     * none together; empty when none of its namespace stands in the way.
-     */
-    Optional<String> budgetAgainst(PodState pod) throws IOException;
+    /** The PodDisruptionBudgets of a namespace. */
+    List<DisruptionBudget> budgets(String namespace) throws IOException;
 
     /**
      * Gives a pod a new version and notes the node, so that a binding on condition of an older

@@ -1,7 +1,12 @@
 package dev.holdfast.guard;
 
+import dev.holdfast.eviction.Departure;
+import dev.holdfast.eviction.DisruptionBudget;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.EvictionResult;
+import dev.holdfast.eviction.SilentNodes;
+import dev.holdfast.eviction.StorageDrain;
+import dev.holdfast.eviction.StorageNode;
 import dev.holdfast.guard.CurrentState.CurrentPod;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ReasonCode;
@@ -23,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -46,7 +52,7 @@ final class Departures implements Turn.Judge {
     /** The nodes whose copies count as down, and the policies for which they do. */
     private final Map<String, Set<String>> drained = new TreeMap<>();
 
-    private SilentNodes.Found silent = SilentNodes.Found.NONE;
+    private NodeLeases.Found silent = NodeLeases.Found.NONE;
 
     private Departures(CurrentState current, LatestView latest) {
         this.current = current;
@@ -55,7 +61,7 @@ final class Departures implements Turn.Judge {
 
     /** Reads what these calls need. */
     static Departures read(
-            CurrentState current, LatestView latest, List<Call> calls, SilentNodes leases)
+            CurrentState current, LatestView latest, List<Call> calls, NodeLeases leases)
             throws IOException {
         Departures departures = new Departures(current, latest);
         List<CurrentPod> asked =
@@ -72,10 +78,10 @@ final class Departures implements Turn.Judge {
     /** The members whose state decides about these pods, as the view has them. */
     private Collection<PodState> concerned(List<CurrentPod> asked) {
         Map<String, PodState> pods = new HashMap<>();
-        if (asked.stream().anyMatch(pod -> StorageNode.of(pod).isPresent())) {
+        if (asked.stream().anyMatch(pod -> pod.storageNode().isPresent())) {
             latest.policies()
                     .forEach(policy ->
-                            StorageNode.members(policy).forEach(pod -> pods.put(pod.key(), pod)));
+                            StorageDrain.members(policy).forEach(pod -> pods.put(pod.key(), pod)));
             return pods.values();
         }
         for (CurrentPod pod : asked) {
@@ -147,7 +153,7 @@ final class Departures implements Turn.Judge {
                         ? pod.get().terminating()
                                 || latest.isWithin(Ledger.PENDING, entry.evictedAt())
                         : latest.isWithin(STORAGE_KNOWS, entry.evictedAt())
-                                || (policy != null && StorageNode.isSilent(latest.view(), policy));
+                                || (policy != null && StorageDrain.isSilent(latest.view(), policy));
         if (down && policy != null) {
             drained.computeIfAbsent(entry.node(), _ -> new HashSet<>()).add(policy.policy().key());
         } else {
@@ -182,45 +188,36 @@ final class Departures implements Turn.Judge {
             // The request may take another pod of that name.
             return Optional.of(new Verdict.Busy());
         }
-        Optional<String> own = StorageNode.of(found).map(StorageNode::name);
+        Optional<String> own = found.storageNode().map(StorageNode::name);
         ClusterView view = withoutStorage(own).apply(new Change.PodPut(found.pod()));
-        EvictionAnswer answer = ask(leave.way(), view, found);
+        Function<ClusterView, EvictionAnswer> ask = state -> ask(leave.departure(), state, found);
+        EvictionAnswer answer = SilentNodes.judge(view, found.pod(), silent.all(), ask);
         if (answer.result() == EvictionResult.NO_POLICY) {
             return Optional.of(new Verdict.NotAsked());
         }
-        // If the pod's own node is dead, its eviction takes nothing away.
-        SilentNodes.Found others = silent.without(found.pod().node());
-        if (answer.allowed() && !isAllowedWithout(others.all(), leave.way(), view, found)) {
-            if (leave.way() == Way.EVICTION
-                    && isAllowedWithout(others.overdue(), leave.way(), view, found)) {
-                return Optional.empty();
-            }
-            answer =
-                    new EvictionAnswer(EvictionResult.UNKNOWN, List.of(others.reason()), List.of());
+        // An eviction has time to wait for a Lease that only looks old.
+        if (answer.result() == EvictionResult.UNKNOWN
+                && leave.departure() instanceof Departure.Evicted
+                && !silent.overdue().equals(silent.all())
+                && SilentNodes.judge(view, found.pod(), silent.overdue(), ask).allowed()) {
+            return Optional.empty();
         }
         Verdict verdict =
                 answer.allowed()
                         ? new Verdict.Allowed(found.pod(), found.version(), answer.warnings())
-                        : Exemption.unless(
-                                found.exemption(), explained(answer.reasons(), own), latest.now());
+                        : Verdict.refusedUnless(
+                                found.exemption(),
+                                found.pod(),
+                                explained(answer.reasons(), own),
+                                latest.now());
         return Optional.of(
                 verdict instanceof Verdict.Refused ? verdict : grant(leave, found, verdict));
     }
 
-    private EvictionAnswer ask(Way way, ClusterView view, CurrentPod pod) {
-        return StorageNode.of(pod)
-                .map(node -> node.mayGo(view, latest.now()))
-                .orElseGet(() -> way.ask(view, pod.pod(), latest.now()));
-    }
-
-    /** Whether a pod that may go may also go if these nodes are dead. */
-    private boolean isAllowedWithout(Set<String> dead, Way way, ClusterView view, CurrentPod pod) {
-        ClusterView worst = view;
-        for (String name : dead) {
-            @Nullable NodeState node = view.node(name);
-            worst = node == null ? worst : worst.apply(new Change.NodePut(node.notReady(0)));
-        }
-        return dead.isEmpty() || ask(way, worst, pod).allowed();
+    private EvictionAnswer ask(Departure departure, ClusterView view, CurrentPod pod) {
+        return pod.storageNode()
+                .map(node -> StorageDrain.enforcedOn(view, node).ofPod(node, latest.now()))
+                .orElseGet(() -> departure.ask(view, pod.pod(), latest.now()));
     }
 
     /** The view without the drained copies, but for those on the node that is asked about. */
@@ -230,7 +227,7 @@ final class Departures implements Turn.Judge {
             for (PolicyMembers policy : latest.policies()) {
                 if (node.getValue().contains(policy.policy().key())
                         && asked.filter(node.getKey()::equals).isEmpty()) {
-                    view = StorageNode.without(view, policy, node.getKey());
+                    view = StorageDrain.withoutPod(view, policy, node.getKey());
                 }
             }
         }
@@ -258,13 +255,13 @@ final class Departures implements Turn.Judge {
     private Verdict grant(Call.Leave leave, CurrentPod found, Verdict verdict) throws IOException {
         PodState pod = found.pod();
         Optional<Verdict> budget =
-                pod.ready() && leave.way().asksBudgets(verdict)
+                pod.ready() && leave.departure().meetsBudgets(verdict instanceof Verdict.Exempted)
                         ? budgetAgainst(pod)
                         : Optional.empty();
         if (budget.isPresent() || leave.dryRun()) {
             return budget.orElse(verdict);
         }
-        Optional<StorageNode> storage = StorageNode.of(found);
+        Optional<StorageNode> storage = found.storageNode();
         String entry = storage.isPresent() ? pod.key() : pod.name();
         latest.ledgers().forEach(ledger -> ledger.evict(entry, pod, latest.now().getEpochSecond()));
         storage.ifPresent(
@@ -278,16 +275,7 @@ final class Departures implements Turn.Judge {
      * count as down for {@link Ledger#PENDING}, again and again, and no other member could go.
      */
     private Optional<Verdict> budgetAgainst(PodState pod) throws IOException {
-        return current.budgetAgainst(pod)
-                .map(budget ->
-                        new Verdict.Refused(
-                                List.of(
-                                        Reason.of(
-                                                ReasonCode.BUDGET,
-                                                "PodDisruptionBudget "
-                                                        + budget
-                                                        + " allows no eviction now",
-                                                "wait until more of its pods are Ready, or change"
-                                                        + " it; if there are two, remove one"))));
+        return DisruptionBudget.against(pod, current.budgets(pod.namespace()))
+                .map(reason -> new Verdict.Refused(List.of(reason)));
     }
 }

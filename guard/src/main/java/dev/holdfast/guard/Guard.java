@@ -2,7 +2,12 @@ package dev.holdfast.guard;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import dev.holdfast.eviction.Departure;
+import dev.holdfast.eviction.Eviction;
 import dev.holdfast.eviction.EvictionAnswer;
+import dev.holdfast.eviction.Parking;
+import dev.holdfast.eviction.StorageDrain;
+import dev.holdfast.eviction.StorageNode;
 import dev.holdfast.guard.CurrentState.CurrentPod;
 import dev.holdfast.placement.AbsentMembers;
 import dev.holdfast.reason.Reason;
@@ -86,7 +91,7 @@ public final class Guard {
         if (pod == null || view.policiesOf(pod).isEmpty()) {
             return completedFuture(new Verdict.NotAsked());
         }
-        List<PolicyMembers> policies = enforced(view, pod);
+        List<PolicyMembers> policies = Eviction.enforcing(view, pod);
         return policies.isEmpty()
                 ? completedFuture(new Verdict.Allowed(pod, "", List.of()))
                 : queues.add(new Call(new Call.Bind(name, uid, node), view, policies));
@@ -174,25 +179,64 @@ public final class Guard {
         Optional<CurrentPod> found =
                 current.pod(namespace, name)
                         .filter(pod -> uid.isEmpty() || pod.pod().uid().equals(uid));
-        return leave(Way.EVICTION, view, found, dryRun, queues::add);
+        return leave(new Departure.Evicted(), view, found, dryRun, queues::add);
     }
 
     /** The same for a pod that its owner starts again at once. */
     public CompletableFuture<Verdict> restart(
             ClusterView view, String namespace, String name, boolean dryRun) throws IOException {
-        return leave(Way.RESTART, view, current.pod(namespace, name), dryRun, queues::add);
+        return leave(
+                new Departure.Restarted(), view, current.pod(namespace, name), dryRun, queues::add);
     }
 
     /**
-     * Whether a member may stay away from now on; leaves no trace. It is decided at once and in
-     * this very view, in which others may count as gone.
+     * Whether an annotation may park members of a StatefulSet. It is decided at once, and leaves no
+     * trace: each member is evicted later, and is asked about again then.
      */
-    public Verdict park(ClusterView view, String namespace, String name) throws IOException {
+    public Verdict park(ClusterView view, Parking.Request request) throws IOException {
+        List<String> warnings = new ArrayList<>(request.warnings(view));
+        Optional<Reason> problem = request.problem();
+        if (problem.isPresent()) {
+            return request.isOnlyWarned(view)
+                    ? new Verdict.Warned(List.of(Reason.withFixes(List.of(problem.get()))))
+                    : new Verdict.Refused(List.of(problem.get()));
+        }
+        ClusterView then = view;
+        List<String> allowed = new ArrayList<>();
+        List<String> ofAllowed = List.of();
+        Optional<Verdict> exempted = Optional.empty();
+        for (PodState pod : request.stops(view)) {
+            switch (park(then, pod, allowed)) {
+                case Verdict.Allowed verdict -> {
+                    allowed.add(pod.name());
+                    ofAllowed = verdict.warnings();
+                }
+                case Verdict.Exempted verdict -> {
+                    exempted = Optional.of(verdict);
+                    then = then.apply(new Change.PodPut(pod.with(gone -> gone.terminating = true)));
+                }
+                case Verdict.Refused verdict -> {
+                    return verdict;
+                }
+                case Verdict.Busy verdict -> {
+                    return verdict;
+                }
+                case Verdict.NotAsked _, Verdict.Warned _ -> {
+                    // The pod is gone, or is no member.
+                }
+            }
+        }
+        warnings.addAll(ofAllowed);
+        return exempted.orElse(new Verdict.Warned(warnings));
+    }
+
+    /** Skips the queue, because the view holds members that only count as gone for this request. */
+    private Verdict park(ClusterView view, PodState pod, List<String> with) throws IOException {
         return await(
                 leave(
-                        Way.PARKING,
+                        new Departure.Parked(with),
                         view,
-                        current.pod(namespace, name),
+                        current.pod(pod.namespace(), pod.name()),
                         true,
                         call -> {
                             var _ = turn.take(List.of(call), view);
@@ -213,7 +257,7 @@ public final class Guard {
     }
 
     private CompletableFuture<Verdict> leave(
-            Way way,
+            Departure departure,
             ClusterView view,
             Optional<CurrentPod> found,
             boolean dryRun,
@@ -222,24 +266,28 @@ public final class Guard {
             return completedFuture(new Verdict.NotAsked());
         }
         PodState pod = found.get().pod();
-        Optional<StorageNode> storage = StorageNode.of(found.get());
+        Optional<StorageNode> storage = found.get().storageNode();
         List<PolicyMembers> policies =
-                storage.isPresent() ? storage.get().policies(view) : enforced(view, pod);
+                storage.isPresent()
+                        ? StorageDrain.enforcedOn(view, storage.get()).policies()
+                        : Eviction.enforcing(view, pod);
         if (storage.isEmpty() && policies.isEmpty()) {
-            return completedFuture(warned(way, view, pod, time.instant()));
+            return completedFuture(warned(departure, view, pod, time.instant()));
         }
-        return decide.apply(new Call(new Call.Leave(way, found.get(), dryRun), view, policies));
+        return decide.apply(
+                new Call(new Call.Leave(departure, found.get(), dryRun), view, policies));
     }
 
     /** What a policy says that refuses nothing. */
-    private static Verdict warned(Way way, ClusterView view, PodState pod, Instant now) {
+    private static Verdict warned(
+            Departure departure, ClusterView view, PodState pod, Instant now) {
         if (view.awaitsPolicy(pod)) {
             return policyPending();
         }
         if (view.policiesOf(pod).isEmpty()) {
             return new Verdict.NotAsked();
         }
-        EvictionAnswer answer = way.ask(view.apply(new Change.PodPut(pod)), pod, now);
+        EvictionAnswer answer = departure.ask(view.apply(new Change.PodPut(pod)), pod, now);
         List<String> warnings = new ArrayList<>(answer.warnings());
         answer.reasons().forEach(reason -> warnings.add(reason.toString()));
         return new Verdict.Allowed(pod, "", warnings);
@@ -252,12 +300,5 @@ public final class Guard {
                                 ReasonCode.POLICY_PENDING,
                                 "a policy of this namespace is not known well enough yet",
                                 "try again")));
-    }
-
-    /** The enforced policies of which a pod is a member. */
-    static List<PolicyMembers> enforced(ClusterView view, PodState pod) {
-        return view.policiesOf(pod).stream()
-                .filter(policy -> policy.isEnforced() && !policy.rolesOf(pod).isEmpty())
-                .toList();
     }
 }

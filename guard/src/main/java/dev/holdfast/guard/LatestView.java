@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The view with what the ledgers of some policies know better, for one turn. A member that was let
  * onto a node counts as there although no watch has shown it yet. Every object is read after the
- * ledgers: if it has changed by the guard's leave since, the write of the ledgers fails.
+ * ledgers: if another instance allows a change after that, the write of the ledgers fails.
  */
 final class LatestView {
     /** What was allowed in this time may be new to whoever chose a node. */
@@ -181,7 +181,7 @@ final class LatestView {
         if (isWithin(Ledger.PENDING, entry.evictedAt()) || pod.terminating()) {
             return;
         }
-        // What has not come by now never will.
+        // The binding or eviction that was allowed has timed out by now.
         if (entry.letAt() == 0 || (pod.node().isEmpty() && !mayBeBound)) {
             ledger.forgetMember(name);
         } else if (entry.evictedAt() > 0) {

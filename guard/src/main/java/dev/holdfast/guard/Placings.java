@@ -1,5 +1,6 @@
 package dev.holdfast.guard;
 
+import dev.holdfast.eviction.Eviction;
 import dev.holdfast.guard.CurrentState.CurrentClaim;
 import dev.holdfast.guard.CurrentState.CurrentPod;
 import dev.holdfast.placement.AbsentMembers;
@@ -101,7 +102,7 @@ final class Placings implements Turn.Judge {
             return new Verdict.NotAsked();
         }
         PodState pod = found.pod();
-        if (!Call.keys(Guard.enforced(latest.view(), pod)).equals(call.key())) {
+        if (!Call.keys(Eviction.enforcing(latest.view(), pod)).equals(call.key())) {
             return new Verdict.Busy();
         }
         Optional<Reason> refusal =

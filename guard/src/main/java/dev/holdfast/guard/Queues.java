@@ -122,7 +122,7 @@ final class Queues {
             rest.later()
                     .forEach(call ->
                             after(
-                                    SilentNodes.LOOK_AGAIN,
+                                    NodeLeases.LOOK_AGAIN,
                                     () -> {
                                         var _ = add(call);
                                     }));

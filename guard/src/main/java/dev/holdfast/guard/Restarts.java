@@ -1,7 +1,7 @@
 package dev.holdfast.guard;
 
 import dev.holdfast.eviction.Caller;
-import dev.holdfast.eviction.Operator;
+import dev.holdfast.eviction.Restart;
 import dev.holdfast.guard.CurrentState.CurrentPod;
 import dev.holdfast.guard.Owners.Owner;
 import dev.holdfast.view.ClusterView;
@@ -10,10 +10,7 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * Which deletions of pods are restarts, and so are for the {@link Guard} to decide. All others go
- * on: a refusal would only keep a database from being stopped or deleted.
- */
+/** Reads what tells a {@link Restart} from other deletions of pods, and asks the guard about it. */
 public final class Restarts {
     private final Guard guard;
     private final CurrentState current;
@@ -41,34 +38,14 @@ public final class Restarts {
     }
 
     private boolean isRestart(ClusterView view, PodState pod, Caller caller) throws IOException {
-        boolean byController = caller.isStatefulSetController();
-        boolean guarded =
-                byController
-                        || view.policiesOf(pod).stream()
-                                .anyMatch(policy -> caller.operates(policy.policy()));
-        if (!guarded || !pod.ready() || pod.terminating() || pod.ordinal().isEmpty()) {
+        if (!Restart.isPossible(view, pod, caller)) {
             return false;
         }
         Optional<Owner> owner =
                 owners.statefulSet(pod.namespace(), pod.owner().orElseThrow().name());
-        if (owner.isEmpty() || ends(owner.get())) {
-            return false;
-        }
-        // The controller is asked after a scale-down, too: another member may be down by then.
-        if (!byController
-                && (owner.get().statefulSet().scalesAway(pod) || !takesRefusals(owner.get()))) {
-            return false;
-        }
-        return !owners.isDeleted(pod.namespace());
-    }
-
-    private static boolean ends(Owner owner) {
-        return owner.deleted()
-                || owner.statefulSet().replicas() == 0
-                || owner.resource().filter(its -> its.deleted() || its.stopped()).isPresent();
-    }
-
-    private static boolean takesRefusals(Owner owner) {
-        return Operator.of(owner.statefulSet()).map(Operator::takesRefusals).orElse(true);
+        return owner.isPresent()
+                && !owner.get().deleted()
+                && Restart.isMeant(pod, caller, owner.get().statefulSet(), owner.get().resource())
+                && !owners.isDeleted(pod.namespace());
     }
 }

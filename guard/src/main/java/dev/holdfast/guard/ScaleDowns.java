@@ -1,7 +1,9 @@
 package dev.holdfast.guard;
 
 import dev.holdfast.eviction.Caller;
+import dev.holdfast.eviction.Eviction;
 import dev.holdfast.eviction.EvictionAnswer;
+import dev.holdfast.eviction.Exemption;
 import dev.holdfast.eviction.ScaleDown;
 import dev.holdfast.guard.CurrentState.CurrentPod;
 import dev.holdfast.guard.Owners.Owner;
@@ -14,7 +16,6 @@ import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.StatefulSetState;
 import java.io.IOException;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -59,7 +60,7 @@ public final class ScaleDowns {
         }
         List<PodState> members =
                 ScaleDown.leaving(view, seen, 0).stream()
-                        .filter(pod -> !Guard.enforced(view, pod).isEmpty())
+                        .filter(pod -> !Eviction.enforcing(view, pod).isEmpty())
                         .toList();
         Optional<Owner> owner =
                 members.isEmpty() ? Optional.empty() : owners.statefulSet(namespace, name);
@@ -79,42 +80,22 @@ public final class ScaleDowns {
             ClusterView view, ScaleDown.Request request, List<PodState> leaving, Instant now)
             throws IOException {
         LatestView read = new LatestView(current, view, List.of(), now);
-        for (PolicyMembers policy : Guard.enforced(view, leaving.getFirst())) {
+        for (PolicyMembers policy : Eviction.enforcing(view, leaving.getFirst())) {
             read.readAll(policy);
         }
-        ClusterView latest = read.view();
-        List<PodState> all = withOthersLeaving(latest, request.after(), leaving);
-        EvictionAnswer answer = ScaleDown.of(latest, request, all, now);
+        EvictionAnswer answer = ScaleDown.of(read.view(), request, leaving, now);
         Verdict verdict = new Verdict.Allowed(leaving.getFirst(), "", answer.warnings());
         if (!answer.allowed()) {
             // Each of them needs an exemption.
             for (PodState pod : leaving) {
                 Optional<Exemption> exemption =
                         current.pod(pod.namespace(), pod.name()).flatMap(CurrentPod::exemption);
-                verdict = Exemption.unless(exemption, answer.reasons(), now);
+                verdict = Verdict.refusedUnless(exemption, pod, answer.reasons(), now);
                 if (verdict instanceof Verdict.Refused) {
                     return verdict;
                 }
             }
         }
         return verdict;
-    }
-
-    /** These and all members of the same policies that other scale-downs take, maybe slowly. */
-    private static List<PodState> withOthersLeaving(
-            ClusterView view, StatefulSetState statefulSet, List<PodState> leaving) {
-        List<PolicyMembers> policies = Guard.enforced(view, leaving.getFirst());
-        List<PodState> all = new ArrayList<>(leaving);
-        view.statefulSets(statefulSet.namespace())
-                .forEach(other -> {
-                    if (!other.name().equals(statefulSet.name())) {
-                        ScaleDown.leaving(view, other, other.replicas()).stream()
-                                .filter(pod ->
-                                        Guard.enforced(view, pod).stream()
-                                                .anyMatch(policies::contains))
-                                .forEach(all::add);
-                    }
-                });
-        return all;
     }
 }

@@ -40,7 +40,7 @@ final class Turn {
     private static final long LONGEST_PAUSE_MILLIS = 500;
 
     private final CurrentState current;
-    private final SilentNodes silent;
+    private final NodeLeases leases;
     private final InstantSource time;
 
     /**
@@ -62,7 +62,7 @@ final class Turn {
 
     Turn(CurrentState current, InstantSource time) {
         this.current = current;
-        this.silent = new SilentNodes(current);
+        this.leases = new NodeLeases(current);
         this.time = time;
     }
 
@@ -98,7 +98,7 @@ final class Turn {
             List<Call> calls, ClusterView view, Map<String, CurrentPod> read, boolean first)
             throws IOException {
         Call newest = calls.getLast();
-        // That saves a call. The write fails if the ledger has changed since.
+        // A ledger from memory saves a read. If it is outdated, the write fails.
         boolean fromMemory = first && newest.isPlacing() && newest.policies().size() == 1;
         Instant now = time.instant();
         List<LedgerDraft> ledgers = ledgers(newest.policies(), fromMemory);
@@ -106,7 +106,7 @@ final class Turn {
         Judge judge =
                 newest.isPlacing()
                         ? Placings.read(current, latest, calls, read)
-                        : Departures.read(current, latest, calls, silent);
+                        : Departures.read(current, latest, calls, leases);
 
         List<Runnable> answers = new ArrayList<>();
         List<Call> later = new ArrayList<>();

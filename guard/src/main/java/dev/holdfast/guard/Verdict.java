@@ -1,8 +1,12 @@
 package dev.holdfast.guard;
 
+import dev.holdfast.eviction.Exemption;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.view.PodState;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Whether a binding, the choice of a volume's place or an eviction may go on. */
 public sealed interface Verdict {
@@ -18,6 +22,13 @@ public sealed interface Verdict {
      */
     record Allowed(PodState pod, String version, List<String> warnings) implements Verdict {
         public Allowed {
+            warnings = List.copyOf(warnings);
+        }
+    }
+
+    /** It may, and is about no one pod; the warnings may be none. */
+    record Warned(List<String> warnings) implements Verdict {
+        public Warned {
             warnings = List.copyOf(warnings);
         }
     }
@@ -43,4 +54,18 @@ public sealed interface Verdict {
 
     /** No verdict now: too many calls wait, or things changed meanwhile. It may be asked again. */
     record Busy() implements Verdict {}
+
+    /** A refusal to let a pod go, unless an exemption is in force. */
+    static Verdict refusedUnless(
+            Optional<Exemption> exemption, PodState pod, List<Reason> reasons, Instant now) {
+        if (exemption.isEmpty()) {
+            return new Refused(reasons);
+        }
+        return exemption
+                .get()
+                .problem(pod, now)
+                .<Verdict>map(problem ->
+                        new Refused(Stream.concat(reasons.stream(), Stream.of(problem)).toList()))
+                .orElseGet(() -> new Exempted(exemption.get().reason(), reasons));
+    }
 }

@@ -5,6 +5,8 @@ import static dev.holdfast.guard.GuardModelTest.TWO_WAIT;
 import static dev.holdfast.guard.SharedState.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.eviction.DisruptionBudget;
+import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
@@ -24,12 +26,13 @@ class GuardTest {
     @Test
     void anEvictionThatADisruptionBudgetRefusesHoldsUpNobody() throws IOException {
         SharedState state = new SharedState(ALL_RUN);
-        state.budgets.put("db-0", "tight");
+        state.budgets.add(new DisruptionBudget("tight", LabelSelector.EVERYTHING, true, 0, true));
 
         assertThat(state.evict(ALL_RUN, "db-0", 0))
                 .asString()
                 .startsWith("Refused")
                 .contains("PodDisruptionBudget tight");
+        state.budgets.clear();
         assertThat(state.evict(ALL_RUN, "db-1", 0)).isInstanceOf(Verdict.Allowed.class);
     }
 

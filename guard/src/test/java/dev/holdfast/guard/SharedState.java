@@ -2,6 +2,7 @@ package dev.holdfast.guard;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.holdfast.eviction.DisruptionBudget;
 import dev.holdfast.guard.CurrentState.CurrentClaim;
 import dev.holdfast.guard.CurrentState.CurrentPod;
 import dev.holdfast.policy.DataPlacementPolicy;
@@ -48,8 +49,7 @@ class SharedState implements CurrentState {
     private int version;
     private boolean lost;
 
-    /** The name of the PodDisruptionBudget that lets no pod of this name go, if there is one. */
-    final Map<String, String> budgets = new HashMap<>();
+    final List<DisruptionBudget> budgets = new ArrayList<>();
 
     /** When the Leases of nodes were renewed. */
     final Map<String, Instant> leases = new ConcurrentHashMap<>();
@@ -207,8 +207,8 @@ class SharedState implements CurrentState {
     }
 
     @Override
-    public Optional<String> budgetAgainst(PodState pod) throws IOException {
-        return call("budgets", () -> Optional.ofNullable(budgets.get(pod.name())));
+    public List<DisruptionBudget> budgets(String namespace) throws IOException {
+        return call("budgets", () -> List.copyOf(budgets));
     }
 
     @Override

@@ -1,8 +1,8 @@
 package dev.holdfast.eviction;
 
 import dev.holdfast.eviction.GroupEviction.Back;
-import dev.holdfast.replica.DataVolume;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.RoleMembers;
@@ -12,11 +12,13 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Whether members may go: one by one, several together, or with the copies that a storage system's
- * pod serves. Members that have not settled since they turned Ready count as down; {@code now} is
- * compared with the times in the view.
+ * Whether members may be evicted or restarted, one by one or several together. Members that have
+ * not settled since they turned Ready count as down; {@code now} is compared with the times in the
+ * view.
  */
 public final class Eviction {
     private Eviction() {}
@@ -26,9 +28,15 @@ public final class Eviction {
         return together(view, List.of(pod), now);
     }
 
-    /** Whether a pod may be deleted that starts again at once, on the same node if it must. */
+    /**
+     * Whether a pod may be deleted that its owner starts again at once. It counts as evicted if its
+     * node would not take it back.
+     */
     public static EvictionAnswer restart(ClusterView view, PodState pod, Instant now) {
-        return together(view, List.of(pod), now, Back.HERE);
+        @Nullable NodeState node = pod.node().map(view::node).orElse(null);
+        boolean takesItBack =
+                node != null && node.schedulable() && pod.constraints().tolerates(node.taints());
+        return together(view, List.of(pod), now, takesItBack ? Back.HERE : Back.ELSEWHERE);
     }
 
     /** Whether these pods may go at the same time, as the victims of one preemption do. */
@@ -41,7 +49,7 @@ public final class Eviction {
             ClusterView view, Collection<PodState> pods, Instant now, Back back) {
         Findings findings = new Findings();
         Set<List<Object>> done = new HashSet<>();
-        List<String> notCovered = new ArrayList<>();
+        List<PodState> notCovered = new ArrayList<>();
         for (PodState pod : pods) {
             boolean covered = false;
             for (PolicyMembers policy : view.policiesOf(pod)) {
@@ -50,7 +58,7 @@ public final class Eviction {
                     RoleMembers members = policy.roles().get(role);
                     List<String> groups = members.groupsOf(pod);
                     if (groups.isEmpty()) {
-                        findings.unknown("the replica group of pod " + pod.name() + " is unknown");
+                        findings.groupUnknown(members, pod);
                     }
                     for (String group : groups) {
                         if (done.add(List.of(policy.policy().key(), role, group))) {
@@ -61,45 +69,28 @@ public final class Eviction {
                 }
             }
             if (!covered) {
-                notCovered.add(pod.key());
+                notCovered.add(pod);
             }
         }
-        return findings.answer(
-                notCovered.isEmpty() ? "" : "no policy covers " + String.join(", ", notCovered));
+        if (notCovered.isEmpty()) {
+            return findings.answer();
+        }
+        String names = notCovered.stream().map(PodState::key).collect(Collectors.joining(", "));
+        return findings.answerWithoutPolicy(
+                "no policy covers " + names, UnknownRemedies.ofPolicy(view, notCovered.getFirst()));
     }
 
     /** Whether the enforced policies let kube-scheduler preempt these pods together. */
     public static boolean mayPreempt(ClusterView view, Collection<PodState> victims, Instant now) {
-        List<PodState> members = victims.stream().filter(pod -> isEnforced(view, pod)).toList();
+        List<PodState> members =
+                victims.stream().filter(pod -> !enforcing(view, pod).isEmpty()).toList();
         return members.isEmpty() || together(view, members, now).allowed();
     }
 
-    private static boolean isEnforced(ClusterView view, PodState pod) {
+    /** The policies that may refuse to let a pod go: the enforced ones of which it is a member. */
+    public static List<PolicyMembers> enforcing(ClusterView view, PodState pod) {
         return view.policiesOf(pod).stream()
-                .anyMatch(policy -> policy.isEnforced() && !policy.rolesOf(pod).isEmpty());
-    }
-
-    /**
-     * Whether these policies let a storage system's pod on a node be evicted: the copies there go,
-     * and the members that are attached there.
-     */
-    public static EvictionAnswer ofStorage(
-            ClusterView view, Collection<PolicyMembers> policies, String node, Instant now) {
-        Findings findings = new Findings();
-        for (PolicyMembers policy : policies) {
-            for (int role = 0; role < policy.roles().size(); role++) {
-                RoleMembers members = policy.roles().get(role);
-                for (PodState pod : members.ungrouped().values()) {
-                    if (DataVolume.allOf(view, pod).stream().anyMatch(DataVolume::keptByStorage)) {
-                        findings.unknown("the replica group of pod " + pod.name() + " is unknown");
-                    }
-                }
-                for (String group : members.groups()) {
-                    new GroupEviction(view, policy, role, group, now, Back.ELSEWHERE, findings)
-                            .removeStorage(node);
-                }
-            }
-        }
-        return findings.answer(policies.isEmpty() ? "there is no policy" : "");
+                .filter(policy -> policy.isEnforced() && !policy.rolesOf(pod).isEmpty())
+                .toList();
     }
 }

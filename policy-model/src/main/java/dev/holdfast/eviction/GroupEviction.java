@@ -8,9 +8,11 @@ import dev.holdfast.policy.Replication;
 import dev.holdfast.quorum.QuorumNeeds;
 import dev.holdfast.quorum.ReplicaGroup.Question;
 import dev.holdfast.reason.ReasonCode;
+import dev.holdfast.reason.Remedy;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.replica.ExpectedMembers;
 import dev.holdfast.replica.GroupBounds;
+import dev.holdfast.replica.GroupBuilder;
 import dev.holdfast.replica.Nodes;
 import dev.holdfast.replica.RoleContext;
 import dev.holdfast.view.ClusterView;
@@ -25,12 +27,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** One replica group with some of its members, or the copies on one node, gone. */
 final class GroupEviction {
     private static final List<Operation> READ_AND_WRITE = List.of(Operation.Read, Operation.Write);
 
     private final RoleContext context;
+    private final int role;
     private final String group;
     private final List<PodState> members;
     private final Collection<PodState> missing;
@@ -56,6 +63,7 @@ final class GroupEviction {
             Findings findings) {
         this.back = back;
         this.context = RoleContext.now(view, policy, role);
+        this.role = role;
         this.group = group;
         this.members = context.members().membersOf(group);
         this.missing =
@@ -126,7 +134,7 @@ final class GroupEviction {
             keepQuorum(gone, bounds(gone, Optional.of(needs)), needs, all, because);
         }
         if (context.role().disruption().keep() == Disruption.Keep.Survive) {
-            keepGoals(after);
+            keepGoals(gone, after);
         }
     }
 
@@ -149,18 +157,17 @@ final class GroupEviction {
      */
     private boolean keepQuorum(
             Set<String> gone, GroupBounds after, QuorumNeeds needs, int size, String because) {
-        Map<String, List<String>> lost = new LinkedHashMap<>();
+        Map<Integer, List<Operation>> lost = new LinkedHashMap<>();
         for (Operation operation : READ_AND_WRITE) {
-            Set<String> needed =
-                    storage.isPresent() ? Set.of() : indispensable(gone, operation, needs, size);
+            Set<String> needed = indispensable(gone, operation, needs, size);
             if (needed.isEmpty()) {
                 keep(operation, after, lost);
                 continue;
             }
             if (back == Back.HERE && !losesData(needed)) {
-                findings.warn(down(needed, "", others(gone, after)));
+                findings.warn(outage(needed, "", down(gone, after).names()));
             } else {
-                moveAway(needed, operation, others(gone, after));
+                moveAway(needed, operation, down(gone, after).names());
             }
             // Once those are back, the operation must do without the rest.
             Set<String> rest = new TreeSet<>(gone);
@@ -169,23 +176,80 @@ final class GroupEviction {
                 keep(operation, bounds(rest, Optional.of(needs)), lost);
             }
         }
-        lost.forEach((by, operations) ->
-                findings.refused(
-                        ReasonCode.QUORUM_LOST,
-                        "%s would lose %s: %s short%s%s"
-                                .formatted(
-                                        name(),
-                                        String.join(" and ", operations),
-                                        by,
-                                        list(". Already down: ", others(gone, after)),
-                                        because),
-                        "wait until the members that are down are back"));
+        lost.forEach((lacking, operations) -> {
+            DownMembers down = down(gone, after);
+            findings.refused(
+                    ReasonCode.QUORUM_LOST,
+                    "%s would lose %s: %s short%s%s"
+                            .formatted(
+                                    name(),
+                                    operations.stream()
+                                            .map(operation -> operation + "s")
+                                            .collect(Collectors.joining(" and ")),
+                                    lacking == 1 ? "1 member" : lacking + " members",
+                                    list(". Already down: ", down.names()),
+                                    because),
+                    quorumRemedy(gone, down, operations, needs, size));
+        });
         return lost.isEmpty();
+    }
+
+    /**
+     * What helps the members that are down; if they are not the cause, what helps those that go.
+     */
+    private Remedy quorumRemedy(
+            Set<String> gone, DownMembers down, List<Operation> lost, QuorumNeeds needs, int size) {
+        // Those that the operation cannot do without come back, so they are not what it lacks.
+        Set<String> away = new TreeSet<>(gone);
+        lost.forEach(operation -> away.removeAll(indispensable(gone, operation, needs, size)));
+        Optional<Remedy> back =
+                remedy(
+                        down,
+                        away,
+                        Optional.of(needs),
+                        group ->
+                                lost.stream()
+                                        .allMatch(operation ->
+                                                group.result(now(operation)) != Result.FAIL));
+        return back.orElseGet(() -> remedyWithAllUp(gone).orElseGet(Remedy.Grow::new));
+    }
+
+    private Optional<Remedy> remedy(
+            DownMembers down,
+            Set<String> gone,
+            Optional<QuorumNeeds> needs,
+            Predicate<GroupBounds> isEnough) {
+        return down.remedy(
+                (builder, pod) -> add(builder, pod, gone),
+                all -> isEnough.test(bounds(needs, all)));
+    }
+
+    /** How to take less away at once; empty if one member is all that goes. */
+    private Optional<Remedy> remedyWithAllUp(Set<String> gone) {
+        if (storage.isPresent()) {
+            List<String> attached =
+                    members.stream()
+                            .filter(pod -> gone.contains(pod.name()) && pod.node().equals(storage))
+                            .map(PodState::name)
+                            .sorted()
+                            .toList();
+            return Optional.of(
+                    attached.isEmpty()
+                            ? new Remedy.CopyVolumes(storage.get(), List.copyOf(gone))
+                            : new Remedy.EvictFirst(storage.get(), attached));
+        }
+        return gone.size() > 1
+                ? Optional.of(new Remedy.OneAtATime(List.copyOf(gone)))
+                : Optional.empty();
     }
 
     /** Those of these members that have a vote where all are needed, or data where all is. */
     private Set<String> indispensable(
             Set<String> gone, Operation operation, QuorumNeeds needs, int size) {
+        // A member without its copies cannot start elsewhere, so no short outage is granted.
+        if (storage.isPresent()) {
+            return Set.of();
+        }
         Replication replication = context.role().replication();
         int data = size;
         for (PodState pod : members) {
@@ -215,74 +279,102 @@ final class GroupEviction {
 
     /** The group with these members down, and those that have not settled. */
     private GroupBounds bounds(Set<String> gone, Optional<QuorumNeeds> needs) {
-        return GroupBounds.of(
-                context,
+        return bounds(
+                needs,
                 builder -> {
-                    storage.ifPresent(builder::withoutStorageOn);
-                    needs.ifPresent(builder::needing);
                     for (PodState pod : members) {
-                        boolean down =
-                                gone.contains(pod.name()) || settling.names().contains(pod.name());
-                        if (down && !pod.isParked()) {
-                            builder.addEvicted(pod);
-                        } else {
-                            builder.addNow(pod);
-                        }
+                        add(builder, pod, gone);
                     }
                     missing.forEach(builder::addMissing);
                 });
     }
 
+    private GroupBounds bounds(Optional<QuorumNeeds> needs, Consumer<GroupBuilder> addMembers) {
+        return GroupBounds.of(
+                context,
+                builder -> {
+                    storage.ifPresent(builder::withoutStorageOn);
+                    needs.ifPresent(builder::needing);
+                    addMembers.accept(builder);
+                });
+    }
+
+    private void add(GroupBuilder builder, PodState pod, Set<String> gone) {
+        boolean down = gone.contains(pod.name()) || settling.names().contains(pod.name());
+        if (down && !pod.isParked()) {
+            builder.addEvicted(pod);
+        } else {
+            builder.addNow(pod);
+        }
+    }
+
+    private Question now(Operation operation) {
+        return Question.now(context.topology().domains().size(), operation);
+    }
+
     /**
-     * @param lost gets the operation if it is lost, by how much is short
+     * Judges one operation.
+     *
+     * @param lost gets the operation if it is lost, by the number of units that it lacks
      */
-    private void keep(Operation operation, GroupBounds after, Map<String, List<String>> lost) {
-        Question question = Question.now(context.topology().domains().size(), operation);
+    private void keep(Operation operation, GroupBounds after, Map<Integer, List<Operation>> lost) {
+        Question question = now(operation);
         switch (after.result(question)) {
             case HOLD -> {
                 // as asked for
             }
             case FAIL ->
-                    lost.computeIfAbsent(
-                                    units(-after.leastMargin(question)), _ -> new ArrayList<>())
-                            .add(operation + "s");
+                    lost.computeIfAbsent(-after.leastMargin(question), _ -> new ArrayList<>())
+                            .add(operation);
             case UNKNOWN ->
                     findings.unknown(
                             "whether %s keeps %ss is unknown: %s"
                                     .formatted(
-                                            name(), operation, String.join("; ", after.unknown())));
+                                            name(), operation, String.join("; ", after.unknown())),
+                            makeKnown());
         }
+    }
+
+    private List<Remedy> makeKnown() {
+        return UnknownRemedies.of(
+                context.view(),
+                context.policy(),
+                Stream.concat(members.stream(), missing.stream()).toList());
     }
 
     /** An operation that needs the whole group stops until the members run again elsewhere. */
     private void moveAway(Set<String> gone, Operation operation, List<String> others) {
         Result result = Result.HOLD;
         List<String> unknown = new ArrayList<>();
-        for (PodState pod : members) {
-            if (gone.contains(pod.name())) {
-                GroupBounds alone = GroupBounds.of(context, builder -> builder.addMovable(pod));
-                Result one = alone.restarts();
-                result = result == Result.FAIL || one == Result.HOLD ? result : one;
-                unknown.addAll(alone.unknown());
+        List<PodState> going = members.stream().filter(pod -> gone.contains(pod.name())).toList();
+        List<Remedy> remedies = new ArrayList<>();
+        for (PodState pod : going) {
+            GroupBounds alone = GroupBounds.of(context, builder -> builder.addMovable(pod));
+            Result one = alone.restarts();
+            result = Result.worse(result, one);
+            unknown.addAll(alone.unknown());
+            if (one == Result.FAIL) {
+                remedies.addAll(MoveRemedies.of(context, pod));
             }
         }
         String names = String.join(" and ", gone);
         switch (result) {
-            case HOLD -> findings.warn(down(gone, " on another node", others));
+            case HOLD -> findings.warn(outage(gone, " on another node", others));
             case FAIL ->
                     findings.refused(
                             ReasonCode.QUORUM_LOST,
                             "%s would lose %ss: it needs all its members, and %s cannot run on another node"
                                     .formatted(name(), operation, names),
-                            "copy the data to another node first");
+                            remedies);
             case UNKNOWN ->
                     findings.unknown(
                             "whether %s can run on another node is unknown: %s"
-                                    .formatted(names, String.join("; ", unknown)));
+                                    .formatted(names, String.join("; ", unknown)),
+                            UnknownRemedies.of(context.view(), context.policy(), going));
         }
     }
 
-    private String down(Set<String> gone, String where, List<String> others) {
+    private String outage(Set<String> gone, String where, List<String> others) {
         return "%s is down until %s%s%s"
                 .formatted(
                         name(),
@@ -291,60 +383,65 @@ final class GroupEviction {
                         list(" and these are back: ", others));
     }
 
-    private void keepGoals(GroupBounds after) {
-        for (int i = 0; i < context.role().survive().size(); i++) {
-            Goal goal = context.role().survive().get(i);
-            GroupBounds.Verdict verdict = after.judge(context.question(goal));
+    private void keepGoals(Set<String> gone, GroupBounds after) {
+        for (Goal goal : context.role().survive()) {
+            Question question = context.question(goal);
+            GroupBounds.Verdict verdict = after.judge(question);
             if (after.isLargerThanDeclared() || verdict.result() == Result.UNKNOWN) {
-                findings.unknown(
-                        "whether %s would still survive `%s` is unknown: %s"
-                                .formatted(
-                                        name(),
-                                        goal.text(),
-                                        after.unknown().isEmpty()
-                                                ? "it has more members than factor says"
-                                                : String.join("; ", after.unknown())));
+                goalUnknown(goal, after);
             } else if (verdict.result() == Result.FAIL) {
                 List<String> failure = verdict.breakingFailure().orElse(List.of());
+                String example =
+                        failure.isEmpty()
+                                ? ""
+                                : ", for example the loss of " + String.join(" and ", failure);
+                Remedy remedy =
+                        remedy(
+                                        down(gone, after),
+                                        gone,
+                                        Optional.empty(),
+                                        group -> group.result(question) != Result.FAIL)
+                                .or(() -> remedyWithAllUp(gone))
+                                .orElseGet(() -> new Remedy.KeepQuorumOnly(policyRole()));
                 findings.refused(
                         ReasonCode.GOAL_LOST,
-                        "%s would not survive `%s`%s"
-                                .formatted(
-                                        name(),
-                                        goal.text(),
-                                        failure.isEmpty()
-                                                ? ""
-                                                : ", for example the loss of "
-                                                        + String.join(" and ", failure)),
-                        "add a member first, or use disruption.keep: Quorum");
+                        "%s would not survive `%s`%s".formatted(name(), goal.text(), example),
+                        remedy);
             }
         }
     }
 
-    /** The members that are down besides those that are to go, for people. */
-    private List<String> others(Set<String> gone, GroupBounds after) {
-        List<String> down = new ArrayList<>();
-        for (PodState pod : members) {
-            if (!gone.contains(pod.name())
-                    && (!context.isUp(pod) || settling.names().contains(pod.name()))) {
-                down.add(settling.describe(pod.name()));
-            }
-        }
-        missing.forEach(pod -> down.add(pod.name() + " (missing)"));
-        Replication replication = context.role().replication();
-        int absent = replication.factor() - replication.external() - after.present();
-        if (missing.isEmpty() && absent > 0) {
-            down.add(absent == 1 ? "1 missing member" : absent + " missing members");
-        }
-        return down;
+    private void goalUnknown(Goal goal, GroupBounds after) {
+        boolean onlyLarger = after.unknown().isEmpty();
+        int units = after.present() + context.role().replication().external();
+        findings.unknown(
+                "whether %s would still survive `%s` is unknown: %s"
+                        .formatted(
+                                name(),
+                                goal.text(),
+                                onlyLarger
+                                        ? "it has more members than factor says"
+                                        : String.join("; ", after.unknown())),
+                onlyLarger ? List.of(new Remedy.RaiseFactor(policyRole(), units)) : makeKnown());
+    }
+
+    private Remedy.PolicyRole policyRole() {
+        return UnknownRemedies.role(context.policy(), role);
+    }
+
+    private DownMembers down(Set<String> gone, GroupBounds after) {
+        return new DownMembers(
+                context, members, missing, settling, gone, after.present(), this::hasVolumes);
+    }
+
+    /** Only a storage system's volume can be lost while its member's node is Ready. */
+    private boolean hasVolumes(PodState pod) {
+        return DataVolume.allOf(context.view(), pod).stream().noneMatch(DataVolume::isListed)
+                || mayServe(pod);
     }
 
     private static String list(String title, List<String> names) {
         return names.isEmpty() ? "" : title + String.join(", ", names);
-    }
-
-    private static String units(int count) {
-        return count == 1 ? "1 member" : count + " members";
     }
 
     private String name() {

@@ -3,6 +3,7 @@ package dev.holdfast.eviction;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ReasonCode;
+import dev.holdfast.reason.Remedy;
 import dev.holdfast.status.Survival;
 import dev.holdfast.status.Survival.GoalReport;
 import dev.holdfast.status.Survival.RoleReport;
@@ -16,6 +17,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +30,10 @@ import org.jspecify.annotations.Nullable;
 public final class ScaleDown {
     /** So many other StatefulSets are tried. */
     private static final int MOST_OTHERS = 10;
+
+    private static final Remedy KEEP_REPLICAS =
+            new Remedy.InWords(
+                    "keep the replicas; for a smaller database, lower factor and the goals in the policy first");
 
     private ScaleDown() {}
 
@@ -54,10 +62,11 @@ public final class ScaleDown {
     /**
      * Whether these pods may go: for a {@link Stop}, or else for good.
      *
-     * @param leaving members of policies
+     * @param own the members that this StatefulSet loses; not empty
      */
     public static EvictionAnswer of(
-            ClusterView view, Request request, List<PodState> leaving, Instant now) {
+            ClusterView view, Request request, List<PodState> own, Instant now) {
+        List<PodState> leaving = withOthersLeaving(view, request.after(), own);
         Optional<EvictionAnswer> stop = Stop.of(view, request, leaving);
         if (stop.filter(EvictionAnswer::allowed).isPresent()) {
             return stop.get();
@@ -67,16 +76,77 @@ public final class ScaleDown {
         if (answer.allowed()) {
             return answer;
         }
-        String fix =
-                other(view, statefulSet, now)
-                        .map(other -> "StatefulSet " + other + " can lose a replica instead")
-                        .orElse(
-                                "keep more replicas, or take away one at a time after its data was moved to others");
+        // A stop would need no quorum, so a no is not certain while it may be one.
+        if (stop.filter(found -> found.result() == EvictionResult.UNKNOWN).isPresent()) {
+            return stop.get();
+        }
+        Remedy instead =
+                oneReplica(view, statefulSet, own, now)
+                        .or(() -> other(view, statefulSet, now))
+                        .orElse(KEEP_REPLICAS);
         List<Reason> reasons = new ArrayList<>();
-        answer.reasons()
-                .forEach(reason -> reasons.add(Reason.of(reason.code(), reason.message(), fix)));
+        for (Reason reason : answer.reasons()) {
+            reasons.add(
+                    keepsRemedies(reason)
+                            ? reason
+                            : Reason.of(reason.code(), reason.message(), List.of(instead)));
+        }
         stop.ifPresent(refused -> reasons.addAll(refused.reasons()));
         return new EvictionAnswer(answer.result(), reasons, answer.warnings());
+    }
+
+    /** Of the advice for an eviction, only what is about the members that stay helps here. */
+    private static boolean keepsRemedies(Reason reason) {
+        return reason.code() == ReasonCode.EVICTION_UNKNOWN
+                || reason.code() == ReasonCode.NO_POLICY
+                || reason.remedies().stream()
+                        .anyMatch(remedy ->
+                                remedy instanceof Remedy.WaitForMembers
+                                        || remedy instanceof Remedy.WaitToSettle
+                                        || remedy instanceof Remedy.WaitForCopies
+                                        || remedy instanceof Remedy.ParkOnly);
+    }
+
+    /** These and all members of the same policies that other scale-downs take, maybe slowly. */
+    private static List<PodState> withOthersLeaving(
+            ClusterView view, StatefulSetState statefulSet, List<PodState> own) {
+        Set<String> policies =
+                own.stream().flatMap(pod -> memberships(view, pod)).collect(Collectors.toSet());
+        List<PodState> all = new ArrayList<>(own);
+        for (StatefulSetState other : view.statefulSets(statefulSet.namespace())) {
+            if (!other.name().equals(statefulSet.name())) {
+                leaving(view, other, other.replicas()).stream()
+                        .filter(pod -> memberships(view, pod).anyMatch(policies::contains))
+                        .forEach(all::add);
+            }
+        }
+        return all;
+    }
+
+    private static Stream<String> memberships(ClusterView view, PodState pod) {
+        return view.policiesOf(pod).stream()
+                .filter(policy -> !policy.rolesOf(pod).isEmpty())
+                .map(policy -> policy.policy().key());
+    }
+
+    /** The scale-down by the last member alone, if several are to go and that one may. */
+    private static Optional<Remedy> oneReplica(
+            ClusterView view, StatefulSetState statefulSet, List<PodState> own, Instant now) {
+        int last = own.stream().mapToInt(pod -> pod.ordinal().orElse(0)).max().orElse(0);
+        int replicas = last - statefulSet.firstOrdinal();
+        return replicas > statefulSet.replicas()
+                ? instead(view, statefulSet, replicas, now)
+                : Optional.empty();
+    }
+
+    private static Optional<Remedy> instead(
+            ClusterView view, StatefulSetState statefulSet, int replicas, Instant now) {
+        List<PodState> last = leaving(view, statefulSet, replicas);
+        return !last.isEmpty() && judge(view, statefulSet, replicas, last, now).allowed()
+                ? Optional.of(
+                        new Remedy.ScaleInstead(
+                                statefulSet.namespace(), statefulSet.name(), replicas))
+                : Optional.empty();
     }
 
     /** Without the ordinals that a new {@code ordinals.start} adds: those hold no data yet. */
@@ -91,19 +161,14 @@ public final class ScaleDown {
     }
 
     /** Another StatefulSet of the same policy whose last member may go. */
-    private static Optional<String> other(
+    private static Optional<Remedy> other(
             ClusterView view, StatefulSetState statefulSet, Instant now) {
         return view.statefulSets(statefulSet.namespace()).stream()
                 .filter(other -> !other.name().equals(statefulSet.name()))
                 .filter(other -> haveOnePolicy(view, statefulSet, other))
                 .sorted(Comparator.comparing(StatefulSetState::name))
                 .limit(MOST_OTHERS)
-                .filter(other -> {
-                    List<PodState> last = leaving(view, other, other.replicas() - 1);
-                    return !last.isEmpty()
-                            && judge(view, other, other.replicas() - 1, last, now).allowed();
-                })
-                .map(StatefulSetState::name)
+                .flatMap(other -> instead(view, other, other.replicas() - 1, now).stream())
                 .findFirst();
     }
 
@@ -129,10 +194,11 @@ public final class ScaleDown {
         Findings findings = new Findings();
         // A warning says what is down until these members run again. They will not.
         for (String warning : atOnce.warnings()) {
-            findings.refused(ReasonCode.SCALE_DOWN, warning + ", which it never will");
+            findings.refused(
+                    ReasonCode.SCALE_DOWN, warning + ", which it never will", KEEP_REPLICAS);
         }
         ClusterView after = without(view, statefulSet, replicas, leaving);
-        // One that is down for a moment is no reason why the others should do without it.
+        // Compare with the leaving members up: one that is down for a moment still holds data.
         ClusterView before = view;
         for (PodState pod : leaving) {
             PodState up = pod.node().map(pod::runningOn).orElse(pod);
@@ -145,14 +211,15 @@ public final class ScaleDown {
                 int index = role;
                 if (leaving.stream().anyMatch(pod -> policy.rolesOf(pod).contains(index))) {
                     compare(
-                            policy,
+                            after,
+                            then,
                             Survival.role(before, policy, role),
                             Survival.role(after, then, role),
                             findings);
                 }
             }
         }
-        return findings.answer("");
+        return findings.answer();
     }
 
     /** The cluster after these pods are gone for good, with their claims. */
@@ -170,13 +237,18 @@ public final class ScaleDown {
     }
 
     private static void compare(
-            PolicyMembers policy, RoleReport before, RoleReport after, Findings findings) {
+            ClusterView view,
+            PolicyMembers policy,
+            RoleReport before,
+            RoleReport after,
+            Findings findings) {
         String name = policy.policy().key() + " (" + before.name() + ")";
         if (after.exposure().below() > before.exposure().below()) {
             findings.refused(
                     ReasonCode.SCALE_DOWN,
                     "%s could not be read or written with %d members"
-                            .formatted(name, after.members()));
+                            .formatted(name, after.members()),
+                    KEEP_REPLICAS);
             return;
         }
         for (int i = 0; i < after.goals().size(); i++) {
@@ -185,7 +257,8 @@ public final class ScaleDown {
                 findings.refused(
                         ReasonCode.SCALE_DOWN,
                         "%s would not survive `%s` with %d members"
-                                .formatted(name, then.goal().text(), after.members()));
+                                .formatted(name, then.goal().text(), after.members()),
+                        KEEP_REPLICAS);
             } else if (then.result() == Result.UNKNOWN) {
                 findings.unknown(
                         "whether %s would survive `%s` with %d members is unknown: %s"
@@ -193,7 +266,8 @@ public final class ScaleDown {
                                         name,
                                         then.goal().text(),
                                         after.members(),
-                                        String.join("; ", then.unknown())));
+                                        String.join("; ", then.unknown())),
+                        UnknownRemedies.of(view, policy, StorageDrain.members(policy)));
             }
         }
     }

@@ -18,13 +18,14 @@ final class Settling {
     private final Map<String, String> why = new TreeMap<>();
 
     Settling(Disruption disruption, Collection<PodState> members, Instant now) {
+        long settle = disruption.settleSeconds();
         for (PodState pod : members) {
-            if (!pod.ready() || disruption.settleSeconds() == 0) {
+            if (!pod.ready() || settle == 0) {
                 continue;
             }
-            // Another machine's clock said since when; a time still to come proves nothing.
+            // The kubelet's clock may be ahead. A pod that is Ready since the future is settling.
             long ready = Duration.between(Instant.ofEpochSecond(pod.readySince()), now).toSeconds();
-            if (pod.readySince() == 0 || ready < disruption.settleSeconds()) {
+            if (pod.readySince() == 0 || ready < settle) {
                 String since =
                         pod.readySince() == 0
                                 ? "Ready, since when is unknown"

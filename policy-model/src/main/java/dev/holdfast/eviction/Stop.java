@@ -2,6 +2,7 @@ package dev.holdfast.eviction;
 
 import dev.holdfast.policy.Role;
 import dev.holdfast.reason.ReasonCode;
+import dev.holdfast.reason.Remedy;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
@@ -51,7 +52,7 @@ final class Stop {
         } else {
             return Optional.empty();
         }
-        return Optional.of(stop.findings.answer(""));
+        return Optional.of(stop.findings.answer());
     }
 
     private void judge(List<PodState> leaving) {
@@ -104,12 +105,12 @@ final class Stop {
         return Optional.empty();
     }
 
-    /** Who names an operator that Holdfast does not know vouches for it. */
+    /** An unknown operator is trusted to keep the claims only if the policy names it. */
     private void keepClaims(boolean byOperator) {
         if (after.deletesClaims()) {
             refuse(
                     "Kubernetes would delete the claims",
-                    "set persistentVolumeClaimRetentionPolicy.whenScaled to Retain");
+                    new Remedy.RetainClaims(after.namespace(), after.name()));
         }
         Optional<Operator> known = Operator.of(after);
         if (known.isEmpty()) {
@@ -127,17 +128,22 @@ final class Stop {
                             "the operator of " + owner() + " would delete the claims",
                             "see the database's guide for how to stop it");
             case UNKNOWN ->
-                    refuse(
-                            owner() + " was not read, and its operator may delete the claims",
-                            "let Holdfast get " + known.get().plural());
+                    findings.unknown(
+                            "whether this is a stop is unknown: "
+                                    + owner()
+                                    + " was not read, and its operator may delete the claims",
+                            List.of(
+                                    new Remedy.InWords(
+                                            "let Holdfast get " + known.get().plural())));
         }
     }
 
     /**
-     * A member or a StatefulSet that is to stay. One replica less can take its quorum away.
+     * A member or a StatefulSet of the policy that keeps running, and whose quorum may need the
+     * members that stop.
      *
-     * @param serving whether a member that stops is Ready. Then one that is down for a moment
-     *     counts.
+     * @param serving whether a member that stops is Ready; if so, a member that stays counts even
+     *     while it is down
      */
     private Optional<String> runsOn(PolicyMembers policy, boolean serving) {
         return policy.roles().stream()
@@ -175,6 +181,10 @@ final class Stop {
     }
 
     private void refuse(String why, String fix) {
-        findings.refused(ReasonCode.SCALE_DOWN, "this is no stop: " + why, fix);
+        refuse(why, new Remedy.InWords(fix));
+    }
+
+    private void refuse(String why, Remedy remedy) {
+        findings.refused(ReasonCode.SCALE_DOWN, "this is no stop: " + why, remedy);
     }
 }

@@ -59,7 +59,8 @@ final class Explanation {
                     case NODE_LOST -> List.of(name + " is down for good", "replace the node");
                     default -> List.of(code.text());
                 };
-        return new Reason(code, said.getFirst(), policy.field(code), said.subList(1, said.size()));
+        return Reason.ofField(
+                code, said.getFirst(), policy.field(code), said.subList(1, said.size()));
     }
 
     private static List<String> better(PolicyPlacement policy, int id, ReasonCode code) {

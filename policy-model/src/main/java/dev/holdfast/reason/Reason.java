@@ -10,16 +10,33 @@ import java.util.stream.Stream;
  * @param message what was found, in a sentence
  * @param field path of the policy's field that says so, for example {@code
  *     spec.roles[0].survive[1]}; empty when none does
- * @param fixes what helps, most likely first
+ * @param remedies what helps, most likely first
  */
-public record Reason(ReasonCode code, String message, String field, List<String> fixes) {
+public record Reason(ReasonCode code, String message, String field, List<Remedy> remedies) {
     public Reason {
-        fixes = List.copyOf(fixes);
+        remedies = List.copyOf(remedies);
     }
 
     /** A reason that no field of a policy gives. */
+    public static Reason of(ReasonCode code, String message, List<Remedy> remedies) {
+        return new Reason(code, message, "", remedies);
+    }
+
+    /** The same with advice in words. */
     public static Reason of(ReasonCode code, String message, String... fixes) {
-        return new Reason(code, message, "", List.of(fixes));
+        return ofField(code, message, "", List.of(fixes));
+    }
+
+    /** A reason that a field of a policy gives, with advice in words. */
+    public static Reason ofField(
+            ReasonCode code, String message, String field, List<String> fixes) {
+        return new Reason(
+                code, message, field, fixes.stream().<Remedy>map(Remedy.InWords::new).toList());
+    }
+
+    /** The sentences of its remedies. */
+    public List<String> fixes() {
+        return remedies.stream().map(Remedy::text).toList();
     }
 
     /** Some reasons in one line, and then the first fix of each. */
@@ -27,7 +44,7 @@ public record Reason(ReasonCode code, String message, String field, List<String>
         return Stream.concat(
                         reasons.stream().map(Reason::toString),
                         reasons.stream()
-                                .flatMap(reason -> reason.fixes.stream().limit(1))
+                                .flatMap(reason -> reason.fixes().stream().limit(1))
                                 .distinct())
                 .collect(Collectors.joining("; "));
     }

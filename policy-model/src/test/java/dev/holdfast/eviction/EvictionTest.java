@@ -16,6 +16,7 @@ import dev.holdfast.view.VolumeState;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -390,7 +391,8 @@ class EvictionTest {
     }
 
     private static EvictionAnswer evictStorage(SmallCluster cluster, String node) {
-        return Eviction.ofStorage(cluster.view(), List.of(cluster.members("p")), node, NOW);
+        return new StorageDrain(cluster.view(), _ -> true)
+                .ofPod(new StorageNode(node, Set.of()), NOW);
     }
 
     // --- members without a vote, large groups, unknown racks

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.policy.Amount;
 import dev.holdfast.reason.Reason;
+import dev.holdfast.reason.Remedy;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
@@ -117,8 +118,8 @@ class ScaleDownTest {
                 .filteredOn(reason -> !reason.message().startsWith("this is no stop"))
                 .isNotEmpty()
                 .allSatisfy(reason ->
-                        assertThat(reason.fixes())
-                                .containsExactly("StatefulSet large can lose a replica instead"));
+                        assertThat(reason.remedies())
+                                .containsExactly(new Remedy.ScaleInstead("ns", "large", 1)));
     }
 
     @Test

@@ -4,6 +4,8 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.eviction.Eviction;
+import dev.holdfast.eviction.StorageDrain;
+import dev.holdfast.eviction.StorageNode;
 import dev.holdfast.placement.Placement;
 import dev.holdfast.placement.PlacementDecision;
 import dev.holdfast.policy.DataPlacementPolicy;
@@ -13,7 +15,6 @@ import dev.holdfast.status.Survival;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
-import dev.holdfast.view.PolicyMembers;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -114,8 +115,8 @@ final class ProductEngine implements Engine {
     @Override
     public boolean mayDrainStorageOn(World world, String node) {
         ClusterView view = view(world);
-        List<PolicyMembers> policies = new ArrayList<>();
-        view.forEachPolicy(policies::add);
-        return Eviction.ofStorage(view, policies, node, SOON).allowed();
+        return new StorageDrain(view, _ -> true)
+                .ofPod(new StorageNode(node, Set.of()), SOON)
+                .allowed();
     }
 }

@@ -7,10 +7,11 @@ import dev.holdfast.cluster.object.ObjectReader;
 import dev.holdfast.cluster.object.ObservedObject;
 import dev.holdfast.cluster.storage.StorageProfile;
 import dev.holdfast.cluster.storage.StorageReader;
+import dev.holdfast.eviction.DisruptionBudget;
+import dev.holdfast.eviction.Exemption;
 import dev.holdfast.guard.CurrentState;
 import dev.holdfast.guard.CurrentState.CurrentClaim;
 import dev.holdfast.guard.CurrentState.CurrentPod;
-import dev.holdfast.guard.Exemption;
 import dev.holdfast.guard.Ledger;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.LabelSelector;
@@ -242,14 +243,11 @@ public final class ApiServerState implements CurrentState {
     }
 
     @Override
-    public Optional<String> budgetAgainst(PodState pod) throws IOException {
+    public List<DisruptionBudget> budgets(String namespace) throws IOException {
         return Requests.read(() ->
-                        client.policy()
-                                .v1()
-                                .podDisruptionBudget()
-                                .inNamespace(pod.namespace())
-                                .list())
-                .flatMap(all -> Budgets.against(pod, all.getItems()));
+                        client.policy().v1().podDisruptionBudget().inNamespace(namespace).list())
+                .map(all -> Budgets.read(all.getItems()))
+                .orElse(List.of());
     }
 
     @Override

@@ -7,19 +7,21 @@ import dev.holdfast.dryrun.whatif.WhatIf;
 import dev.holdfast.eviction.Eviction;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.EvictionResult;
+import dev.holdfast.eviction.StorageDrain;
+import dev.holdfast.eviction.StorageNode;
 import dev.holdfast.policy.PolicyStatus;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
-import dev.holdfast.view.PolicyMembers;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -76,7 +78,7 @@ public record DrainCheck(
                 databases,
                 node,
                 drained(databases).getOrDefault(node, List.of()),
-                new NeededCopies(databases.view(), _ -> true),
+                new StorageDrain(databases.view(), _ -> true),
                 now,
                 Lint.of(databases.view()));
     }
@@ -86,7 +88,7 @@ public record DrainCheck(
         ClusterView view = databases.view();
         Lint findings = Lint.of(view);
         Map<String, List<PodState>> drained = drained(databases);
-        NeededCopies copies = new NeededCopies(view, _ -> true);
+        StorageDrain copies = new StorageDrain(view, _ -> true);
         Map<String, DrainCheck> all = new TreeMap<>();
         for (int id = 0; id < view.nodeBound(); id++) {
             @Nullable NodeState node = view.node(id);
@@ -118,12 +120,12 @@ public record DrainCheck(
             Databases databases,
             String node,
             List<PodState> pods,
-            NeededCopies copies,
+            StorageDrain copies,
             Instant now,
             Lint findings) {
         EvictionAnswer answer = Eviction.together(databases.view(), pods, now);
         if (answer.result() != EvictionResult.REFUSED) {
-            EvictionAnswer storage = copies.without(node, pods, now);
+            EvictionAnswer storage = copies.ofNode(node, pods, now);
             answer =
                     storage.result() == EvictionResult.REFUSED
                                     || (answer.allowed() && !storage.allowed())
@@ -165,11 +167,11 @@ public record DrainCheck(
      * @param pod what the answer calls it; it need not be in the view
      */
     public static DrainCheck ofStorage(Databases databases, String pod, String node, Instant now) {
-        List<PolicyMembers> policies = new ArrayList<>();
-        databases.view().forEachPolicy(policies::add);
+
         return new DrainCheck(
                 new Subject(Kind.POD, pod),
-                Eviction.ofStorage(databases.view(), policies, node, now),
+                new StorageDrain(databases.view(), _ -> true)
+                        .ofPod(new StorageNode(node, Set.of()), now),
                 List.of(),
                 Lint.of(databases.view()).without(databases.known().keySet()));
     }

@@ -1,6 +1,5 @@
 package dev.holdfast.dryrun.plan;
 
-import dev.holdfast.dryrun.drain.NeededCopies;
 import dev.holdfast.dryrun.plan.PlacementReview.Member;
 import dev.holdfast.dryrun.plan.PlacementReview.Move;
 import dev.holdfast.dryrun.plan.PlacementReview.Conclusion;
@@ -13,6 +12,7 @@ import dev.holdfast.eviction.Eviction;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.EvictionResult;
 import dev.holdfast.eviction.ScaleDown;
+import dev.holdfast.eviction.StorageDrain;
 import dev.holdfast.policy.document.Problem;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.view.Change;
@@ -245,9 +245,10 @@ final class PlacementAnswer {
             ClusterView view, Scope scope, Set<String> policies, List<PodState> leaving) {
         ClusterView left = view;
         for (NodeState node : scope.drained()) {
-            NeededCopies copies = new NeededCopies(left, policies::contains);
-            refuse("the drain", copies.without(node.name(), leaving, situation.now()));
-            left = copies.after(node.name());
+            StorageDrain copies =
+                    new StorageDrain(left, policy -> policies.contains(policy.policy().key()));
+            refuse("the drain", copies.ofNode(node.name(), leaving, situation.now()));
+            left = copies.withoutCopies(node.name());
         }
     }
 

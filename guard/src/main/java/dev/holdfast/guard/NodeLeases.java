@@ -1,34 +1,29 @@
 package dev.holdfast.guard;
 
-import dev.holdfast.reason.Reason;
-import dev.holdfast.reason.ReasonCode;
+import dev.holdfast.eviction.SilentNodes;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Nodes that Kubernetes still calls Ready, but whose kubelets do not renew their Leases. Kubernetes
- * takes about 50 s to notice that. A Lease is read only when an eviction depends on its node, and
- * not again while its last renewal is recent. Any thread may ask.
+ * Finds the {@link SilentNodes}, which Kubernetes takes about 50 s to notice. A Lease is read only
+ * when an eviction depends on its node, and not again while its last renewal is recent. Any thread
+ * may ask.
  */
-final class SilentNodes {
+final class NodeLeases {
     /** How soon a Lease is read again while an eviction waits for its renewal. */
     static final Duration LOOK_AGAIN = Duration.ofSeconds(1);
 
-    /** A kubelet renews its Lease every 10 s. */
-    private static final Duration OVERDUE = Duration.ofSeconds(20);
-
-    /** One such period, and the time that a renewal may take. */
+    /** The 10 s between two renewals, and the time that a renewal may take. */
     private static final Duration PERIOD = Duration.ofSeconds(12);
 
-    /** A node that is Ready with so old a Lease tells Kubernetes in another way that it lives. */
+    /** A Ready node with an older Lease does not use Leases: it reports its status instead. */
     private static final Duration UNUSED = Duration.ofMinutes(10);
 
     private final CurrentState current;
@@ -51,26 +46,9 @@ final class SilentNodes {
      */
     record Found(Set<String> all, Set<String> overdue) {
         static final Found NONE = new Found(Set.of(), Set.of());
-
-        Found without(Optional<String> node) {
-            Found rest = new Found(new TreeSet<>(all), new TreeSet<>(overdue));
-            node.ifPresent(rest.all::remove);
-            node.ifPresent(rest.overdue::remove);
-            return rest;
-        }
-
-        Reason reason() {
-            return Reason.of(
-                    ReasonCode.EVICTION_UNKNOWN,
-                    "the data needs %s, which may be down: no Lease was renewed there for more than %d s"
-                            .formatted(
-                                    (all.size() == 1 ? "node " : "nodes ") + String.join(", ", all),
-                                    OVERDUE.toSeconds()),
-                    "wait until the kubelet there is back");
-        }
     }
 
-    SilentNodes(CurrentState current) {
+    NodeLeases(CurrentState current) {
         this.current = current;
     }
 
@@ -108,6 +86,6 @@ final class SilentNodes {
         if (before != null && before.last.isAfter(at)) {
             at = before.last;
         }
-        return new Seen(renewed, now, now, at.plus(OVERDUE));
+        return new Seen(renewed, now, now, at.plus(SilentNodes.OVERDUE));
     }
 }

@@ -1,11 +1,12 @@
-package dev.holdfast.guard;
+package dev.holdfast.eviction;
 
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ReasonCode;
+import dev.holdfast.reason.Remedy;
+import dev.holdfast.view.PodState;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,7 +38,12 @@ public record Exemption(Optional<Instant> until, String reason) {
     }
 
     /** Why it does not hold; empty when it does. */
-    private Optional<String> problem(Instant now) {
+    public Optional<Reason> problem(PodState pod, Instant now) {
+        List<Remedy> again = List.of(new Remedy.Exempt(pod.namespace(), pod.name()));
+        return fault(now).map(fault -> Reason.of(ReasonCode.EXEMPTION_INVALID, fault, again));
+    }
+
+    private Optional<String> fault(Instant now) {
         if (until.isEmpty()) {
             return Optional.of(
                     "annotation " + WellKnown.MAY_GO_UNTIL + " is no time like " + example(now));
@@ -53,19 +59,5 @@ public record Exemption(Optional<Instant> until, String reason) {
 
     private static String example(Instant now) {
         return Instant.ofEpochSecond(now.getEpochSecond() + 3600).toString();
-    }
-
-    /** A refusal, unless an exemption is in force. */
-    static Verdict unless(Optional<Exemption> exemption, List<Reason> reasons, Instant now) {
-        if (exemption.isEmpty()) {
-            return new Verdict.Refused(reasons);
-        }
-        Optional<String> problem = exemption.get().problem(now);
-        if (problem.isEmpty()) {
-            return new Verdict.Exempted(exemption.get().reason(), reasons);
-        }
-        List<Reason> all = new ArrayList<>(reasons);
-        all.add(Reason.of(ReasonCode.EXEMPTION_INVALID, problem.get()));
-        return new Verdict.Refused(all);
     }
 }

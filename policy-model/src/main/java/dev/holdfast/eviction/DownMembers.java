@@ -1,0 +1,203 @@
+package dev.holdfast.eviction;
+
+import dev.holdfast.policy.Replication;
+import dev.holdfast.reason.Remedy;
+import dev.holdfast.replica.GroupBuilder;
+import dev.holdfast.replica.RoleContext;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.StatefulSetState;
+import dev.holdfast.view.Topology;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The members of a replica group that are down besides those that are to go, by the cause. It tells
+ * whether getting them back would change a refusal. Only made for a refusal or a warning.
+ */
+final class DownMembers {
+    /** Why a member is down. What needs less of a person comes first. */
+    private enum Cause {
+        SETTLING,
+        VOLUME,
+        POD,
+        PARKED,
+        /** The group has fewer members than its factor, and nobody makes more. */
+        TOO_FEW
+    }
+
+    private final RoleContext context;
+    private final List<PodState> members;
+    private final Collection<PodState> missing;
+    private final Settling settling;
+
+    /** By name, in the order of the members. */
+    private final Map<String, Cause> causes = new LinkedHashMap<>();
+
+    /** Units that the factor asks for, and that no known member gives. */
+    private final int absent;
+
+    /** Adds a member to a group as it is once the pods are gone. */
+    interface Adding {
+        void add(GroupBuilder builder, PodState member);
+    }
+
+    /**
+     * @param missing the members that are expected and have no pod
+     * @param present the votes of all members and of the missing ones
+     * @param hasVolumes whether the volumes of a member that runs can be attached
+     */
+    DownMembers(
+            RoleContext context,
+            List<PodState> members,
+            Collection<PodState> missing,
+            Settling settling,
+            Set<String> gone,
+            int present,
+            Predicate<PodState> hasVolumes) {
+        this.context = context;
+        this.members = members;
+        this.missing = missing;
+        this.settling = settling;
+        Replication replication = context.role().replication();
+        this.absent = Math.max(0, replication.factor() - replication.external() - present);
+        for (PodState pod : members) {
+            if (!gone.contains(pod.name())) {
+                cause(pod, hasVolumes).ifPresent(cause -> causes.put(pod.name(), cause));
+            }
+        }
+        missing.forEach(pod -> causes.put(pod.name(), podCause(pod)));
+    }
+
+    private Optional<Cause> cause(PodState pod, Predicate<PodState> hasVolumes) {
+        if (!context.isUp(pod)) {
+            return Optional.of(podCause(pod));
+        }
+        if (settling.names().contains(pod.name())) {
+            return Optional.of(Cause.SETTLING);
+        }
+        return hasVolumes.test(pod) ? Optional.empty() : Optional.of(Cause.VOLUME);
+    }
+
+    private Cause podCause(PodState pod) {
+        return StatefulSetState.parks(context.view(), pod) ? Cause.PARKED : Cause.POD;
+    }
+
+    /** Their names for people, each with what cannot be seen on its pod. */
+    List<String> names() {
+        List<String> names = new ArrayList<>();
+        for (PodState pod : members) {
+            @Nullable Cause cause = causes.get(pod.name());
+            if (cause == Cause.PARKED) {
+                names.add(pod.name() + " (parked)");
+            } else if (cause == Cause.VOLUME) {
+                names.add(pod.name() + " (its volume lacks copies)");
+            } else if (cause != null) {
+                names.add(settling.describe(pod.name()));
+            }
+        }
+        missing.forEach(pod -> names.add(pod.name() + " (missing)"));
+        if (missing.isEmpty() && absent > 0) {
+            names.add(absent == 1 ? "1 missing member" : absent + " missing members");
+        }
+        return names;
+    }
+
+    /**
+     * The least that brings back enough of them; empty if even all of them are not enough.
+     *
+     * @param asItIs adds a member that does not come back
+     * @param isEnough judges a group, which is given by what adds its members
+     */
+    Optional<Remedy> remedy(Adding asItIs, Predicate<Consumer<GroupBuilder>> isEnough) {
+        for (Cause cause : Cause.values()) {
+            boolean occurs = cause == Cause.TOO_FEW ? absent > 0 : causes.containsValue(cause);
+            if (occurs && isEnough.test(builder -> addAll(builder, cause, asItIs))) {
+                return Optional.of(remedy(cause));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** The group once this cause is removed, and all before it. */
+    private void addAll(GroupBuilder builder, Cause removed, Adding asItIs) {
+        for (PodState pod : members) {
+            if (isBack(pod, removed)) {
+                addServing(builder, pod);
+            } else {
+                asItIs.add(builder, pod);
+            }
+        }
+        for (PodState pod : missing) {
+            if (isBack(pod, removed)) {
+                addServing(builder, pod);
+            } else {
+                builder.addMissing(pod);
+            }
+        }
+        if (removed == Cause.TOO_FEW) {
+            int units = context.role().replication().unitsPerMember();
+            for (int i = 0; i < absentMembers(); i++) {
+                builder.addLocal(units, units, builder.sites().inEmptyZone("new " + i));
+            }
+        }
+    }
+
+    private boolean isBack(PodState pod, Cause removed) {
+        @Nullable Cause cause = causes.get(pod.name());
+        return cause != null && cause.compareTo(removed) <= 0;
+    }
+
+    /** With its data in the domains of its node. One without a node gets domains of its own. */
+    private void addServing(GroupBuilder builder, PodState pod) {
+        int node = pod.node().map(context.view()::nodeId).orElse(-1);
+        int cell = node < 0 ? Topology.UNKNOWN : context.topology().cell(node);
+        int site = cell < 0 ? builder.sites().inEmptyZone(pod.key()) : builder.sites().fresh(cell);
+        builder.add(pod.with(fields -> fields.claims = List.of()), site, true);
+    }
+
+    private Remedy remedy(Cause cause) {
+        List<PodState> pods =
+                Stream.concat(members.stream(), missing.stream())
+                        .filter(pod -> causes.get(pod.name()) == cause)
+                        .toList();
+        List<String> names = pods.stream().map(PodState::name).sorted().toList();
+        return switch (cause) {
+            case SETTLING -> new Remedy.WaitToSettle(names);
+            case VOLUME -> new Remedy.WaitForCopies(names);
+            case POD -> new Remedy.WaitForMembers(names);
+            case PARKED -> Parking.unpark(context.view(), pods);
+            case TOO_FEW -> moreMembers();
+        };
+    }
+
+    /** More replicas help only where one StatefulSet makes the group, and has made all its pods. */
+    private Remedy moreMembers() {
+        PodState first = members.getFirst();
+        @Nullable StatefulSetState owner =
+                first.owner()
+                        .map(its -> context.view().owner(first.namespace(), its.name()))
+                        .orElse(null);
+        boolean complete =
+                owner != null
+                        && owner.ownerKind().isEmpty()
+                        && owner.replicas() == members.size()
+                        && members.stream().allMatch(owner::owns);
+        return owner != null && complete
+                ? new Remedy.ScaleUp(
+                        owner.namespace(), owner.name(), owner.replicas() + absentMembers())
+                : new Remedy.AddMembers(absentMembers());
+    }
+
+    private int absentMembers() {
+        return Math.ceilDiv(absent, context.role().replication().unitsPerMember());
+    }
+}

@@ -1,0 +1,91 @@
+package dev.holdfast.eviction;
+
+import dev.holdfast.policy.Role;
+import dev.holdfast.reason.Remedy;
+import dev.holdfast.replica.DataVolume;
+import dev.holdfast.replica.Nodes;
+import dev.holdfast.replica.RoleContext;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.NodeAffinity;
+import dev.holdfast.view.NodeState;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.VolumeState;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** What helps a member that its group needs, and that cannot run on another node. */
+final class MoveRemedies {
+    private MoveRemedies() {}
+
+    static List<Remedy> of(RoleContext context, PodState pod) {
+        if (Nodes.keepsDataAtHome(context, pod)) {
+            // No exemption is offered: the eviction would delete the data.
+            return List.of(new Remedy.KeepDataOnClaim(pod.name()));
+        }
+        Remedy move = move(context, pod);
+        return context.policy().isEnforced()
+                ? List.of(move, new Remedy.Exempt(pod.namespace(), pod.name()))
+                : List.of(move);
+    }
+
+    private static Remedy move(RoleContext context, PodState pod) {
+        ClusterView view = context.view();
+        String home = pod.node().orElse("");
+        Role role = context.firstRole(pod);
+        for (DataVolume data : DataVolume.of(view, role, pod)) {
+            if (lacksCopiesWithout(home, context, role, data)) {
+                return new Remedy.CopyVolumes(home, List.of(pod.name()));
+            }
+        }
+        List<NodeAffinity> affinities = Nodes.volumeAffinities(view, pod);
+        if (affinities.stream().anyMatch(affinity -> isLocal(view, affinity))) {
+            return new Remedy.MoveVolume(pod.name());
+        }
+        NodeAffinity narrow = affinities.isEmpty() ? NodeAffinity.ANYWHERE : affinities.getFirst();
+        for (int id : view.matching(narrow)) {
+            @Nullable NodeState node = view.node(id);
+            if (node != null && !node.name().equals(home) && isOnlyCordoned(view, pod, node)) {
+                return new Remedy.Uncordon(node.name());
+            }
+        }
+        return new Remedy.AddNode(pod.name());
+    }
+
+    private static boolean lacksCopiesWithout(
+            String home, RoleContext context, Role role, DataVolume data) {
+        @Nullable VolumeState volume = data.volume();
+        if (volume == null || !(volume.copies() instanceof VolumeState.Copies.Listed listed)) {
+            return false;
+        }
+        long others =
+                listed.copies().stream()
+                        .filter(copy -> DataVolume.counts(role.volume(), listed, copy))
+                        .map(VolumeState.Copy::node)
+                        .filter(node ->
+                                !node.equals(home) && context.isAlive(context.view().nodeId(node)))
+                        .distinct()
+                        .count();
+        return others < DataVolume.needed(role.volume(), listed);
+    }
+
+    /** A zone with one node matches one node, too, but may get another. */
+    private static boolean isLocal(ClusterView view, NodeAffinity affinity) {
+        boolean byZone =
+                affinity.terms().stream()
+                        .allMatch(term ->
+                                term.fields().isEmpty()
+                                        && term.labels().stream()
+                                                .map(NodeAffinity.Requirement::key)
+                                                .allMatch(key ->
+                                                        key.endsWith("zone")
+                                                                || key.endsWith("region")));
+        return !byZone && view.matching(affinity).length <= 1;
+    }
+
+    private static boolean isOnlyCordoned(ClusterView view, PodState pod, NodeState node) {
+        return node.ready()
+                && !node.schedulable()
+                && pod.constraints().affinity().matches(node)
+                && Nodes.attaches(view, pod, node);
+    }
+}

@@ -1,0 +1,83 @@
+package dev.holdfast.eviction;
+
+import dev.holdfast.policy.Role;
+import dev.holdfast.policy.Volume;
+import dev.holdfast.replica.DataVolume;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.NodeState;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.PolicyMembers;
+import dev.holdfast.view.VolumeState;
+import dev.holdfast.view.VolumeState.Copies.Listed;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** An index for {@link StorageDrain}: which members cannot run without the copies on a node. */
+final class NeededCopies {
+    private final ClusterView view;
+
+    /** By the node. Empty while all volumes have a copy to spare. */
+    private final Map<String, List<PodState>> needing = new HashMap<>();
+
+    private final TreeMap<String, Unread> unread = new TreeMap<>();
+
+    /** A member whose copies may be on any node, and why nobody knows. */
+    record Unread(PolicyMembers policy, PodState pod, String cause) {}
+
+    NeededCopies(ClusterView view, List<PolicyMembers> policies) {
+        this.view = view;
+        for (PolicyMembers policy : policies) {
+            StorageDrain.members(policy).forEach(pod -> add(policy, pod));
+        }
+    }
+
+    List<PodState> on(String node) {
+        return needing.getOrDefault(node, List.of());
+    }
+
+    /** The first by name. */
+    Optional<Unread> unread() {
+        return Optional.ofNullable(unread.firstEntry()).map(Map.Entry::getValue);
+    }
+
+    private void add(PolicyMembers policy, PodState pod) {
+        Role first = policy.roles().get(policy.rolesOf(pod).getFirst()).role();
+        for (DataVolume data : DataVolume.of(view, first, pod)) {
+            @Nullable VolumeState volume = data.volume();
+            if (volume == null || first.volume().opaque()) {
+                continue;
+            }
+            if (volume.copies() instanceof VolumeState.Copies.Unknown(String cause)) {
+                unread.putIfAbsent(pod.key(), new Unread(policy, pod, cause));
+            } else if (volume.copies() instanceof Listed listed) {
+                for (VolumeState.Copy copy : listed.copies()) {
+                    if (isNeeded(first.volume(), listed, copy.node())) {
+                        needing.computeIfAbsent(copy.node(), _ -> new ArrayList<>()).add(pod);
+                    }
+                }
+            }
+        }
+    }
+
+    private boolean isNeeded(Volume promise, Listed listed, String node) {
+        List<String> votes =
+                listed.copies().stream()
+                        .filter(copy -> DataVolume.counts(promise, listed, copy))
+                        .map(VolumeState.Copy::node)
+                        .toList();
+        long others =
+                votes.stream().filter(on -> !on.equals(node) && isReady(on)).distinct().count();
+        return others < DataVolume.needed(promise, listed)
+                && (votes.contains(node) || listed.mayHaveCurrent(node));
+    }
+
+    private boolean isReady(String name) {
+        @Nullable NodeState node = view.node(name);
+        return node != null && node.ready();
+    }
+}

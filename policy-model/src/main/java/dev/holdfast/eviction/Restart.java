@@ -1,0 +1,44 @@
+package dev.holdfast.eviction;
+
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.StatefulSetState;
+import java.util.Optional;
+
+/**
+ * Which deletions of pods are restarts, which {@link Eviction#restart} decides. All others go on: a
+ * refusal would only keep a database from being stopped or deleted.
+ */
+public final class Restart {
+    private Restart() {}
+
+    /** Whether the deletion may be one, as far as the pod and the caller tell. */
+    public static boolean isPossible(ClusterView view, PodState pod, Caller caller) {
+        boolean byOwner =
+                caller.isStatefulSetController()
+                        || view.policiesOf(pod).stream()
+                                .anyMatch(policy -> caller.operates(policy.policy()));
+        return byOwner && pod.ready() && !pod.terminating() && pod.ordinal().isPresent();
+    }
+
+    /**
+     * Whether a deletion that {@link #isPossible may be a restart} is one.
+     *
+     * @param owner the pod's StatefulSet
+     * @param resource what owns that; empty where there is none, or it was not read
+     */
+    public static boolean isMeant(
+            PodState pod,
+            Caller caller,
+            StatefulSetState owner,
+            Optional<Operator.Resource> resource) {
+        if (owner.replicas() == 0
+                || resource.filter(its -> its.deleted() || its.stopped()).isPresent()) {
+            return false;
+        }
+        // The controller is asked after a scale-down, too: another member may be down by then.
+        return caller.isStatefulSetController()
+                || (!owner.scalesAway(pod)
+                        && Operator.of(owner).map(Operator::takesRefusals).orElse(true));
+    }
+}

@@ -1,0 +1,282 @@
+package dev.holdfast.eviction;
+
+import dev.holdfast.eviction.GroupEviction.Back;
+import dev.holdfast.policy.PolicySpec;
+import dev.holdfast.policy.PolicyStatus;
+import dev.holdfast.reason.Reason;
+import dev.holdfast.reason.ReasonCode;
+import dev.holdfast.reason.Remedy;
+import dev.holdfast.replica.DataVolume;
+import dev.holdfast.status.Survival;
+import dev.holdfast.view.Change;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.PolicyMembers;
+import dev.holdfast.view.RoleMembers;
+import dev.holdfast.view.VolumeState;
+import dev.holdfast.view.VolumeState.Copies.Listed;
+import dev.holdfast.view.VolumeState.Copy;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Whether databases can do without the copies of volumes on a node: when the storage system's pod
+ * there is evicted ({@link #ofPod}), or when the whole node is drained ({@link #ofNode}). The
+ * guard, {@code drain-check} and {@code plan} all ask here. For one thread.
+ */
+public final class StorageDrain {
+    private final ClusterView view;
+    private final List<PolicyMembers> policies = new ArrayList<>();
+    private @Nullable NeededCopies needed;
+
+    /** About those policies of a view that pass a test. */
+    public StorageDrain(ClusterView view, Predicate<PolicyMembers> asked) {
+        this.view = view;
+        view.forEachPolicy(policy -> {
+            if (asked.test(policy)) {
+                policies.add(policy);
+            }
+        });
+    }
+
+    /** About the policies that may refuse the eviction of a storage system's pod. */
+    public static StorageDrain enforcedOn(ClusterView view, StorageNode node) {
+        return new StorageDrain(view, policy -> policy.isEnforced() && node.concerns(view, policy));
+    }
+
+    /** The policies that are asked. */
+    public List<PolicyMembers> policies() {
+        return List.copyOf(policies);
+    }
+
+    /**
+     * Whether a storage system's pod may be evicted. The copies on its node go, and so do the
+     * members that are attached there.
+     */
+    public EvictionAnswer ofPod(StorageNode node, Instant now) {
+        List<Reason> unknown = pendingPolicies();
+        for (PolicyMembers policy : policies) {
+            for (PodState member : members(policy)) {
+                if (DataVolume.allOf(view, member).stream().anyMatch(node::doesNotList)) {
+                    unknown.add(
+                            Reason.of(
+                                    ReasonCode.EVICTION_UNKNOWN,
+                                    "the storage system does not say where the copies of %s are"
+                                            .formatted(member.key()),
+                                    "let Holdfast read the storage system: a dump must have its resources"));
+                }
+            }
+        }
+        return unknown.isEmpty()
+                ? judge(view, policies, node.name(), now)
+                : new EvictionAnswer(EvictionResult.UNKNOWN, unknown, List.of());
+    }
+
+    /** A policy that is not known yet may have members with copies on any node. */
+    private List<Reason> pendingPolicies() {
+        List<Reason> reasons = new ArrayList<>();
+        view.forEachPending(pending -> {
+            if (pending.policy()
+                    .map(known -> known.spec().enforcement() == PolicySpec.Enforcement.Enforce)
+                    .orElse(true)) {
+                reasons.add(
+                        Reason.of(
+                                ReasonCode.POLICY_PENDING,
+                                "policy %s/%s is not known well enough yet"
+                                        .formatted(pending.namespace(), pending.name()),
+                                "try again"));
+            }
+        });
+        return reasons;
+    }
+
+    /**
+     * Whether the copies on a node may go when it is drained, wherever their members run.
+     *
+     * @param evicted the pods that go at the same time; {@link Eviction#together} judges those
+     */
+    public EvictionAnswer ofNode(String node, List<PodState> evicted, Instant now) {
+        EvictionAnswer answer = ofRunningMembers(node, evicted, now);
+        if (!answer.allowed()) {
+            return answer;
+        }
+        for (PodState pod : needed().on(node)) {
+            if (!pod.ready() && !evicted.contains(pod) && !canBeWritten(pod)) {
+                return EvictionAnswer.unknown(
+                        "%s needs its copy on %s to start, and its database is down"
+                                .formatted(pod.key(), node),
+                        List.of(new Remedy.CopyVolumes(node, List.of(pod.key()))));
+            }
+        }
+        return needed().unread().map(this::unknown).orElse(answer);
+    }
+
+    private EvictionAnswer unknown(NeededCopies.Unread unread) {
+        return EvictionAnswer.unknown(
+                "the copies of " + unread.pod().key() + " are unknown: " + unread.cause(),
+                UnknownRemedies.ofVolumes(view, unread.policy(), List.of(unread.pod())));
+    }
+
+    /** The members that cannot run without a copy on a node, as {@code namespace/name}, sorted. */
+    public List<String> neededBy(String node) {
+        return needed().on(node).stream().map(PodState::key).distinct().sorted().toList();
+    }
+
+    private NeededCopies needed() {
+        if (needed == null) {
+            needed = new NeededCopies(view, policies);
+        }
+        return needed;
+    }
+
+    private EvictionAnswer ofRunningMembers(String node, List<PodState> evicted, Instant now) {
+        List<PodState> hit = needed().on(node);
+        if (hit.isEmpty()) {
+            return new EvictionAnswer(EvictionResult.ALLOWED, List.of(), List.of());
+        }
+        ClusterView drained = view;
+        for (PodState pod : evicted) {
+            if (!hit.contains(pod)) {
+                drained = drained.apply(new Change.PodPut(pod.with(down -> down.ready = false)));
+            }
+        }
+        Map<String, PolicyMembers> concerned = new TreeMap<>();
+        for (PodState pod : hit) {
+            drained.policiesOf(pod).forEach(policy -> concerned.put(policy.policy().key(), policy));
+        }
+        concerned
+                .keySet()
+                .retainAll(
+                        policies.stream()
+                                .map(policy -> policy.policy().key())
+                                .collect(Collectors.toSet()));
+        List<Remedy> copy = List.of(new Remedy.CopyVolumes(node, neededBy(node)));
+        return judge(drained, concerned.values(), node, now)
+                .withReasons(reason ->
+                        Reason.of(
+                                reason.code(),
+                                "without the copies of volumes on %s, %s"
+                                        .formatted(node, reason.message()),
+                                copy));
+    }
+
+    private boolean canBeWritten(PodState pod) {
+        for (PolicyMembers policy : view.policiesOf(pod)) {
+            for (int role : policy.rolesOf(pod)) {
+                if (Survival.role(view, policy, role).exposure().write()
+                        != PolicyStatus.Result.HOLD) {
+                    return false;
+                }
+            }
+        }
+        return true;
+    }
+
+    /** Each replica group without the copies on the node. */
+    private static EvictionAnswer judge(
+            ClusterView view, Collection<PolicyMembers> policies, String node, Instant now) {
+        Findings findings = new Findings();
+        for (PolicyMembers policy : policies) {
+            for (int role = 0; role < policy.roles().size(); role++) {
+                RoleMembers members = policy.roles().get(role);
+                for (PodState pod : members.ungrouped().values()) {
+                    if (DataVolume.allOf(view, pod).stream().anyMatch(DataVolume::keptByStorage)) {
+                        findings.groupUnknown(members, pod);
+                    }
+                }
+                for (String group : members.groups()) {
+                    new GroupEviction(view, policy, role, group, now, Back.ELSEWHERE, findings)
+                            .removeStorage(node);
+                }
+            }
+        }
+        return policies.isEmpty()
+                ? findings.answerWithoutPolicy("there is no policy", UnknownRemedies.WRITE_POLICY)
+                : findings.answer();
+    }
+
+    /** The view in which the copies of these policies' volumes on a node are not current. */
+    public ClusterView withoutCopies(String node) {
+        ClusterView after = view;
+        for (PolicyMembers policy : policies) {
+            after = withoutCopies(after, policy, node);
+        }
+        return after;
+    }
+
+    /** The view once the storage system's pod on a node is gone, as far as one policy goes. */
+    public static ClusterView withoutPod(ClusterView view, PolicyMembers policy, String node) {
+        ClusterView after = withoutCopies(view, policy, node);
+        for (PodState member : members(policy)) {
+            if (member.node().filter(node::equals).isPresent()
+                    && DataVolume.allOf(view, member).stream()
+                            .anyMatch(DataVolume::keptByStorage)) {
+                after = after.apply(new Change.PodPut(member.with(pod -> pod.terminating = true)));
+            }
+        }
+        return after;
+    }
+
+    private static ClusterView withoutCopies(ClusterView view, PolicyMembers policy, String node) {
+        List<VolumeState> volumes = idleVolumes(view, policy);
+        volumes.addAll(mountedVolumes(view, policy));
+        ClusterView after = view;
+        for (VolumeState volume : volumes) {
+            if (volume.copies() instanceof Listed listed
+                    && listed.copies().stream().anyMatch(copy -> copy.node().equals(node))) {
+                after = after.apply(new Change.VolumePut(staleOn(node, volume, listed)));
+            }
+        }
+        return after;
+    }
+
+    private static VolumeState staleOn(String node, VolumeState volume, Listed listed) {
+        List<Copy> copies =
+                listed.copies().stream()
+                        .map(copy ->
+                                copy.node().equals(node) ? new Copy(node, Copy.State.Stale) : copy)
+                        .toList();
+        return new VolumeState(
+                volume.name(),
+                volume.affinity(),
+                new Listed(copies, listed.wanted(), listed.usable(), listed.source()),
+                volume.driver());
+    }
+
+    /** Whether a storage system of a policy's members says nothing new about its copies. */
+    public static boolean isSilent(ClusterView view, PolicyMembers policy) {
+        return mountedVolumes(view, policy).stream()
+                .anyMatch(volume -> volume.copies() instanceof Listed listed && listed.stale());
+    }
+
+    /** The members of all roles of a policy. One with several roles is there for each. */
+    public static List<PodState> members(PolicyMembers policy) {
+        List<PodState> members = new ArrayList<>();
+        policy.roles().forEach(role -> role.all().forEach((_, pod) -> members.add(pod)));
+        return members;
+    }
+
+    private static List<VolumeState> mountedVolumes(ClusterView view, PolicyMembers policy) {
+        return members(policy).stream()
+                .flatMap(member -> DataVolume.allOf(view, member).stream())
+                .map(DataVolume::volume)
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
+    /** The volumes of the policy's namespace that no pod mounts now: a member may be made anew. */
+    static List<VolumeState> idleVolumes(ClusterView view, PolicyMembers policy) {
+        List<VolumeState> volumes = new ArrayList<>();
+        view.idleClaims(policy.policy().namespace())
+                .forEach(claim -> claim.volume().map(view::volume).ifPresent(volumes::add));
+        return volumes;
+    }
+}

@@ -1,0 +1,164 @@
+package dev.holdfast.eviction;
+
+import dev.holdfast.policy.DataPlacementPolicy;
+import dev.holdfast.policy.Domain;
+import dev.holdfast.policy.Replication;
+import dev.holdfast.policy.Role;
+import dev.holdfast.policy.Volume;
+import dev.holdfast.reason.Remedy;
+import dev.holdfast.replica.DataVolume;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.NodeState;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.PolicyMembers;
+import dev.holdfast.view.Topology;
+import dev.holdfast.view.VolumeState;
+import dev.holdfast.view.VolumeState.Copies.Listed;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** How to make known what an answer lacks. Only asked once an answer is unknown. */
+final class UnknownRemedies {
+    static final Remedy WRITE_POLICY =
+            new Remedy.InWords(
+                    "write a policy for the database; holdfast init prints one for those that it knows");
+
+    private UnknownRemedies() {}
+
+    /** For a pod that is a member of no policy. */
+    static Remedy ofPolicy(ClusterView view, PodState pod) {
+        if (!PolicyMembers.counts(pod)) {
+            return new Remedy.InWords(
+                    "a finished pod or one of a Job is no member; evict it if it holds no data");
+        }
+        List<PolicyMembers> selecting = view.policiesOf(pod);
+        if (!selecting.isEmpty()) {
+            return new Remedy.InWords(
+                    "if the pod holds data, give it a role in policy "
+                            + selecting.getFirst().policy().key());
+        }
+        return view.policies(pod.namespace()).isEmpty()
+                ? WRITE_POLICY
+                : new Remedy.InWords(
+                        "if the pod holds data, write a policy for it, or make the selector of one match its labels");
+    }
+
+    /** For a member that is in no replica group. */
+    static Remedy ofGroup(Replication replication, PodState pod) {
+        return switch (replication.sharing()) {
+            case Labels ->
+                    new Remedy.LabelPod(
+                            pod.namespace(),
+                            pod.name(),
+                            replication.labels().stream()
+                                    .filter(key -> !pod.labels().containsKey(key))
+                                    .toList());
+            case Annotation ->
+                    new Remedy.InWords(
+                            "list the groups of %s in its annotation %s"
+                                    .formatted(pod.name(), replication.annotation().orElse("")));
+            case Pattern, All, Any ->
+                    new Remedy.InWords("make replication.pattern match the name " + pod.name());
+        };
+    }
+
+    /** For members of one policy: first their volumes, then the nodes, then their racks. */
+    static List<Remedy> of(ClusterView view, PolicyMembers policy, Collection<PodState> members) {
+        List<Remedy> remedies = new ArrayList<>(ofVolumes(view, policy, members));
+        members.stream()
+                .flatMap(pod -> nodesOf(view, pod))
+                .flatMap(node -> missingLabel(policy, node).stream())
+                .findFirst()
+                .ifPresent(remedies::add);
+        List<String> nowhere =
+                members.stream().filter(pod -> pod.node().isEmpty()).map(PodState::name).toList();
+        if (!nowhere.isEmpty()) {
+            remedies.add(new Remedy.WaitForMembers(nowhere));
+        }
+        return remedies;
+    }
+
+    /** One remedy of each kind: the next answer names the next claim. */
+    static List<Remedy> ofVolumes(
+            ClusterView view, PolicyMembers policy, Collection<PodState> members) {
+        Map<Class<?>, Remedy> remedies = new LinkedHashMap<>();
+        for (PodState pod : members) {
+            ofVolumes(view, policy, pod)
+                    .ifPresent(remedy -> remedies.putIfAbsent(remedy.getClass(), remedy));
+        }
+        return List.copyOf(remedies.values());
+    }
+
+    private static Optional<Remedy> ofVolumes(
+            ClusterView view, PolicyMembers policy, PodState pod) {
+        List<Integer> roles = policy.rolesOf(pod);
+        // A member without a node and without claims is one that is expected, and has no pod yet.
+        if (roles.isEmpty() || (pod.node().isEmpty() && pod.claims().isEmpty())) {
+            return Optional.empty();
+        }
+        Role role = policy.roles().get(roles.getFirst()).role();
+        if (role.volume().opaque()) {
+            return Optional.empty();
+        }
+        List<DataVolume> volumes = DataVolume.of(view, role, pod);
+        if (volumes.isEmpty() && !role.volume().claims().isEmpty()) {
+            return Optional.of(
+                    new Remedy.InWords("name a volume of " + pod.name() + " in volume.claims"));
+        }
+        for (DataVolume data : volumes) {
+            @Nullable VolumeState volume = data.volume();
+            if (data.unknownCause() != null) {
+                return Optional.of(
+                        volume == null
+                                ? new Remedy.ReadClaim(pod.namespace(), data.mount().claim())
+                                : new Remedy.DescribeStorage(
+                                        role(policy, roles.getFirst()),
+                                        !role.volume().equals(Volume.DEFAULT)));
+            }
+            if (volume != null && hasCopyOfUnknownState(volume)) {
+                return Optional.of(new Remedy.WaitForCopies(List.of(pod.name())));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static boolean hasCopyOfUnknownState(VolumeState volume) {
+        return volume.copies() instanceof Listed listed
+                && listed.copies().stream()
+                        .anyMatch(copy -> copy.state() == VolumeState.Copy.State.Unknown);
+    }
+
+    /** Where a member runs, and where its volumes have copies. */
+    private static Stream<NodeState> nodesOf(ClusterView view, PodState pod) {
+        IntStream copies =
+                DataVolume.allOf(view, pod).stream().flatMapToInt(data -> data.listedOn(view));
+        return Stream.concat(pod.node().map(view::node).stream(), copies.mapToObj(view::node))
+                .filter(Objects::nonNull);
+    }
+
+    private static Optional<Remedy> missingLabel(PolicyMembers policy, NodeState node) {
+        return policy.policy().spec().domains().stream()
+                .filter(domain -> !domain.name().equals(Domain.NODE_NAME))
+                .filter(domain -> domain.onMissing() == Domain.OnMissing.Deny)
+                .filter(domain -> Topology.valueOf(domain, node) == null)
+                .findFirst()
+                .map(domain -> new Remedy.LabelNode(node.name(), domain.key()));
+    }
+
+    /** Only a policy that the API server has stored has a generation. */
+    static Remedy.PolicyRole role(PolicyMembers members, int index) {
+        DataPlacementPolicy policy = members.policy();
+        return new Remedy.PolicyRole(
+                policy.namespace(),
+                policy.generation() > 0 ? Optional.of(policy.name()) : Optional.empty(),
+                index);
+    }
+}
