@@ -12,6 +12,7 @@ import dev.holdfast.dryrun.preset.Init;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.dryrun.survive.Survive;
 import dev.holdfast.dryrun.why.Why;
+import dev.holdfast.eviction.StorageNode;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.PodState;
 import java.time.Duration;
@@ -123,8 +124,8 @@ public final class Questions {
      *
      * @param pod what the answer calls it; it need not be in the cluster
      */
-    public DrainCheck evictStorage(String pod, String node) throws Unanswerable {
-        requireNode(node);
+    public DrainCheck evictStorage(String pod, StorageNode node) throws Unanswerable {
+        requireNode(node.name());
         return DrainCheck.ofStorage(databases(), pod, node, situation.now())
                 .knowingLess(causesForNodes());
     }

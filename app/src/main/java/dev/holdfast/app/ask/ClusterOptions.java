@@ -90,6 +90,11 @@ final class ClusterOptions {
         return new Questions(situation.with(candidates(situation.view(), err)), System::nanoTime);
     }
 
+    /** The drivers whose volumes a storage system's pod, {@code namespace/name}, may serve. */
+    Set<String> driversServedBy(String pod) throws CommandFailed {
+        return options.driversServedBy(pod);
+    }
+
     /** The cluster with its own policies, before {@link #candidates} take their place. */
     Situation situation(List<Path> more, Optional<String> place, int withoutNodes, PrintWriter err)
             throws CommandFailed {

@@ -7,6 +7,7 @@ import dev.holdfast.dryrun.Printout;
 import dev.holdfast.dryrun.Questions;
 import dev.holdfast.dryrun.Unanswerable;
 import dev.holdfast.dryrun.drain.DrainCheck;
+import dev.holdfast.eviction.StorageNode;
 import dev.holdfast.view.ClusterView;
 import java.io.PrintWriter;
 import java.util.List;
@@ -81,7 +82,8 @@ public final class DrainCheckCommand implements Callable<Integer> {
             Questions cluster =
                     source.cluster(List.of(), Optional.of(""), ExitCode.CANNOT_TELL, err);
             return storageNode.isPresent()
-                    ? cluster.evictStorage(name, storageNode.get())
+                    ? cluster.evictStorage(
+                            name, new StorageNode(storageNode.get(), source.driversServedBy(name)))
                     : cluster.drain(name);
         }
         PodName pod = source.podName(name);

@@ -15,6 +15,7 @@ import dev.holdfast.dryrun.preset.Preset;
 import dev.holdfast.dryrun.preset.Resources;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PodState;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.PrintWriter;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Option;
 
 /**
@@ -169,6 +171,21 @@ final class StateOptions {
         } catch (UnreadableDocumentException e) {
             throw new CommandFailed(ExitCode.DATA, e.getMessage());
         }
+    }
+
+    /** A pod that no profile names may be of any storage system that keeps copies. */
+    Set<String> driversServedBy(String pod) throws CommandFailed {
+        int slash = pod.indexOf('/');
+        PodState named =
+                PodState.pending(
+                        slash < 0 ? namespace.orElse("") : pod.substring(0, slash),
+                        pod.substring(slash + 1));
+        List<StorageProfile> all = storage();
+        boolean known = all.stream().anyMatch(profile -> profile.needs(named));
+        return all.stream()
+                .filter(profile -> known ? profile.needs(named) : profile.copies().isPresent())
+                .flatMap(profile -> profile.drivers().stream())
+                .collect(Collectors.toSet());
     }
 
     private List<StorageProfile> storage() throws CommandFailed {

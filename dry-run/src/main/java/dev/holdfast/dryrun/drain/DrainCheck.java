@@ -21,7 +21,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -166,12 +165,12 @@ public record DrainCheck(
      *
      * @param pod what the answer calls it; it need not be in the view
      */
-    public static DrainCheck ofStorage(Databases databases, String pod, String node, Instant now) {
+    public static DrainCheck ofStorage(
+            Databases databases, String pod, StorageNode node, Instant now) {
 
         return new DrainCheck(
                 new Subject(Kind.POD, pod),
-                new StorageDrain(databases.view(), _ -> true)
-                        .ofPod(new StorageNode(node, Set.of()), now),
+                new StorageDrain(databases.view(), _ -> true).ofPod(node, now),
                 List.of(),
                 Lint.of(databases.view()).without(databases.known().keySet()));
     }
