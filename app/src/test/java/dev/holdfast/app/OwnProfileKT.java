@@ -144,7 +144,7 @@ class OwnProfileKT {
         return JSON.readTree(run.out())
                 .get("nodes")
                 .valueStream()
-                .filter(node -> node.get("allowed").booleanValue())
+                .filter(node -> node.get("allowedByPolicy").booleanValue())
                 .map(node -> node.get("name").stringValue())
                 .toList();
     }

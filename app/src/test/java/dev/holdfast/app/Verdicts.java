@@ -59,13 +59,13 @@ public final class Verdicts {
                 .forEach(name ->
                         assertThat(
                                         requireNonNull(said.get(name.asString()))
-                                                .get("allowed")
+                                                .get("allowedByPolicy")
                                                 .asBoolean())
                                 .as("%s allowed", name)
                                 .isTrue());
         filter.get("FailedAndUnresolvableNodes")
                 .forEachEntry((name, text) -> {
-                    assertThat(requireNonNull(said.get(name)).get("allowed").asBoolean())
+                    assertThat(requireNonNull(said.get(name)).get("allowedByPolicy").asBoolean())
                             .as("%s allowed", name)
                             .isFalse();
                     assertThat(

@@ -6,8 +6,14 @@ import dev.holdfast.dryrun.advice.Advice;
 import dev.holdfast.dryrun.advice.Budget;
 import dev.holdfast.dryrun.preset.Databases;
 import dev.holdfast.dryrun.survive.Survive;
+import dev.holdfast.policy.Role;
+import dev.holdfast.policy.WellKnown;
 import dev.holdfast.testkit.SmallCluster;
+import dev.holdfast.view.Change;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.StatefulSetState;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
@@ -40,5 +46,27 @@ public final class Examples {
     /** The advice for the only role. */
     public static Advice.OfRole advice(SmallCluster cluster) {
         return survive(cluster).roles().getFirst().advice();
+    }
+
+    /** With a StatefulSet that parks these ordinals, and the gate on these pods. */
+    public static SmallCluster parked(
+            SmallCluster cluster, int replicas, String ordinals, String... pods) {
+        PodState template =
+                PodState.pending("db", StatefulSetState.POD)
+                        .with(pod -> pod.labels = SmallCluster.DB);
+        cluster.put(
+                new Change.StatefulSetPut(
+                        new StatefulSetState(
+                                "db",
+                                "db",
+                                replicas,
+                                0,
+                                template,
+                                List.of(),
+                                Role.Members.of(ordinals))));
+        for (String name : pods) {
+            cluster.change(name, pod -> pod.labels = Map.of("app", "db", WellKnown.PARKED, "true"));
+        }
+        return cluster;
     }
 }

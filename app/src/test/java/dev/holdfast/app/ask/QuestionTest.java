@@ -162,11 +162,11 @@ final class QuestionTest {
                                 "apiVersion: v1\n"
                                         + "kind: Node\n"
                                         + "metadata: {name: n1, labels: {topology.kubernetes.io/zone:"
-                                        + " a}}\n",
+                                        + " a}}\nstatus: {conditions: [{type: Ready, status: \"True\"}]}\n",
                                 "apiVersion: v1\n"
                                         + "kind: Node\n"
                                         + "metadata: {name: n2, labels: {topology.kubernetes.io/zone:"
-                                        + " a}}\n",
+                                        + " a}}\nstatus: {conditions: [{type: Ready, status: \"True\"}]}\n",
                                 Acme.policy("db"),
                                 Acme.volume("disk", "db", "data-db-0"),
                                 Acme.member("db"),
@@ -243,7 +243,8 @@ final class QuestionTest {
         assertThat(text).contains("status: Unknown", "spec: {}");
         String file = file("state.yaml", text);
 
-        assertThat(ask("why %s db/m-2", file).out()).startsWith("db/m-2 may run on: n2\n");
+        assertThat(ask("why %s db/m-2", file).out())
+                .startsWith("db/m-2 may run on no node.\nTo do: bring n2 back\n");
         assertThat(ask("why %s db/m-2", file, "--now", "2026-01-31T12:00:00Z").out())
                 .startsWith("db/m-2 may run on: n0, n1\n");
     }

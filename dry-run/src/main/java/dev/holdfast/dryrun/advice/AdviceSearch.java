@@ -35,8 +35,9 @@ final class AdviceSearch {
     private AdviceSearch(Trial now, Instant time, Budget budget) {
         this.now = now;
         this.budget = budget;
-        this.members = new MemberChanges(time);
-        this.added = new NewMembers(time);
+        Places places = new Places(now.view(), time);
+        this.members = new MemberChanges(places);
+        this.added = new NewMembers(places);
     }
 
     /**

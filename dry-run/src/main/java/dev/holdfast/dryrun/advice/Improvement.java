@@ -33,7 +33,7 @@ public record Improvement(Step move, List<Raised> raised) {
         if (!IntStream.range(0, now.goals().size()).allMatch(now::holds)) {
             return List.of();
         }
-        return new MemberChanges(time)
+        return new MemberChanges(new Places(view, time))
                 .moves(now, budget)
                 .flatMap(move -> of(now, now.with(move)).stream())
                 .limit(MOST)

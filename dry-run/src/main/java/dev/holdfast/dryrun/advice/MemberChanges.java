@@ -13,7 +13,6 @@ import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.Topology;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -28,8 +27,8 @@ final class MemberChanges {
 
     private final Places places;
 
-    MemberChanges(Instant now) {
-        this.places = new Places(now);
+    MemberChanges(Places places) {
+        this.places = places;
     }
 
     /**

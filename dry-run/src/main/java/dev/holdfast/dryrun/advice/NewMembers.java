@@ -12,7 +12,6 @@ import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.StatefulSetState;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,8 +25,8 @@ import java.util.stream.Stream;
 final class NewMembers {
     private final Places places;
 
-    NewMembers(Instant now) {
-        this.places = new Places(now);
+    NewMembers(Places places) {
+        this.places = places;
     }
 
     /** One more member, or two, of each StatefulSet. */

@@ -1,10 +1,8 @@
 package dev.holdfast.dryrun.advice;
 
-import dev.holdfast.dryrun.whatif.WhatIf;
-import dev.holdfast.placement.Placement;
-import dev.holdfast.placement.PlacementDecision;
+import dev.holdfast.dryrun.whatif.NodeRoom;
+import dev.holdfast.dryrun.whatif.PodPlaces;
 import dev.holdfast.policy.Domain;
-import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
@@ -14,34 +12,21 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Where a member would go: on the best of the nodes that are open and that its policy allows. */
-record Places(Instant now) {
+/**
+ * Where members may run in the changed views of one search.
+ *
+ * @param start the view that all others were made from
+ */
+record Places(ClusterView start, Instant now) {
 
-    /** The node; empty when there is none. */
-    Optional<NodeState> best(ClusterView view, PodState member) {
-        PodState waiting = WhatIf.waiting(member);
-        ClusterView without = view.apply(new Change.PodPut(waiting));
-        PlacementDecision decision = Placement.decide(without, waiting, now);
-        @Nullable NodeState best = null;
-        int most = -1;
-        for (int id = 0; id < view.nodeBound(); id++) {
-            @Nullable NodeState node = view.node(id);
-            if (node != null
-                    && node.ready()
-                    && node.schedulable()
-                    && decision.refusal(id).isEmpty()
-                    && isBetter(node, decision.score(id), best, most)) {
-                best = node;
-                most = decision.score(id);
-            }
-        }
-        return Optional.ofNullable(best);
+    /** The same answer as {@code why} would give in that view. */
+    PodPlaces of(ClusterView view, PodState member) {
+        return PodPlaces.of(view, new NodeRoom(start).in(view, member.namespace()), member, now);
     }
 
-    private static boolean isBetter(NodeState node, int score, @Nullable NodeState best, int most) {
-        return best == null
-                || score > most
-                || (score == most && node.name().compareTo(best.name()) < 0);
+    /** The best node; empty when there is none. */
+    Optional<NodeState> best(ClusterView view, PodState member) {
+        return of(view, member).best();
     }
 
     /** The outermost domain value of a node as a remark, for example {@code zone a}. */

@@ -1,6 +1,7 @@
 package dev.holdfast.dryrun.plan;
 
 import dev.holdfast.dryrun.whatif.NodeRoom;
+import dev.holdfast.dryrun.whatif.Obstacle;
 import dev.holdfast.dryrun.whatif.WhatIf;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
@@ -38,20 +39,27 @@ final class AnyNode {
      *     too
      */
     boolean isSafe(ClusterView view, List<PodState> members) {
+        return isSafe(view, new NodeRoom(view), members);
+    }
+
+    private boolean isSafe(ClusterView view, NodeRoom atFirst, List<PodState> members) {
         if (members.isEmpty()) {
             return GoalChanges.hold(WhatIf.lost(view, lost), policy, !lost.isEmpty());
         }
         PodState member = members.getFirst();
-        NodeRoom room = new NodeRoom(view);
+        NodeRoom room = atFirst.in(view, member.namespace());
         boolean fits = false;
         for (int id = 0; id < view.nodeBound(); id++) {
             @Nullable NodeState node = view.node(id);
             // Room that others have now may be free by then.
-            if (node != null && room.lack(member, node).filter(lack -> !lack.taken()).isEmpty()) {
+            if (node != null
+                    && room.obstacle(member, node)
+                            .filter(one -> one.kind() != Obstacle.Kind.Full)
+                            .isEmpty()) {
                 fits = true;
                 Change runs = new Change.PodPut(member.runningOn(node.name()));
                 if (++tried > MOST
-                        || !isSafe(view.apply(runs), members.subList(1, members.size()))) {
+                        || !isSafe(view.apply(runs), atFirst, members.subList(1, members.size()))) {
                     return false;
                 }
             }

@@ -8,10 +8,11 @@ import dev.holdfast.dryrun.plan.PlacementReview.Refusal;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.dryrun.text.NodeNames;
 import dev.holdfast.dryrun.whatif.NodeRoom;
-import dev.holdfast.placement.Placement;
-import dev.holdfast.placement.PlacementDecision;
-import dev.holdfast.placement.Plan;
+import dev.holdfast.dryrun.whatif.Obstacle;
+import dev.holdfast.dryrun.whatif.PodPlaces;
+import dev.holdfast.dryrun.whatif.WhatIf;
 import dev.holdfast.policy.Domain;
+import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.view.Change;
@@ -35,14 +36,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class Placing {
     /** Reasons that say that something is unknown, and not that the node is wrong. */
-    private static final Set<String> OPEN =
-            Set.of(ReasonCode.COPIES_UNKNOWN.code(), ReasonCode.GROUP_UNKNOWN.code());
+    private static final Set<ReasonCode> OPEN =
+            Set.of(ReasonCode.COPIES_UNKNOWN, ReasonCode.GROUP_UNKNOWN);
 
     private final Situation situation;
     private final Objections objections;
     private final NodeRoom room;
     private final Set<String> leaving = new HashSet<>();
-    private final List<NodeState> nodes = new ArrayList<>();
+
     private final List<Free> free = new ArrayList<>();
     private ClusterView view;
 
@@ -62,13 +63,6 @@ final class Placing {
         this.view = view;
         this.objections = objections;
         this.room = new NodeRoom(view);
-        for (int id = 0; id < view.nodeBound(); id++) {
-            @Nullable NodeState node = view.node(id);
-            if (node != null) {
-                nodes.add(node);
-            }
-        }
-        nodes.sort(Comparator.comparing(NodeState::name));
     }
 
     /** The cluster with everybody who was placed. */
@@ -83,7 +77,7 @@ final class Placing {
 
     /** Gives others their nodes first: nobody knows who comes when. */
     void settle(List<PodState> others) {
-        room.settle(others, nodes);
+        room.settle(others, WhatIf.nodes(view));
         if (!others.isEmpty()) {
             objections.assume(
                     (others.size() == 1
@@ -101,36 +95,23 @@ final class Placing {
         }
         PodState pod = member.reservedOn(Optional.empty());
         view = view.apply(new Change.PodPut(pod));
-        PlacementDecision decision = Placement.decide(view, pod, situation.now());
-        List<Refusal> refused = Refusals.of(view, nodes, room, pod, decision);
-        Optional<String> node = node(pod, decision);
-        if (node.isEmpty()) {
-            return none(pod, decision, refused);
+        PodPlaces places = PodPlaces.of(view, room, pod, situation.now());
+        List<Refusal> refused = Refusals.of(places);
+        Optional<NodeState> likely = places.likely();
+        if (likely.isEmpty()) {
+            return none(pod, places, refused);
         }
-        doubt(pod, decision, node.get());
+        Optional<String> node = likely.map(NodeState::name);
+        doubt(pod, likely.get());
+        if (!places.decision().enforced()) {
+            free.add(new Free(pod, places.best().isPresent()));
+        }
+        room.take(pod, likely.get());
         PodState running = pod.runningOn(node.get());
         view = view.apply(new Change.PodPut(running));
         Optional<String> before = before(pod);
         Move change = before.isEmpty() ? Move.NEW : before.equals(node) ? Move.KEEP : Move.MOVED;
         return placed(running, change, node.get(), refused);
-    }
-
-    private Optional<String> node(PodState pod, PlacementDecision decision) {
-        Map<String, String> plan = Plan.of(view, List.of(pod), Map.of(), room, situation.now());
-        if (plan.containsKey(pod.key()) || decision.enforced()) {
-            return Optional.ofNullable(plan.get(pod.key()));
-        }
-        // A policy that only warns, or none, leaves kube-scheduler all nodes.
-        Optional<NodeState> best =
-                nodes.stream()
-                        .filter(node -> room.fits(pod, node))
-                        .max(
-                                Comparator.comparingInt((NodeState node) ->
-                                                decision.score(view.nodeId(node.name())))
-                                        .thenComparingDouble(room::left)
-                                        .thenComparing(NodeState::name, Comparator.reverseOrder()));
-        best.ifPresent(node -> room.take(pod, node));
-        return best.map(NodeState::name);
     }
 
     private Optional<String> before(PodState pod) {
@@ -167,7 +148,7 @@ final class Placing {
         return values;
     }
 
-    private Member none(PodState pod, PlacementDecision decision, List<Refusal> refused) {
+    private Member none(PodState pod, PodPlaces places, List<Refusal> refused) {
         // Nodes that the policy allows, and where something passing is in the way, tell most.
         Optional<Refusal> reason =
                 refused.stream()
@@ -178,20 +159,12 @@ final class Placing {
         String because =
                 reason.map(one -> "not on " + NodeNames.of(one.nodes()) + ": " + one.message())
                         .orElse("there is no other node");
-        boolean open =
-                (pod.needs().mayPreempt() && isTaken(pod, decision))
-                        || refused.stream()
-                                .anyMatch(one -> one.code().filter(OPEN::contains).isPresent());
+        boolean open = isOpen(pod, places);
         objections.add(
                 !open,
                 pod.key() + (open ? " may have no node; " : " has no node; ") + because,
                 reason.flatMap(one -> one.fixes().stream().findFirst()));
-        List<String> later =
-                nodes.stream()
-                        .filter(node -> room.fits(pod, node))
-                        .filter(node -> decision.allowedAfterWait(view.nodeId(node.name())))
-                        .map(NodeState::name)
-                        .toList();
+        List<String> later = places.afterWait();
         return new Member(
                 pod.key(),
                 Move.NONE,
@@ -200,34 +173,37 @@ final class Placing {
                 Map.of(),
                 Optional.of(
                         because
-                                + (later.isEmpty() || !decision.applies()
+                                + (later.isEmpty()
                                         ? ""
                                         : "; after maxWait it may start on "
                                                 + NodeNames.of(later))),
                 refused);
     }
 
-    /** Whether an allowed node lacks only what other pods have, which may be preempted. */
-    private boolean isTaken(PodState pod, PlacementDecision decision) {
-        return nodes.stream()
-                .filter(node -> decision.refusal(view.nodeId(node.name())).isEmpty())
-                .anyMatch(node -> room.lack(pod, node).filter(NodeRoom.Lack::taken).isPresent());
+    /** Whether something is unknown, or the pod may preempt others on an allowed node. */
+    private static boolean isOpen(PodState pod, PodPlaces places) {
+        for (PodPlaces.OfNode node : places.nodes()) {
+            boolean full =
+                    node.obstacle().filter(one -> one.kind() == Obstacle.Kind.Full).isPresent();
+            if ((full && node.allowedByPolicy() && pod.needs().mayPreempt())
+                    || places.reasons(node).stream().map(Reason::code).anyMatch(OPEN::contains)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** What may lead the member elsewhere, or nowhere. */
-    private void doubt(PodState pod, PlacementDecision decision, String node) {
+    private void doubt(PodState pod, NodeState chosen) {
         pod.needs().notModelled().forEach(objections::notModelled);
-        @Nullable NodeState chosen = view.node(view.nodeId(node));
-        if (!situation.everyPod() || (chosen != null && !NodeRoom.isKnown(chosen))) {
+
+        if (!situation.everyPod() || !NodeRoom.isKnown(chosen)) {
             objections.notModelled("how much room the nodes have");
         }
         for (DataVolume volume : DataVolume.allOf(view, pod)) {
             if (volume.claim() == null || volume.unbound()) {
                 doubt(volume);
             }
-        }
-        if (!decision.enforced()) {
-            free.add(new Free(pod, decision.refusal(view.nodeId(node)).isEmpty()));
         }
     }
 

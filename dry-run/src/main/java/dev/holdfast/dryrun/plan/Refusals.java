@@ -1,14 +1,9 @@
 package dev.holdfast.dryrun.plan;
 
 import dev.holdfast.dryrun.plan.PlacementReview.Refusal;
-import dev.holdfast.dryrun.whatif.NodeRoom;
-import dev.holdfast.dryrun.whatif.NodeRoom.Lack;
-import dev.holdfast.dryrun.why.Why;
-import dev.holdfast.placement.PlacementDecision;
+import dev.holdfast.dryrun.whatif.Obstacle;
+import dev.holdfast.dryrun.whatif.PodPlaces;
 import dev.holdfast.reason.Reason;
-import dev.holdfast.view.ClusterView;
-import dev.holdfast.view.NodeState;
-import dev.holdfast.view.PodState;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,26 +14,17 @@ import java.util.Optional;
 final class Refusals {
     private Refusals() {}
 
-    /**
-     * The reasons: of the policy where it has one, else of Kubernetes.
-     *
-     * @param nodes sorted by name
-     */
-    static List<Refusal> of(
-            ClusterView view,
-            List<NodeState> nodes,
-            NodeRoom room,
-            PodState pod,
-            PlacementDecision decision) {
+    /** The reasons: of the policy where it has one, else of Kubernetes. */
+    static List<Refusal> of(PodPlaces places) {
         Map<Refusal, List<String>> found = new LinkedHashMap<>();
-        for (NodeState node : nodes) {
-            List<Reason> reasons = decision.reasons(view.nodeId(node.name()));
+        for (PodPlaces.OfNode node : places.nodes()) {
             Optional<Refusal> refusal =
-                    reasons.isEmpty()
-                            ? room.lack(pod, node).map(Refusals::refusal)
-                            : Optional.of(refusal(node, reasons.getFirst()));
-            refusal.ifPresent(
-                    one -> found.computeIfAbsent(one, _ -> new ArrayList<>()).add(node.name()));
+                    places.reasons(node).stream()
+                            .findFirst()
+                            .map(reason -> refusal(reason, places.message(node, reason)))
+                            .or(() -> node.obstacle().map(Refusals::refusal));
+            refusal.ifPresent(one ->
+                    found.computeIfAbsent(one, _ -> new ArrayList<>()).add(node.node().name()));
         }
         List<Refusal> refusals = new ArrayList<>();
         found.forEach((one, names) ->
@@ -54,25 +40,25 @@ final class Refusals {
         return refusals;
     }
 
-    private static Refusal refusal(NodeState node, Reason reason) {
+    private static Refusal refusal(Reason reason, String message) {
         return new Refusal(
                 List.of(),
                 Optional.of(reason.code().code()),
-                Why.withoutName(node.name(), reason.message()),
+                message,
                 Optional.of(reason.field()).filter(field -> !field.isEmpty()),
                 Optional.empty(),
                 Optional.empty(),
                 reason.fixes());
     }
 
-    private static Refusal refusal(Lack lack) {
+    private static Refusal refusal(Obstacle obstacle) {
         return new Refusal(
                 List.of(),
                 Optional.empty(),
-                lack.message(),
+                obstacle.message(),
                 Optional.empty(),
-                lack.observed(),
-                lack.limit(),
-                List.of(lack.fix()));
+                obstacle.observed(),
+                obstacle.limit(),
+                List.of(obstacle.fix("the node")));
     }
 }

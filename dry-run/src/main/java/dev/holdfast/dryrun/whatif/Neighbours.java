@@ -1,71 +1,119 @@
 package dev.holdfast.dryrun.whatif;
 
+import dev.holdfast.dryrun.whatif.BoundPods.Placed;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodNeeds;
 import dev.holdfast.view.PodState;
-import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps pods apart by required podAntiAffinity: that of the pod to be placed, and that of the pods
- * that are there (kube-scheduler, plug-in InterPodAffinity). For one thread.
+ * The pods on the nodes: those that are bound, with some changes. They take room, and they keep
+ * others away by required podAntiAffinity (kube-scheduler, plug-in InterPodAffinity). A pod is
+ * never in its own way. For one thread.
  */
 final class Neighbours {
-    private final List<Placed> all = new ArrayList<>();
-    private final List<Placed> withTerms = new ArrayList<>();
+    private final BoundPods bound;
+
+    /** By their keys, the pods that are not as they are bound: on another node, or on none. */
+    private final Map<String, Optional<Placed>> changed = new HashMap<>();
+
+    private final Map<String, Map<String, Long>> usedMore = new HashMap<>();
     private @Nullable PodState asked;
-    private Set<Map.Entry<String, String>> closed = Set.of();
 
-    private record Placed(PodState pod, NodeState node) {}
+    /** The node labels that are closed to the pod that was asked about, each with who closes it. */
+    private Map<Map.Entry<String, String>, String> closed = Map.of();
 
-    /** Counts a pod on a node from here on. */
-    void add(PodState pod, NodeState node) {
-        Placed placed = new Placed(pod, node);
-        all.add(placed);
-        if (!pod.needs().apart().isEmpty()) {
-            withTerms.add(placed);
-        }
+    Neighbours(BoundPods bound) {
+        this.bound = bound;
+    }
+
+    /** Counts a pod there, or nowhere, from here on. */
+    void put(PodState pod, Optional<Placed> place) {
+        find(pod).ifPresent(before -> before.addTo(usedMore, -1));
+        place.ifPresent(after -> after.addTo(usedMore, 1));
+        changed.put(pod.key(), place);
         asked = null;
     }
 
-    /** Whether a pod must not be on a node because of others in one of its domains. */
-    boolean exclude(PodState pod, NodeState node) {
+    private Optional<Placed> find(PodState pod) {
+        return changed.getOrDefault(pod.key(), bound.find(pod));
+    }
+
+    /** What all pods on a node ask for. */
+    long used(NodeState node, String resource) {
+        return bound.used(node.name(), resource)
+                + usedMore.getOrDefault(node.name(), Map.of()).getOrDefault(resource, 0L);
+    }
+
+    /** The same without one pod. */
+    long usedByOthers(PodState pod, NodeState node, String resource) {
+        long own =
+                find(pod)
+                        .filter(placed -> placed.node().name().equals(node.name()))
+                        .map(placed -> placed.pod().needs().requests().getOrDefault(resource, 0L))
+                        .orElse(0L);
+        return used(node, resource) - own;
+    }
+
+    /** The key of a pod that this one must keep apart from, in one of the node's domains. */
+    Optional<String> inTheWay(PodState pod, NodeState node) {
         if (!pod.equals(asked)) {
             closed = closedTo(pod);
             asked = pod;
         }
-        return closed.stream()
-                .anyMatch(label -> label.getValue().equals(node.labels().get(label.getKey())));
+        return node.labels().entrySet().stream()
+                .map(closed::get)
+                .filter(Objects::nonNull)
+                .min(Comparator.naturalOrder());
     }
 
-    private Set<Map.Entry<String, String>> closedTo(PodState pod) {
-        Set<Map.Entry<String, String>> labels = new HashSet<>();
+    private Map<Map.Entry<String, String>, String> closedTo(PodState pod) {
+        Map<Map.Entry<String, String>, String> labels = new HashMap<>();
         for (PodNeeds.Apart term : pod.needs().apart()) {
-            for (Placed other : all) {
-                close(term, pod, other.pod, other.node, labels);
+            List<String> namespaces =
+                    term.namespaces().isEmpty() ? List.of(pod.namespace()) : term.namespaces();
+            for (Placed other : others(pod, namespaces.stream().flatMap(bound::in))) {
+                if (term.matches(pod.namespace(), other.pod())) {
+                    close(term, other, labels);
+                }
             }
         }
-        for (Placed other : withTerms) {
-            for (PodNeeds.Apart term : other.pod.needs().apart()) {
-                close(term, other.pod, pod, other.node, labels);
+        for (Placed other : others(pod, bound.withTerms())) {
+            for (PodNeeds.Apart term : other.pod().needs().apart()) {
+                if (term.matches(other.pod().namespace(), pod)) {
+                    close(term, other, labels);
+                }
             }
         }
         return labels;
     }
 
+    /** Some of the bound pods and all that have changed, without the pod itself. */
+    private List<Placed> others(PodState pod, Stream<Placed> some) {
+        String own = pod.key();
+        return Stream.concat(
+                        some.filter(placed -> !changed.containsKey(placed.pod().key())),
+                        changed.values().stream().flatMap(Optional::stream))
+                .filter(placed -> !placed.pod().key().equals(own))
+                .toList();
+    }
+
     private static void close(
-            PodNeeds.Apart term,
-            PodState owner,
-            PodState other,
-            NodeState node,
-            Set<Map.Entry<String, String>> labels) {
-        @Nullable String value = node.labels().get(term.topologyKey());
-        if (value != null && term.matches(owner.namespace(), other)) {
-            labels.add(Map.entry(term.topologyKey(), value));
+            PodNeeds.Apart term, Placed other, Map<Map.Entry<String, String>, String> labels) {
+        @Nullable String value = other.node().labels().get(term.topologyKey());
+        if (value != null) {
+            labels.merge(
+                    Map.entry(term.topologyKey(), value),
+                    other.pod().key(),
+                    BinaryOperator.minBy(Comparator.naturalOrder()));
         }
     }
 }

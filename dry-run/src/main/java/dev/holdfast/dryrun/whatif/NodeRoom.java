@@ -1,18 +1,18 @@
 package dev.holdfast.dryrun.whatif;
 
 import dev.holdfast.placement.Plan;
+import dev.holdfast.dryrun.whatif.BoundPods.Placed;
+import dev.holdfast.dryrun.whatif.Obstacle.Kind;
 import dev.holdfast.replica.Nodes;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Kubernetes' own reasons against a node, as far as the pods and nodes of a view tell: whether it
@@ -20,41 +20,38 @@ import org.jspecify.annotations.Nullable;
  * what is left of its resources. For one thread.
  */
 public final class NodeRoom implements Plan.FreeResources {
-    private final Map<String, Map<String, Long>> used = new HashMap<>();
-    private final Neighbours neighbours = new Neighbours();
     private final ClusterView view;
+    private final BoundPods bound;
+    private final Neighbours neighbours;
 
     /** The room that the bound pods of a view leave; it has the claims of all pods to be placed. */
     public NodeRoom(ClusterView view) {
+        this(view, BoundPods.of(view));
+    }
+
+    private NodeRoom(ClusterView view, BoundPods bound) {
         this.view = view;
-        view.forEachPod(pod -> {
-            if (!pod.finished()) {
-                int id = pod.node().map(view::nodeId).orElse(-1);
-                @Nullable NodeState node = id < 0 ? null : view.node(id);
-                if (node != null) {
-                    take(pod, node);
-                }
-            }
-        });
+        this.bound = bound;
+        this.neighbours = new Neighbours(bound);
     }
 
     /**
-     * Why a node cannot take a pod now.
-     *
-     * @param observed what the pod asks for, where it is a matter of numbers
-     * @param limit what the node has of it, or has left
-     * @param taken whether other pods have what it lacks
-     * @param fix what helps
+     * The room in a view that was made from the one of this room. It looks at the pods of one
+     * namespace only: those of the others must be unchanged.
      */
-    public record Lack(
-            String message,
-            Optional<String> observed,
-            Optional<String> limit,
-            boolean taken,
-            String fix) {
-        private static Lack of(String message, String fix) {
-            return new Lack(message, Optional.empty(), Optional.empty(), false, fix);
+    public NodeRoom in(ClusterView changed, String namespace) {
+        NodeRoom room = new NodeRoom(changed, bound);
+        bound.in(namespace)
+                .map(Placed::pod)
+                .filter(pod -> changed.pod(namespace, pod.name()) == null)
+                .forEach(gone -> room.neighbours.put(gone, Optional.empty()));
+        for (PodState pod : changed.pods(namespace)) {
+            Optional<Placed> place = Placed.of(changed, pod);
+            if (!place.equals(bound.find(pod))) {
+                room.neighbours.put(pod, place);
+            }
         }
+        return room;
     }
 
     /** Whether the node says how much room it has. */
@@ -63,60 +60,53 @@ public final class NodeRoom implements Plan.FreeResources {
     }
 
     /** The first reason against a node; empty when the pod can start there. */
-    public Optional<Lack> lack(PodState pod, NodeState node) {
+    public Optional<Obstacle> obstacle(PodState pod, NodeState node) {
+        return ofBoth(pod, node)
+                .map(kind -> Obstacle.of(kind, ""))
+                .or(() ->
+                        neighbours
+                                .inTheWay(pod, node)
+                                .map(other -> Obstacle.of(Kind.PodAntiAffinity, other)))
+                .or(() -> isKnown(node) ? tooLittle(pod, node) : Optional.empty());
+    }
+
+    /** What keeps a pod from a node whatever else runs there. */
+    private Optional<Kind> ofBoth(PodState pod, NodeState node) {
+        if (pod.isParked()) {
+            return Optional.of(Kind.Parked);
+        }
         if (!node.ready()) {
-            return Optional.of(Lack.of("the node is not Ready", "bring it back"));
+            return Optional.of(Kind.NotReady);
         }
         if (!node.schedulable()) {
-            return Optional.of(Lack.of("the node is cordoned", "uncordon it"));
+            return Optional.of(Kind.Cordoned);
         }
         if (!pod.constraints().affinity().matches(node)) {
-            return Optional.of(
-                    Lack.of(
-                            "the pod's nodeSelector or node affinity excludes the node",
-                            "change the pod template if it is to run there"));
+            return Optional.of(Kind.NodeAffinity);
         }
-        if (!Nodes.volumeAffinities(view, pod).stream().allMatch(each -> each.matches(node))) {
-            return Optional.of(
-                    Lack.of(
-                            "a volume of the pod cannot be attached or made there",
-                            "add a node where its volumes are"));
+        if (!Nodes.attaches(view, pod, node)) {
+            return Optional.of(Kind.Volume);
         }
         List<NodeState.Taint> taints =
                 node.taints().stream()
                         .filter(taint -> !taint.effect().equals("PreferNoSchedule"))
                         .toList();
-        if (!pod.constraints().tolerates(taints)) {
-            return Optional.of(
-                    Lack.of(
-                            "the pod does not tolerate a taint of the node",
-                            "add a toleration to the pod template if it is to run there"));
-        }
-        if (neighbours.exclude(pod, node)) {
-            return Optional.of(
-                    Lack.of(
-                            "required podAntiAffinity keeps the pod away from others there",
-                            "add a node in another domain"));
-        }
-        return isKnown(node) ? tooLittle(pod, node) : Optional.empty();
+        return pod.constraints().tolerates(taints) ? Optional.empty() : Optional.of(Kind.Taint);
     }
 
-    private Optional<Lack> tooLittle(PodState pod, NodeState node) {
+    private Optional<Obstacle> tooLittle(PodState pod, NodeState node) {
         for (Map.Entry<String, Long> ask : new TreeMap<>(pod.needs().requests()).entrySet()) {
             String resource = ask.getKey();
             long all = node.allocatable().getOrDefault(resource, 0L);
-            long left = left(node, resource);
+            long left = all - neighbours.usedByOthers(pod, node, resource);
             if (left < ask.getValue()) {
-                boolean taken = all >= ask.getValue();
+                boolean full = all >= ask.getValue();
                 return Optional.of(
-                        new Lack(
-                                "the node has too little " + resource + (taken ? " left" : ""),
+                        new Obstacle(
+                                full ? Kind.Full : Kind.TooSmall,
+                                resource,
                                 Optional.of(text(resource, ask.getValue())),
-                                Optional.of(text(resource, taken ? Math.max(0, left) : all)),
-                                taken,
-                                taken
-                                        ? "free " + resource + " there, or add a node like it"
-                                        : "ask for less " + resource + ", or add a larger node"));
+                                Optional.of(text(resource, full ? Math.max(0, left) : all))));
             }
         }
         return Optional.empty();
@@ -136,14 +126,9 @@ public final class NodeRoom implements Plan.FreeResources {
                 + (large ? "Gi" : "Mi");
     }
 
-    private long left(NodeState node, String resource) {
-        return node.allocatable().getOrDefault(resource, 0L)
-                - used.getOrDefault(node.name(), Map.of()).getOrDefault(resource, 0L);
-    }
-
     @Override
     public boolean fits(PodState pod, NodeState node) {
-        return lack(pod, node).isEmpty();
+        return obstacle(pod, node).isEmpty();
     }
 
     @Override
@@ -152,7 +137,7 @@ public final class NodeRoom implements Plan.FreeResources {
         for (String resource : List.of("cpu", "memory", "pods")) {
             long all = node.allocatable().getOrDefault(resource, 0L);
             if (all > 0) {
-                least = Math.min(least, (double) left(node, resource) / all);
+                least = Math.min(least, (double) (all - neighbours.used(node, resource)) / all);
             }
         }
         return least;
@@ -160,11 +145,7 @@ public final class NodeRoom implements Plan.FreeResources {
 
     @Override
     public void take(PodState pod, NodeState node) {
-        neighbours.add(pod, node);
-        Map<String, Long> sum = used.computeIfAbsent(node.name(), _ -> new HashMap<>());
-        pod.needs()
-                .requests()
-                .forEach((resource, amount) -> sum.merge(resource, amount, Long::sum));
+        neighbours.put(pod, Optional.of(new Placed(pod, node)));
     }
 
     /**

@@ -3,6 +3,7 @@ package dev.holdfast.dryrun.whatif;
 import dev.holdfast.eviction.ScaleDown;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.Domain;
+import dev.holdfast.policy.WellKnown;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
@@ -14,7 +15,9 @@ import dev.holdfast.view.Topology;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -26,10 +29,18 @@ public final class WhatIf {
     /** Kinds whose pods a drain leaves where they are, and which no other node needs. */
     private static final Set<String> STAYING = Set.of("DaemonSet", "Node");
 
+    /** The taint that Kubernetes keeps on a node while it is cordoned. */
+    private static final String UNSCHEDULABLE = "node.kubernetes.io/unschedulable";
+
     /** Since when a lost node is not Ready: longer than anybody waits. */
     private static final long LONG_AGO = 1;
 
     private WhatIf() {}
+
+    /** All nodes, sorted by name. */
+    public static List<NodeState> nodes(ClusterView view) {
+        return nodes(view, _ -> true);
+    }
 
     /** The nodes that pass a test, sorted by name. */
     private static List<NodeState> nodes(ClusterView view, Predicate<NodeState> test) {
@@ -131,9 +142,31 @@ public final class WhatIf {
         return pod.owner().filter(owner -> STAYING.contains(owner.kind())).isEmpty();
     }
 
+    /** The node after {@code kubectl uncordon}. */
+    public static NodeState uncordoned(NodeState node) {
+        return new NodeState(
+                node.name(),
+                node.labels(),
+                node.ready(),
+                node.notReadySince(),
+                true,
+                node.taints().stream().filter(taint -> !taint.key().equals(UNSCHEDULABLE)).toList(),
+                node.allocatable(),
+                node.storageDown());
+    }
+
+    static PodState withoutParkedLabel(PodState pod) {
+        Map<String, String> labels = new HashMap<>(pod.labels());
+        return labels.remove(WellKnown.PARKED) == null
+                ? pod
+                : pod.with(fields -> fields.labels = labels);
+    }
+
     /** The pod as if it had just been made anew. */
     public static PodState waiting(PodState pod) {
-        return pod.with(fields -> {
+        // Anybody may put the label on a pod that runs; the next pod does not have it.
+        PodState next = pod.isParked() ? pod : withoutParkedLabel(pod);
+        return next.with(fields -> {
             fields.node = Optional.empty();
             fields.reservedNode = Optional.empty();
             fields.ready = false;

@@ -4,29 +4,35 @@ import dev.holdfast.dryrun.lint.Lint;
 import dev.holdfast.dryrun.preset.Databases;
 import dev.holdfast.dryrun.text.Lines;
 import dev.holdfast.dryrun.text.NodeNames;
-import dev.holdfast.placement.Placement;
+import dev.holdfast.dryrun.text.ToDo;
+import dev.holdfast.dryrun.whatif.Obstacle;
+import dev.holdfast.dryrun.whatif.PodPlaces;
 import dev.holdfast.placement.PlacementDecision;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.view.ClusterView;
-import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
+import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * On which nodes a pod may run, and why not on the others.
  *
  * @param pod {@code namespace/name}
- * @param applies whether a policy covers the pod; if not, every node is allowed
+ * @param applies whether a policy covers the pod; if not, only Kubernetes refuses nodes
  * @param enforced whether the policy refuses nodes, or only warns
+ * @param runsOn the node that it has now; the answer is about a pod that takes its place
+ * @param parked whether somebody parked the member
  * @param nodes sorted by name
+ * @param refusals why it may not run on the nodes that are not allowed
+ * @param toDo what gives it a node, if it may run on none
+ * @param notModelled what may exclude more nodes, and is not looked at
  * @param volumes where the pod's data is
  * @param assumed what a preset assumes, where no policy covers the pod
  */
@@ -34,22 +40,31 @@ public record Why(
         String pod,
         boolean applies,
         boolean enforced,
+        Optional<String> runsOn,
+        boolean parked,
         List<OfNode> nodes,
+        List<Refusal> refusals,
+        Optional<ToDo> toDo,
+        List<String> notModelled,
         List<VolumeCopies> volumes,
         Optional<String> assumed,
         Lint findings) {
     public Why {
         nodes = List.copyOf(nodes);
+        refusals = List.copyOf(refusals);
+        notModelled = List.copyOf(notModelled);
         volumes = List.copyOf(volumes);
     }
 
     /**
      * The answer for one node, whether the policy refuses nodes or only warns.
      *
+     * @param allowed whether both Kubernetes and the policy let the pod run there
      * @param allowedAfterWait whether it is allowed once the pod has waited for longer than {@code
      *     maxWait}
      * @param score 0 to 10, higher is better
-     * @param reasons why it is not allowed
+     * @param reasons why the policy does not allow it
+     * @param obstacle what Kubernetes has against it
      * @param passed how the goals stand with the pod there
      */
     public record OfNode(
@@ -58,6 +73,7 @@ public record Why(
             boolean allowedAfterWait,
             int score,
             List<Reason> reasons,
+            Optional<Obstacle> obstacle,
             List<String> passed) {
         public OfNode {
             reasons = List.copyOf(reasons);
@@ -65,48 +81,74 @@ public record Why(
         }
     }
 
+    /**
+     * Nodes that are refused for the same reason.
+     *
+     * @param code empty where Kubernetes itself excludes them
+     */
+    public record Refusal(String nodes, String because, String code) {}
+
     /** The answer for every node. */
     public static Why of(Databases databases, PodState pod, Instant now) {
         ClusterView view = databases.view();
-        PlacementDecision decision = Placement.decide(view, pod, now);
+        PodPlaces places = PodPlaces.of(view, pod, now);
+        PlacementDecision decision = places.decision();
+        Set<String> afterWait = Set.copyOf(places.afterWait());
         List<OfNode> nodes = new ArrayList<>();
-        for (int id = 0; id < view.nodeBound(); id++) {
-            @Nullable NodeState node = view.node(id);
-            if (node != null) {
-                boolean allowed = decision.refusal(id).isEmpty();
-                nodes.add(
-                        new OfNode(
-                                node.name(),
-                                allowed,
-                                allowed || decision.allowedAfterWait(id),
-                                decision.score(id),
-                                decision.reasons(id),
-                                decision.passed(id)));
-            }
+        for (PodPlaces.OfNode one : places.nodes()) {
+            String name = one.node().name();
+            nodes.add(
+                    new OfNode(
+                            name,
+                            one.allowed(),
+                            one.allowed() || afterWait.contains(name),
+                            decision.score(one.id()),
+                            places.reasons(one),
+                            one.obstacle(),
+                            decision.passed(one.id())));
         }
-        nodes.sort(Comparator.comparing(OfNode::name));
         return new Why(
                 pod.key(),
                 decision.applies(),
                 decision.enforced(),
+                pod.node(),
+                pod.isParked(),
                 nodes,
+                refusals(places),
+                places.toDo(),
+                pod.isParked() ? List.of() : pod.needs().notModelled(),
                 VolumeCopies.of(view, pod),
                 databases.assumed(pod),
                 Lint.of(view, pod).without(databases.known().keySet()));
     }
 
+    private static List<Refusal> refusals(PodPlaces places) {
+        Map<Refusal, List<String>> refused = new LinkedHashMap<>();
+        for (PodPlaces.OfNode node : places.nodes()) {
+            places.reasons(node).stream()
+                    .findFirst()
+                    .map(reason ->
+                            new Refusal("", places.message(node, reason), reason.code().code()))
+                    .or(() -> node.obstacle().map(one -> new Refusal("", one.message(), "")))
+                    .ifPresent(one ->
+                            refused.computeIfAbsent(one, _ -> new ArrayList<>())
+                                    .add(node.node().name()));
+        }
+        List<Refusal> refusals = new ArrayList<>();
+        refused.forEach((one, names) ->
+                refusals.add(new Refusal(NodeNames.of(names), one.because, one.code)));
+        return refusals;
+    }
+
     /** The answer for people: nodes with the same reason share a line. */
     public Lines lines() {
         Lines lines = new Lines();
-        if (!applies) {
-            return lines.add("", "No policy covers " + pod + ": every node is allowed.");
-        }
         if (nodes.stream().anyMatch(OfNode::allowed)) {
             lines.add("", allowed());
         } else {
             lines.verdict(allowed(), Result.FAIL);
         }
-        List<Refusal> refusals = refusals();
+        toDo.ifPresent(one -> one.addTo(lines));
         if (!refusals.isEmpty()) {
             lines.gap()
                     .table(
@@ -116,62 +158,44 @@ public record Why(
                                     .map(each -> List.of(each.nodes(), each.because(), each.code()))
                                     .toList());
         }
-        List<String> later =
-                names(
-                        nodes.stream()
-                                .filter(node -> !node.allowed() && node.allowedAfterWait())
-                                .toList());
         lines.gap();
-        if (!later.isEmpty()) {
-            lines.add("", "After maxWait it may also run on: " + NodeNames.of(later));
-        }
-        if (!enforced && assumed.isEmpty()) {
-            lines.add("", "The policy only warns: kube-scheduler may use the other nodes too.");
-        }
-        assumed.ifPresent(text -> lines.add("", text));
-        volumes.forEach(volume -> lines.add("", volume.text()));
+        remarks().forEach(remark -> lines.add("", remark));
         return lines;
+    }
+
+    private List<String> remarks() {
+        List<String> remarks = new ArrayList<>();
+        runsOn.ifPresent(node ->
+                remarks.add(
+                        "It is on " + node + " now. The answer is for the pod that replaces it."));
+        List<String> later = names(node -> !node.allowed() && node.allowedAfterWait());
+        if (!later.isEmpty()) {
+            remarks.add("After maxWait it may also run on: " + NodeNames.of(later));
+        }
+        boolean unenforced =
+                nodes.stream().anyMatch(node -> !node.allowed() && node.obstacle().isEmpty());
+        if (!applies) {
+            remarks.add("No policy covers " + pod + ", so only the rules of Kubernetes apply.");
+        } else if (!enforced && assumed.isEmpty() && unenforced) {
+            remarks.add("The policy only warns: kube-scheduler may use the other nodes too.");
+        }
+        if (!notModelled.isEmpty()) {
+            remarks.add("Not looked at: " + String.join(", ", notModelled) + ".");
+        }
+        assumed.ifPresent(remarks::add);
+        volumes.forEach(volume -> remarks.add(volume.text()));
+        return remarks;
     }
 
     /** Where the pod may run, as a sentence. */
     public String allowed() {
-        List<String> allowed = names(nodes.stream().filter(OfNode::allowed).toList());
+        List<String> allowed = names(OfNode::allowed);
         return allowed.isEmpty()
-                ? pod + " may run on no node."
+                ? pod + " may run on no node" + (parked ? ": it is parked." : ".")
                 : pod + " may run on: " + NodeNames.of(allowed);
     }
 
-    /** Nodes that are refused for the same reason. */
-    public record Refusal(String nodes, String because, String code) {}
-
-    /** Why the pod may not run on the other nodes. */
-    public List<Refusal> refusals() {
-        Map<List<String>, List<OfNode>> refused = new LinkedHashMap<>();
-        for (OfNode node : nodes) {
-            for (Reason reason : node.reasons()) {
-                refused.computeIfAbsent(because(node, reason), _ -> new ArrayList<>()).add(node);
-            }
-        }
-        List<Refusal> refusals = new ArrayList<>();
-        refused.forEach((because, those) ->
-                refusals.add(
-                        new Refusal(NodeNames.of(names(those)), because.get(0), because.get(1))));
-        return refusals;
-    }
-
-    /** Without the node's own name, so that equal reasons are equal. */
-    private static List<String> because(OfNode node, Reason reason) {
-        return List.of(withoutName(node.name(), reason.message()), reason.code().code());
-    }
-
-    /** A sentence about a node that is the same for others. */
-    public static String withoutName(String node, String message) {
-        return message.startsWith(node + " ")
-                ? "the node" + message.substring(node.length())
-                : message;
-    }
-
-    private static List<String> names(List<OfNode> nodes) {
-        return nodes.stream().map(OfNode::name).toList();
+    private List<String> names(Predicate<OfNode> test) {
+        return nodes.stream().filter(test).map(OfNode::name).toList();
     }
 }

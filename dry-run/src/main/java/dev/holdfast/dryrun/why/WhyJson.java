@@ -1,6 +1,7 @@
 package dev.holdfast.dryrun.why;
 
 import dev.holdfast.dryrun.lint.Lint;
+import dev.holdfast.dryrun.text.ToDo;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.view.VolumeState.Copies;
 import java.util.List;
@@ -14,7 +15,11 @@ public record WhyJson(
         List<Node> nodes,
         List<Volume> volumes,
         Optional<String> assumed,
-        List<Lint.Json> findings) {
+        List<Lint.Json> findings,
+        boolean parked,
+        Optional<String> next,
+        List<String> commands,
+        List<String> notModelled) {
     /** The same answer. */
     public static WhyJson of(Why answer) {
         return new WhyJson(
@@ -24,7 +29,11 @@ public record WhyJson(
                 answer.nodes().stream().map(Node::of).toList(),
                 answer.volumes().stream().map(Volume::of).toList(),
                 answer.assumed(),
-                answer.findings().json());
+                answer.findings().json(),
+                answer.parked(),
+                answer.toDo().map(ToDo::text),
+                answer.toDo().map(ToDo::commands).orElse(List.of()),
+                answer.notModelled());
     }
 
     record Node(
@@ -33,15 +42,31 @@ public record WhyJson(
             boolean allowedAfterWait,
             int score,
             List<Cause> reasons,
-            List<String> passed) {
+            List<String> passed,
+            boolean allowedByPolicy,
+            Optional<String> obstacle) {
         static Node of(Why.OfNode node) {
             return new Node(
                     node.name(),
                     node.allowed(),
                     node.allowedAfterWait(),
                     node.score(),
-                    node.reasons().stream().map(Cause::of).toList(),
-                    node.passed());
+                    causes(node),
+                    node.passed(),
+                    node.reasons().isEmpty(),
+                    node.obstacle().map(one -> one.kind().name()));
+        }
+
+        /** A node that is not allowed always has a reason. That of Kubernetes has no code. */
+        private static List<Cause> causes(Why.OfNode node) {
+            return node.reasons().isEmpty()
+                    ? node
+                            .obstacle()
+                            .map(one ->
+                                    new Cause("", one.message(), "", List.of(one.fix(node.name()))))
+                            .stream()
+                            .toList()
+                    : node.reasons().stream().map(Cause::of).toList();
         }
     }
 

@@ -1,21 +1,39 @@
 package dev.holdfast.dryrun.why;
 
-import static dev.holdfast.dryrun.Examples.fields;
 import static dev.holdfast.dryrun.Examples.withRole;
 import static dev.holdfast.testkit.Answers.NOW;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static dev.holdfast.dryrun.Examples.fields;
+import dev.holdfast.dryrun.Examples;
 import dev.holdfast.dryrun.preset.Databases;
 import dev.holdfast.dryrun.text.NodeNames;
+import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.testkit.SmallCluster;
+import dev.holdfast.view.Change;
 import dev.holdfast.view.NodeState;
+import dev.holdfast.view.PodNeeds;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class WhyTest {
+    /** One CPU, and a node without another member. */
+    private static final PodNeeds APART =
+            new PodNeeds(
+                    Map.of("cpu", 1000L),
+                    List.of(
+                            new PodNeeds.Apart(
+                                    new LabelSelector(SmallCluster.DB, List.of()),
+                                    "kubernetes.io/hostname",
+                                    List.of())),
+                    List.of(),
+                    false);
+
     private static Why why(SmallCluster cluster, String pod) {
         var view = cluster.view();
         return Why.of(Databases.without(view), requireNonNull(view.pod("db", pod)), NOW);
@@ -44,7 +62,7 @@ final class WhyTest {
         Why answer = why(thirdMember().change(NodeState::cordoned, "c1"), "db-2");
 
         assertThat(answer.nodes())
-                .filteredOn(node -> !node.allowed())
+                .filteredOn(node -> node.obstacle().isEmpty())
                 .isNotEmpty()
                 .allMatch(Why.OfNode::allowedAfterWait);
         assertThat(answer.lines().text())
@@ -53,12 +71,115 @@ final class WhyTest {
     }
 
     @Test
-    void aPodWithoutPolicyMayRunAnywhere() {
+    void onlyKubernetesRefusesNodesToAPodWithoutPolicy() {
         SmallCluster cluster =
-                thirdMember().db("other").change("other", pod -> pod.labels = Map.of());
+                thirdMember()
+                        .change(NodeState::cordoned, "b1")
+                        .db("other")
+                        .change("other", pod -> pod.labels = Map.of());
 
         assertThat(why(cluster, "other").lines().text())
-                .isEqualTo("No policy covers db/other: every node is allowed.\n");
+                .isEqualTo(
+                        """
+                        db/other may run on: a1 to a3, c1
+
+                          NOT ON   BECAUSE
+                          b1       the node is cordoned
+
+                        No policy covers db/other, so only the rules of Kubernetes apply.
+                        """);
+    }
+
+    @Test
+    void aCordonedNodeIsRefusedWithTheCommandThatOpensIt() {
+        Why answer = why(thirdMember().change(NodeState::cordoned, "c1"), "db-2");
+
+        assertThat(answer.lines().text())
+                .startsWith(
+                        "db/db-2 may run on no node.\nTo do: uncordon c1\n  kubectl uncordon c1\n");
+        assertThat(fields(WhyJson.of(answer)).toString())
+                .contains("allowedByPolicy=true, obstacle=Cordoned");
+    }
+
+    @Test
+    void aNameFromADumpStaysOneWordOfACommand() {
+        SmallCluster cluster =
+                thirdMember()
+                        .put(new Change.NodeGone("c1"))
+                        .nodes("c1;id")
+                        .change(NodeState::cordoned, "c1;id");
+
+        assertThat(why(cluster, "db-2").toDo().orElseThrow().commands())
+                .containsExactly("kubectl uncordon 'c1;id'");
+    }
+
+    @Test
+    void podAntiAffinityKeepsAPodFromTheOnlyNodeOfItsVolume() {
+        SmallCluster cluster =
+                thirdMember().local("db-2", "b1").change("db-2", pod -> pod.needs = APART);
+
+        Why answer = why(cluster, "db-2");
+
+        assertThat(answer.nodes()).noneMatch(Why.OfNode::allowedAfterWait);
+        assertThat(answer.toDo().orElseThrow().text())
+                .startsWith("move db/db-1, which keeps db-2 from b1");
+    }
+
+    @Test
+    void aRunningPodIsNotInItsOwnWay() {
+        SmallCluster cluster =
+                thirdMember()
+                        .db("db-2@c1")
+                        .change("db-2", pod -> pod.needs = APART)
+                        .change(node -> withCpu(node, 1000), "c1");
+
+        assertThat(why(cluster, "db-2").allowed()).isEqualTo("db/db-2 may run on: c1");
+    }
+
+    @Test
+    void aPodThatHasWaitedDoesNotWaitOnForAFullNode() {
+        SmallCluster cluster =
+                thirdMember()
+                        .change("db-2", pod -> pod.needs = APART)
+                        .change(node -> withCpu(node, 500), "c1");
+
+        assertThat(why(cluster, "db-2").lines().text())
+                .contains(
+                        "may run on no node",
+                        "the node has too little cpu",
+                        "After maxWait it may also run on: a2, a3");
+        assertThat(why(cluster.change("db-2", pod -> pod.created = 1), "db-2").allowed())
+                .isEqualTo("db/db-2 may run on: a2, a3");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "2 | holdfast.dev/parked-",
+                "0,2 | holdfast.dev/parked=0",
+                "0-5 | holdfast.dev/parked=0-1,3-5"
+            })
+    void aParkedMemberIsUnparkedAlone(String ordinals, String annotation) {
+        Why answer = why(Examples.parked(thirdMember(), 6, ordinals, "db-2"), "db-2");
+
+        assertThat(answer.lines().text().lines())
+                .startsWith(
+                        "db/db-2 may run on no node: it is parked.",
+                        "To do: unpark db-2",
+                        "  kubectl annotate statefulset db -n db --overwrite " + annotation);
+    }
+
+    private static NodeState withCpu(NodeState node, long thousandths) {
+        return new NodeState(
+                node.name(),
+                node.labels(),
+                true,
+                0,
+                true,
+                List.of(),
+                Map.of("cpu", thousandths),
+                List.of());
     }
 
     @Test

@@ -1,0 +1,26 @@
+package dev.holdfast.dryrun.text;
+
+import java.util.List;
+
+/**
+ * What a person can do about a cause.
+ *
+ * @param text a clause, without a full stop
+ * @param commands do it, in this order; none where no command does
+ */
+public record ToDo(String text, List<String> commands) {
+    public ToDo {
+        commands = List.copyOf(commands);
+    }
+
+    /** With these commands, or none. */
+    public static ToDo of(String text, String... commands) {
+        return new ToDo(text, List.of(commands));
+    }
+
+    /** Adds the clause, and then each command on a line of its own. */
+    public void addTo(Lines lines) {
+        lines.add("", "To do: " + text);
+        commands.forEach(lines::command);
+    }
+}

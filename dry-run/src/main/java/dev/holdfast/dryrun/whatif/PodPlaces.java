@@ -1,0 +1,228 @@
+package dev.holdfast.dryrun.whatif;
+
+import dev.holdfast.dryrun.text.ToDo;
+import dev.holdfast.dryrun.whatif.Obstacle.Kind;
+import dev.holdfast.placement.Placement;
+import dev.holdfast.placement.PlacementDecision;
+import dev.holdfast.policy.Domain;
+import dev.holdfast.reason.Reason;
+import dev.holdfast.view.Change;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.NodeState;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.PolicyMembers;
+import dev.holdfast.view.Topology;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * On which nodes a pod may run: Kubernetes must have nothing against the node ({@link NodeRoom}),
+ * and the pod's policies must allow it ({@link Placement}). {@code why}, {@code plan}, {@code
+ * drain-check} and the advice all ask here. A pod that has a node is taken as made anew. For one
+ * thread, and only until the room changes.
+ */
+public final class PodPlaces {
+    private final ClusterView view;
+    private final NodeRoom room;
+    private final PodState pod;
+    private final Instant now;
+
+    /** For the pod before it has waited. */
+    private final PlacementDecision decision;
+
+    private final List<OfNode> nodes = new ArrayList<>();
+
+    /**
+     * The answer for one node.
+     *
+     * @param obstacle what Kubernetes has against it
+     * @param allowedByPolicy whether the policies allow it, enforced or not
+     */
+    public record OfNode(
+            NodeState node, int id, Optional<Obstacle> obstacle, boolean allowedByPolicy) {
+        /** Whether the pod may run there. */
+        public boolean allowed() {
+            return allowedByPolicy && obstacle.isEmpty();
+        }
+    }
+
+    private PodPlaces(ClusterView view, NodeRoom room, PodState pod, Instant now) {
+        this.view = view;
+        this.room = room;
+        this.pod = pod;
+        this.now = now;
+        this.decision = Placement.decide(view, createdAt(0), now);
+        for (NodeState node : WhatIf.nodes(view)) {
+            int id = view.nodeId(node.name());
+            nodes.add(
+                    new OfNode(node, id, room.obstacle(pod, node), decision.refusal(id).isEmpty()));
+        }
+        if (pod.created() > 0) {
+            Set<String> allowed = Set.copyOf(allowedOfOffered(pod));
+            nodes.replaceAll(one ->
+                    allowed.contains(one.node.name())
+                            ? new OfNode(one.node, one.id, one.obstacle, true)
+                            : one);
+        }
+    }
+
+    /** The answer in a view as it is. */
+    public static PodPlaces of(ClusterView view, PodState pod, Instant now) {
+        return of(view, new NodeRoom(view), pod, now);
+    }
+
+    /** The same with the room that is left after other pods were placed. */
+    public static PodPlaces of(ClusterView view, NodeRoom room, PodState pod, Instant now) {
+        PodState waiting = pod.isPending() ? pod.reservedOn(Optional.empty()) : WhatIf.waiting(pod);
+        boolean known = waiting.equals(view.pod(pod.namespace(), pod.name()));
+        return new PodPlaces(
+                known ? view : view.apply(new Change.PodPut(waiting)), room, waiting, now);
+    }
+
+    private PodState createdAt(long second) {
+        return pod.with(fields -> fields.created = second);
+    }
+
+    /** After maxWait a policy allows the best of the nodes that kube-scheduler offers. */
+    private List<String> allowedOfOffered(PodState asked) {
+        List<OfNode> offered = nodes.stream().filter(one -> one.obstacle.isEmpty()).toList();
+        byte[] verdicts = new byte[offered.size()];
+        Placement.decide(view, asked, now)
+                .verdicts(offered.stream().mapToInt(OfNode::id).toArray(), verdicts);
+        return IntStream.range(0, verdicts.length)
+                .filter(i -> verdicts[i] == PlacementDecision.ALLOWED)
+                .mapToObj(i -> offered.get(i).node.name())
+                .toList();
+    }
+
+    /** What the policies say, whatever Kubernetes does. */
+    public PlacementDecision decision() {
+        return decision;
+    }
+
+    /** Every node, sorted by name. */
+    public List<OfNode> nodes() {
+        return List.copyOf(nodes);
+    }
+
+    /** Why the policies refuse a node; empty if they allow it. */
+    public List<Reason> reasons(OfNode node) {
+        return node.allowedByPolicy ? List.of() : decision.reasons(node.id);
+    }
+
+    /** The names of the nodes where the pod may run once it has waited for maxWait, sorted. */
+    public List<String> afterWait() {
+        return allowedOfOffered(createdAt(1));
+    }
+
+    /** The nodes that kube-scheduler may choose: a policy that only warns keeps it from none. */
+    public List<OfNode> possible() {
+        return nodes.stream()
+                .filter(one -> decision.enforced() ? one.allowed() : one.obstacle.isEmpty())
+                .toList();
+    }
+
+    /**
+     * The best node where the pod may run. Of equals it is the first by name, so that advice does
+     * not change as other pods come and go.
+     */
+    public Optional<NodeState> best() {
+        return bestOf(nodes.stream().filter(OfNode::allowed), _ -> 0);
+    }
+
+    /** The node that it would get, of equals the one with most room; empty if it stays pending. */
+    public Optional<NodeState> likely() {
+        return bestOf(nodes.stream().filter(OfNode::allowed), room::left)
+                .or(() -> bestOf(possible().stream(), room::left));
+    }
+
+    private Optional<NodeState> bestOf(Stream<OfNode> some, ToDoubleFunction<NodeState> ofEquals) {
+        return some.max(
+                        Comparator.comparingInt((OfNode one) -> decision.score(one.id))
+                                .thenComparingDouble(one -> ofEquals.applyAsDouble(one.node))
+                                .thenComparing(one -> one.node.name(), Comparator.reverseOrder()))
+                .map(OfNode::node);
+    }
+
+    /** The message of a reason in words that name no node, so that it is the same for many. */
+    public String message(OfNode node, Reason reason) {
+        return switch (reason.code()) {
+            case NODE_LOST -> "the node is down for good";
+            case DOMAIN_LABEL_MISSING -> "the node has no label " + missingLabel(node.node);
+            default -> reason.message();
+        };
+    }
+
+    private String missingLabel(NodeState node) {
+        List<PolicyMembers> own = view.policiesOf(pod);
+        // No policy selects a pod that initializes a member.
+        return (own.isEmpty() ? view.policies(pod.namespace()) : own)
+                .stream()
+                        .flatMap(policy -> policy.policy().spec().domains().stream())
+                        .filter(domain -> Topology.valueOf(domain, node) == null)
+                        .map(Domain::key)
+                        .findFirst()
+                        .orElse("");
+    }
+
+    /** The least that gives the pod a node; empty if it has one. */
+    public Optional<ToDo> toDo() {
+        if (nodes.stream().anyMatch(OfNode::allowed)) {
+            return Optional.empty();
+        }
+        if (pod.isParked()) {
+            return Optional.of(ToDo.of("unpark " + pod.name(), Unparking.of(view, pod).command()));
+        }
+        return nodes.stream()
+                .filter(OfNode::allowedByPolicy)
+                .min(Comparator.comparing((OfNode one) -> hardest(one).kind()))
+                .map(this::remove)
+                .or(this::byPolicy)
+                .or(() ->
+                        Optional.of(
+                                ToDo.of(
+                                        "add a node that matches the nodeSelector, the node affinity and the volumes of "
+                                                + pod.name())));
+    }
+
+    /** To uncordon a node does not help if something else is in the way, too. */
+    private Obstacle hardest(OfNode one) {
+        Obstacle first = one.obstacle.orElseThrow();
+        return first.kind() == Kind.Cordoned
+                ? room.obstacle(pod, WhatIf.uncordoned(one.node)).orElse(first)
+                : first;
+    }
+
+    private ToDo remove(OfNode one) {
+        String node = one.node.name();
+        Obstacle obstacle = hardest(one);
+        String fix =
+                obstacle.kind() == Kind.PodAntiAffinity
+                        ? "move %s, which keeps %s from %s, or add a node that is apart from it"
+                                .formatted(obstacle.subject(), pod.name(), node)
+                        : obstacle.fix(node);
+        if (one.node.schedulable()) {
+            return ToDo.of(fix);
+        }
+        return ToDo.of(
+                obstacle.kind() == Kind.Cordoned ? fix : fix + "; and uncordon " + node,
+                Kubectl.uncordon(node));
+    }
+
+    /** What the policy says of a node that Kubernetes would take. */
+    private Optional<ToDo> byPolicy() {
+        return nodes.stream()
+                .filter(one -> one.obstacle.isEmpty())
+                .flatMap(one -> reasons(one).stream())
+                .flatMap(reason -> reason.fixes().stream())
+                .findFirst()
+                .map(ToDo::of);
+    }
+}
