@@ -1,0 +1,121 @@
+package dev.holdfast.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.policy.document.OldName;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Timer;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The reference of metrics against the source: no running instance has every metric. */
+final class MetricsPageTest {
+    private static final Path ROOT = Path.of("..");
+    private static final Pattern ROW = Pattern.compile("(?m)^\\| `(holdfast_\\w+)` \\| (\\w+) \\|");
+
+    /** The type of a meter, and the expression of its name. */
+    private static final Pattern BUILDER =
+            Pattern.compile(
+                    "\\b(\\w*(?:Gauge|Counter|Timer|Summary))\\s*\\.builder\\(\\s*([^,\\n]+?)(?:,|\\)(?=\\s))");
+
+    private static final Pattern SERVICE = Pattern.compile("\\bString SERVICE = \"(\\w+)\"");
+
+    private final String source = productSource();
+
+    @Test
+    void thePageNamesEveryMetricWithItsTypeAndNoOther() throws IOException {
+        Map<String, String> documented =
+                ROW.matcher(Files.readString(ROOT.resolve("docs/reference/metrics.md")))
+                        .results()
+                        .collect(Collectors.toMap(row -> row.group(1), row -> row.group(2)));
+
+        assertThat(documented).isNotEmpty().containsExactlyInAnyOrderEntriesOf(registered());
+    }
+
+    @Test
+    void everyMeterIsMadeByABuilderSoThatThisTestFindsIt() {
+        assertThat(
+                        Pattern.compile("\\.(counter|gauge\\w*|timer|summary)\\(\\s*\"")
+                                .matcher(source)
+                                .results()
+                                .map(MatchResult::group))
+                .isEmpty();
+    }
+
+    /** The types of the metrics by their names, as Prometheus is told them. */
+    private Map<String, String> registered() {
+        PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+        for (MatchResult builder : BUILDER.matcher(source).results().toList()) {
+            names(builder.group(2)).forEach(name -> register(builder.group(1), name, registry));
+        }
+        return Pattern.compile("(?m)^# TYPE (\\w+) (\\w+)$")
+                .matcher(registry.scrape())
+                .results()
+                .collect(Collectors.toMap(type -> type.group(1), type -> type.group(2)));
+    }
+
+    private static void register(String type, String name, PrometheusMeterRegistry registry) {
+        switch (type) {
+            case "Gauge", "MultiGauge" -> Gauge.builder(name, () -> 0).register(registry);
+            case "Counter", "FunctionCounter" -> Counter.builder(name).register(registry);
+            case "Timer" ->
+                    Timer.builder(name)
+                            .serviceLevelObjectives(Duration.ofSeconds(1))
+                            .register(registry);
+            default -> throw new AssertionError("teach this test the meter " + type);
+        }
+    }
+
+    private List<String> names(String expression) {
+        if (expression.equals("OldName.PODS_KICKED.old()")) {
+            return List.of(OldName.PODS_KICKED.old());
+        }
+        assertThat(expression)
+                .as("a name that this test can read")
+                .matches("\"[a-z.]+\"( \\+ service \\+ \"[a-z.]+\")?");
+        return SERVICE.matcher(source)
+                .results()
+                .map(service ->
+                        expression.replace(" + service + ", service.group(1)).replace("\"", ""))
+                .distinct()
+                .toList();
+    }
+
+    private static String productSource() {
+        StringBuilder source = new StringBuilder();
+        try (Stream<Path> modules = Files.list(ROOT)) {
+            for (Path module : modules.toList()) {
+                Path main = module.resolve("src/main/java");
+                if (Files.isDirectory(main)
+                        && !module.endsWith("benchmarks")
+                        && !module.endsWith("test-harness")) {
+                    append(main, source);
+                }
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return source.toString();
+    }
+
+    private static void append(Path folder, StringBuilder source) throws IOException {
+        try (Stream<Path> files = Files.walk(folder)) {
+            for (Path file : files.filter(each -> each.toString().endsWith(".java")).toList()) {
+                source.append(Files.readString(file));
+            }
+        }
+    }
+}
