@@ -233,6 +233,20 @@ final class ModuleDirectionsTest {
     }
 
     @Test
+    void onlyOneClassUsesTheInternalsOfVertxAndNetty() {
+        noClasses()
+                .that()
+                .doNotHaveFullyQualifiedName("dev.holdfast.serving.VertxInternals")
+                .and()
+                // Vert.x's public SslContextFactory is stated in Netty's types.
+                .haveNameNotMatching("dev\\.holdfast\\.app\\.kubeconfig\\.TlsServerName.*")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("io.netty..", "io.vertx..internal..", "io.vertx..impl..")
+                .check(OURS);
+    }
+
+    @Test
     void onlyModulesThatTalkToTheApiServerUseItsClient() {
         noClasses()
                 .that()
