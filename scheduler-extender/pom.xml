@@ -32,6 +32,12 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
+    <!-- Its reader of pods is the oracle of ours. -->
+    <dependency>
+      <groupId>dev.holdfast</groupId>
+      <artifactId>holdfast-cluster-view</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- The policies of its made-up clusters are YAML. -->
     <dependency>
       <groupId>tools.jackson.dataformat</groupId>

@@ -84,41 +84,66 @@ final class ConstraintsReader {
     }
 
     private NodeAffinity.Requirement requirement(String at) throws BadRequest {
-        String[] texts = {"", ""};
-        List<String> values = new ArrayList<>();
-        in.object(
-                at,
-                key -> {
-                    switch (key) {
-                        case "key" -> texts[0] = in.textOr(at + ".key", "");
-                        case "operator" -> texts[1] = in.textOr(at + ".operator", "");
-                        case "values" ->
-                                in.each(at + ".values", one -> values.add(in.textOr(one, "")));
-                        default -> {
-                            return false;
-                        }
-                    }
-                    return true;
-                });
-        return new NodeAffinity.Requirement(texts[0], texts[1], values);
+        RequirementFields read = new RequirementFields(at);
+        in.object(at, read);
+        return new NodeAffinity.Requirement(read.label, read.operator, read.values);
+    }
+
+    /** One of {@code matchExpressions} or {@code matchFields}. */
+    private final class RequirementFields implements ObjectReader.Field {
+        private final String at;
+        private String label = "";
+        private String operator = "";
+        private final List<String> values = new ArrayList<>();
+
+        RequirementFields(String at) {
+            this.at = at;
+        }
+
+        @Override
+        public boolean read(String key) throws BadRequest {
+            switch (key) {
+                case "key" -> label = in.textOr(at + ".key", "");
+                case "operator" -> operator = in.textOr(at + ".operator", "");
+                case "values" -> in.each(at + ".values", one -> values.add(in.textOr(one, "")));
+                default -> {
+                    return false;
+                }
+            }
+            return true;
+        }
     }
 
     private void readToleration(String at) throws BadRequest {
-        String[] texts = {"", "", "", ""};
-        in.object(
-                at,
-                key -> {
-                    switch (key) {
-                        case "key" -> texts[0] = in.textOr(at + ".key", "");
-                        case "operator" -> texts[1] = in.textOr(at + ".operator", "");
-                        case "value" -> texts[2] = in.textOr(at + ".value", "");
-                        case "effect" -> texts[3] = in.textOr(at + ".effect", "");
-                        default -> {
-                            return false;
-                        }
-                    }
-                    return true;
-                });
-        tolerations.add(new Toleration(texts[0], texts[1], texts[2], texts[3]));
+        TolerationFields read = new TolerationFields(at);
+        in.object(at, read);
+        tolerations.add(new Toleration(read.taint, read.operator, read.value, read.effect));
+    }
+
+    /** One of {@code tolerations}. */
+    private final class TolerationFields implements ObjectReader.Field {
+        private final String at;
+        private String taint = "";
+        private String operator = "";
+        private String value = "";
+        private String effect = "";
+
+        TolerationFields(String at) {
+            this.at = at;
+        }
+
+        @Override
+        public boolean read(String key) throws BadRequest {
+            switch (key) {
+                case "key" -> taint = in.textOr(at + ".key", "");
+                case "operator" -> operator = in.textOr(at + ".operator", "");
+                case "value" -> value = in.textOr(at + ".value", "");
+                case "effect" -> effect = in.textOr(at + ".effect", "");
+                default -> {
+                    return false;
+                }
+            }
+            return true;
+        }
     }
 }

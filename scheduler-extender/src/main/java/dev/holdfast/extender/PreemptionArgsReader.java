@@ -78,50 +78,67 @@ final class PreemptionArgsReader {
     }
 
     private Candidate readVictims(String node, String path) throws BadRequest {
-        List<String> uids = new ArrayList<>();
-        long[] violations = {0};
-        in.object(
-                path,
-                key -> {
-                    switch (key) {
-                        case "Pods" -> in.each(path + ".Pods", at -> uids.add(readUid(at)));
-                        case "NumPDBViolations" ->
-                                violations[0] = in.integer(path + ".NumPDBViolations");
-                        default -> {
-                            return false;
-                        }
-                    }
-                    return true;
-                });
-        return new Candidate(node, uids, violations[0]);
+        VictimsFields victims = new VictimsFields(path);
+        in.object(path, victims);
+        return new Candidate(node, victims.uids, victims.violations);
     }
 
-    /** The UID of a MetaPod ({@code UID}) or of a whole pod ({@code metadata.uid}). */
-    private String readUid(String path) throws BadRequest {
-        @Nullable String[] uid = new String[1];
-        in.object(
-                path,
-                key ->
-                        switch (key) {
-                            case "UID" -> {
-                                uid[0] = in.text(path + ".UID");
-                                yield true;
-                            }
-                            case "metadata" ->
-                                    in.object(
-                                            path + ".metadata",
-                                            inner -> readMetadataUid(inner, path, uid));
-                            default -> false;
-                        });
-        return Json.unicode(in.required(uid[0], path + ".UID"), path, 0);
-    }
+    /** The victims on one node. */
+    private final class VictimsFields implements ObjectReader.Field {
+        private final String at;
+        private final List<String> uids = new ArrayList<>();
+        private long violations;
 
-    private boolean readMetadataUid(String key, String path, @Nullable String[] uid)
-            throws BadRequest {
-        if (!key.equals("uid")) {
-            return false;
+        VictimsFields(String at) {
+            this.at = at;
         }
-        uid[0] = in.text(path + ".metadata.uid");
-        return true;
+
+        @Override
+        public boolean read(String key) throws BadRequest {
+            switch (key) {
+                case "Pods" -> in.each(at + ".Pods", pod -> uids.add(readUid(pod)));
+                case "NumPDBViolations" -> violations = in.integer(at + ".NumPDBViolations");
+                default -> {
+                    return false;
+                }
+            }
+            return true;
+        }
+    }
+
+    private String readUid(String path) throws BadRequest {
+        PodUid victim = new PodUid(path);
+        in.object(path, victim);
+        return Json.unicode(in.required(victim.uid, path + ".UID"), path, 0);
+    }
+
+    /** A MetaPod ({@code UID}) or a whole pod ({@code metadata.uid}). */
+    private final class PodUid implements ObjectReader.Field {
+        private final String at;
+        private @Nullable String uid;
+
+        PodUid(String at) {
+            this.at = at;
+        }
+
+        @Override
+        public boolean read(String key) throws BadRequest {
+            switch (key) {
+                case "UID" -> uid = in.text(at + ".UID");
+                case "metadata" -> in.object(at + ".metadata", this::readMetadata);
+                default -> {
+                    return false;
+                }
+            }
+            return true;
+        }
+
+        private boolean readMetadata(String key) throws BadRequest {
+            if (!key.equals("uid")) {
+                return false;
+            }
+            uid = in.text(at + ".metadata.uid");
+            return true;
+        }
     }
 }

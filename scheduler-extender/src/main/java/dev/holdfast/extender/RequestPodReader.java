@@ -127,23 +127,35 @@ final class RequestPodReader {
     }
 
     private void readOwner(String at) throws BadRequest {
-        String[] kindAndName = {"", ""};
-        boolean[] controller = {false};
-        in.object(
-                at,
-                key -> {
-                    switch (key) {
-                        case "kind" -> kindAndName[0] = in.textOr(at + ".kind", "");
-                        case "name" -> kindAndName[1] = in.textOr(at + ".name", "");
-                        case "controller" -> controller[0] = in.flag(at + ".controller");
-                        default -> {
-                            return false;
-                        }
-                    }
-                    return true;
-                });
-        if (controller[0]) {
-            owner = new PodState.Owner(kindAndName[0], kindAndName[1]);
+        OwnerFields reference = new OwnerFields(at);
+        in.object(at, reference);
+        if (reference.controller) {
+            owner = new PodState.Owner(reference.kind, reference.name);
+        }
+    }
+
+    /** One of {@code ownerReferences}. */
+    private final class OwnerFields implements ObjectReader.Field {
+        private final String at;
+        private String kind = "";
+        private String name = "";
+        private boolean controller;
+
+        OwnerFields(String at) {
+            this.at = at;
+        }
+
+        @Override
+        public boolean read(String key) throws BadRequest {
+            switch (key) {
+                case "kind" -> kind = in.textOr(at + ".kind", "");
+                case "name" -> name = in.textOr(at + ".name", "");
+                case "controller" -> controller = in.flag(at + ".controller");
+                default -> {
+                    return false;
+                }
+            }
+            return true;
         }
     }
 
@@ -160,40 +172,50 @@ final class RequestPodReader {
     }
 
     private void readVolume(String at) throws BadRequest {
-        @Nullable String[] found = new String[2];
-        boolean[] ephemeral = {false};
-        in.object(
-                at,
-                key -> {
-                    switch (key) {
-                        case "name" -> found[0] = in.text(at + ".name");
-                        case "persistentVolumeClaim" ->
-                                in.object(at + "." + key, inner -> readClaimName(inner, at, found));
-                        case "ephemeral" -> {
-                            ephemeral[0] = in.token() == JsonToken.START_OBJECT;
-                            return false;
-                        }
-                        default -> {
-                            return false;
-                        }
-                    }
-                    return true;
-                });
-        String volume = in.required(found[0], at + ".name");
-        if (found[1] != null) {
-            claims.add(new PodState.Mount(volume, found[1]));
-        } else if (ephemeral[0]) {
-            ephemeralVolumes.add(volume);
+        VolumeFields volume = new VolumeFields(at);
+        in.object(at, volume);
+        String volumeName = in.required(volume.name, at + ".name");
+        if (volume.claim != null) {
+            claims.add(new PodState.Mount(volumeName, volume.claim));
+        } else if (volume.ephemeral) {
+            ephemeralVolumes.add(volumeName);
         }
     }
 
-    private boolean readClaimName(String key, String at, @Nullable String[] found)
-            throws BadRequest {
-        if (!key.equals("claimName")) {
-            return false;
+    /** One of {@code volumes}. */
+    private final class VolumeFields implements ObjectReader.Field {
+        private final String at;
+        private @Nullable String name;
+        private @Nullable String claim;
+        private boolean ephemeral;
+
+        VolumeFields(String at) {
+            this.at = at;
         }
-        found[1] = in.text(at + ".persistentVolumeClaim.claimName");
-        return true;
+
+        @Override
+        public boolean read(String key) throws BadRequest {
+            switch (key) {
+                case "name" -> name = in.text(at + ".name");
+                case "persistentVolumeClaim" -> in.object(at + "." + key, this::readClaim);
+                case "ephemeral" -> {
+                    ephemeral = in.token() == JsonToken.START_OBJECT;
+                    return false;
+                }
+                default -> {
+                    return false;
+                }
+            }
+            return true;
+        }
+
+        private boolean readClaim(String key) throws BadRequest {
+            if (!key.equals("claimName")) {
+                return false;
+            }
+            claim = in.text(at + ".persistentVolumeClaim.claimName");
+            return true;
+        }
     }
 
     private boolean readStatus(String key) throws BadRequest {
@@ -213,24 +235,36 @@ final class RequestPodReader {
     }
 
     private void readCondition(String at) throws BadRequest {
-        String[] fields = {"", "", ""};
-        in.object(
-                at,
-                key -> {
-                    switch (key) {
-                        case "type" -> fields[0] = in.textOr(at + ".type", "");
-                        case "status" -> fields[1] = in.textOr(at + ".status", "");
-                        case "lastTransitionTime" ->
-                                fields[2] = in.textOr(at + ".lastTransitionTime", "");
-                        default -> {
-                            return false;
-                        }
-                    }
-                    return true;
-                });
-        if (fields[0].equals("Ready")) {
-            ready = fields[1].equals("True");
-            readySince = ready ? secondsOf(fields[2], at + ".lastTransitionTime") : 0;
+        ConditionFields condition = new ConditionFields(at);
+        in.object(at, condition);
+        if (condition.type.equals("Ready")) {
+            ready = condition.status.equals("True");
+            readySince = ready ? secondsOf(condition.since, at + ".lastTransitionTime") : 0;
+        }
+    }
+
+    /** One of {@code conditions}. */
+    private final class ConditionFields implements ObjectReader.Field {
+        private final String at;
+        private String type = "";
+        private String status = "";
+        private String since = "";
+
+        ConditionFields(String at) {
+            this.at = at;
+        }
+
+        @Override
+        public boolean read(String key) throws BadRequest {
+            switch (key) {
+                case "type" -> type = in.textOr(at + ".type", "");
+                case "status" -> status = in.textOr(at + ".status", "");
+                case "lastTransitionTime" -> since = in.textOr(at + ".lastTransitionTime", "");
+                default -> {
+                    return false;
+                }
+            }
+            return true;
         }
     }
 

@@ -2,18 +2,20 @@ package dev.holdfast.extender;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.cluster.object.ObjectReader;
+import dev.holdfast.cluster.object.ObservedObject;
+import dev.holdfast.cluster.storage.StorageReader;
 import dev.holdfast.extender.Fixture.Decision;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
-import dev.holdfast.view.NodeAffinity;
+import dev.holdfast.view.PodNeeds;
 import dev.holdfast.view.PodState;
-import dev.holdfast.view.SchedulingConstraints;
 import dev.holdfast.view.ViewState;
-import java.time.Instant;
 import java.util.AbstractMap;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -27,11 +29,57 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.node.ObjectNode;
 
-/** The byte codec against Jackson databind on random bodies. */
+/** The byte codec on random bodies, against Jackson databind and the watch's reader of pods. */
 final class CodecDifferentialTest {
+    private static final ObjectReader WATCH = new ObjectReader(new StorageReader(List.of()));
+
+    private static final String WHOLE_POD =
+            """
+            {
+              "metadata": {
+                "labels": {"app": "db", "ö": "\\t\\"ü\\\\"},
+                "managedFields": [{"x": [1, 2.5, true]}],
+                "namespace": "ns",
+                "uid": "u-1",
+                "annotations": {"a": "b", "json": "{}", "kubernetes.io/psp": "c"},
+                "creationTimestamp": "2026-11-23T06:24:10Z",
+                "deletionTimestamp": "2026-11-23T06:24:16Z",
+                "ownerReferences": [
+                  {"kind": "X", "name": "x"},
+                  {"kind": "StatefulSet", "name": "db", "controller": true}]
+              },
+              "spec": {
+                "nodeSelector": {"pool": "db"},
+                "tolerations": [
+                  {"key": "k", "operator": "Equal", "value": "v", "effect": "NoSchedule"}, {}],
+                "affinity": {
+                  "podAffinity": {"x": []},
+                  "nodeAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": {
+                    "nodeSelectorTerms": [{
+                      "matchExpressions": [{"key": "zone", "operator": "In", "values": ["a", "b"]}],
+                      "matchFields": [{"key": "metadata.name", "operator": "In", "values": ["n1"]}]
+                    }]}}
+                },
+                "volumes": [
+                  {"name": "e", "ephemeral": {"t": {}}},
+                  {"name": "c", "configMap": {"name": "z"}},
+                  {"name": "d", "persistentVolumeClaim": {"claimName": "d-db-0"}}]
+              },
+              "status": {
+                "nominatedNodeName": "n1",
+                "phase": "Failed",
+                "conditions": [
+                  {"type": "Initialized", "status": "False"},
+                  {"type": "Ready", "status": "True", "lastTransitionTime": "2026-11-23T06:24:12Z"}]
+              }
+            }
+            """;
+
     static IntStream seeds() {
         return IntStream.range(0, 100);
     }
@@ -40,7 +88,7 @@ final class CodecDifferentialTest {
     @MethodSource("seeds")
     void answersWhatDatabindWouldAnswer(int seed) {
         Random random = new Random(seed);
-        Body bodies = new Body(random);
+        RandomBodies bodies = new RandomBodies(random);
         ClusterView view = bodies.view();
         AtomicReference<@Nullable PodState> seen = new AtomicReference<>();
         Decision decision = bodies.decision(view);
@@ -48,7 +96,7 @@ final class CodecDifferentialTest {
                 new Extender(
                         () -> new ViewState.Ready(view),
                         (_, pod, _) -> {
-                            seen.set(pod);
+                            seen.set(withSortedClaims(pod));
                             return Optional.of(decision);
                         },
                         (_, _) -> true,
@@ -61,7 +109,7 @@ final class CodecDifferentialTest {
             ExtenderAnswer answer = extender.filter(body);
             assertThat(answer.status()).as(Fixture.text(answer)).isEqualTo(200);
             JsonNode tree = Fixture.MAPPER.readTree(body);
-            assertThat(seen.get()).isEqualTo(oraclePod(tree.get("Pod")));
+            assertThat(seen.get()).isEqualTo(asWatched(pod));
             assertSameFilter(tree, view, decision, Fixture.tree(answer));
             assertSameScores(tree, view, decision, Fixture.tree(extender.prioritize(body)));
         }
@@ -114,108 +162,24 @@ final class CodecDifferentialTest {
         assertThat(scores).isEqualTo(expected);
     }
 
-    private static PodState oraclePod(JsonNode pod) {
-        JsonNode metadata = pod.get("metadata");
-        List<PodState.Mount> claims = new ArrayList<>();
-        List<PodState.Mount> ephemeral = new ArrayList<>();
-        String name = metadata.get("name").stringValue();
-        for (JsonNode volume : pod.path("spec").path("volumes")) {
-            String volumeName = volume.get("name").stringValue();
-            if (volume.has("persistentVolumeClaim")) {
-                String claim = volume.get("persistentVolumeClaim").get("claimName").stringValue();
-                claims.add(new PodState.Mount(volumeName, claim));
-            } else if (volume.has("ephemeral")) {
-                ephemeral.add(new PodState.Mount(volumeName, name + "-" + volumeName));
-            }
-        }
-        claims.addAll(ephemeral);
-        Optional<PodState.Owner> owner =
-                metadata.path("ownerReferences")
-                        .valueStream()
-                        .filter(reference -> reference.path("controller").asBoolean(false))
-                        .findFirst()
-                        .map(reference ->
-                                new PodState.Owner(
-                                        reference.get("kind").stringValue(),
-                                        reference.get("name").stringValue()));
-        JsonNode spec = pod.path("spec");
-        return PodState.pending(metadata.get("namespace").stringValue(), name)
-                .with(fields -> {
-                    fields.uid = metadata.path("uid").asString("");
-                    fields.labels = strings(metadata.path("labels"));
-                    fields.annotations = new HashMap<>(strings(metadata.path("annotations")));
-                    fields.annotations.keySet().retainAll(Set.of("a"));
-                    fields.owner = owner;
-                    fields.reservedNode =
-                            Optional.ofNullable(
-                                    pod.path("status").path("nominatedNodeName").asString(null));
-                    fields.created =
-                            metadata.has("creationTimestamp")
-                                    ? Instant.parse(metadata.get("creationTimestamp").stringValue())
-                                            .getEpochSecond()
-                                    : 0;
-                    fields.terminating = metadata.has("deletionTimestamp");
-                    fields.finished =
-                            pod.path("status").path("phase").asString("").equals("Failed");
-                    fields.claims = claims;
-                    fields.constraints =
-                            new SchedulingConstraints(
-                                    NodeAffinity.of(
-                                            strings(spec.path("nodeSelector")),
-                                            terms(
-                                                    spec.path("affinity")
-                                                            .path("nodeAffinity")
-                                                            .path(
-                                                                    "requiredDuringSchedulingIgnoredDuringExecution")
-                                                            .path("nodeSelectorTerms"))),
-                                    tolerations(spec.path("tolerations")));
-                });
+    /** The pod as the watch reads it. */
+    private static PodState asWatched(Map<String, Object> pod) {
+        Map<String, Object> object = new HashMap<>(pod);
+        object.putAll(Map.of("apiVersion", "v1", "kind", "Pod"));
+        PodState watched = ((ObservedObject.OfPod) WATCH.read(object).orElseThrow()).pod();
+        // kube-scheduler has checked the pod's needs, so the extender does not read them.
+        return withSortedClaims(watched.with(fields -> fields.needs = PodNeeds.NONE));
     }
 
-    private static List<NodeAffinity.Term> terms(JsonNode list) {
-        List<NodeAffinity.Term> terms = new ArrayList<>();
-        list.forEach(term ->
-                terms.add(
-                        new NodeAffinity.Term(
-                                requirements(term.path("matchExpressions")),
-                                requirements(term.path("matchFields")))));
-        return terms;
-    }
-
-    private static List<NodeAffinity.Requirement> requirements(JsonNode list) {
-        List<NodeAffinity.Requirement> requirements = new ArrayList<>();
-        for (JsonNode one : list) {
-            List<String> values = new ArrayList<>();
-            one.path("values").forEach(value -> values.add(value.stringValue()));
-            requirements.add(
-                    new NodeAffinity.Requirement(
-                            one.get("key").stringValue(),
-                            one.get("operator").stringValue(),
-                            values));
-        }
-        return requirements;
-    }
-
-    private static List<SchedulingConstraints.Toleration> tolerations(JsonNode list) {
-        List<SchedulingConstraints.Toleration> tolerations = new ArrayList<>();
-        list.forEach(one ->
-                tolerations.add(
-                        new SchedulingConstraints.Toleration(
-                                one.path("key").asString(""),
-                                one.path("operator").asString(""),
-                                one.path("value").asString(""),
-                                one.path("effect").asString(""))));
-        return tolerations;
-    }
-
-    private static Map<String, String> strings(JsonNode object) {
-        Map<String, String> map = new HashMap<>();
-        object.properties().forEach(e -> map.put(e.getKey(), e.getValue().stringValue()));
-        return map;
+    /** The extender lists ephemeral claims last. */
+    private static PodState withSortedClaims(PodState pod) {
+        List<PodState.Mount> claims =
+                pod.claims().stream().sorted(Comparator.comparing(PodState.Mount::volume)).toList();
+        return pod.with(fields -> fields.claims = claims);
     }
 
     /** Random views and bodies. */
-    private static final class Body {
+    private static final class RandomBodies {
         private final Random random;
         private final List<String> known = new ArrayList<>();
 
@@ -224,7 +188,7 @@ final class CodecDifferentialTest {
          */
         private final boolean plain;
 
-        Body(Random random) {
+        RandomBodies(Random random) {
             this.random = random;
             this.plain = random.nextBoolean();
             int count = random.nextInt(200);
@@ -282,73 +246,28 @@ final class CodecDifferentialTest {
             return names;
         }
 
+        /** The whole pod without a random half of its optional fields. */
         Map<String, Object> pod() {
-            Map<String, Object> metadata = new LinkedHashMap<>();
-            metadata.put("labels", Map.of("app", "db", "ö", "\t\"ü\\"));
-            metadata.put("managedFields", List.of(Map.of("x", List.of(1, 2.5, true))));
-            metadata.put("name", "db-" + random.nextInt(9));
-            metadata.put("namespace", "ns");
-            maybe(metadata, "uid", "u-1");
-            maybe(
-                    metadata,
+            ObjectNode pod = (ObjectNode) Fixture.MAPPER.readTree(WHOLE_POD);
+            pod.withObject("/metadata").put("name", "db-" + random.nextInt(9));
+            removeSome(
+                    pod.withObject("/metadata"),
+                    "uid",
                     "annotations",
-                    Map.of("a", "b", "json", "{}", "kubernetes.io/psp", "c"));
-            maybe(metadata, "creationTimestamp", "2026-11-23T06:24:10Z");
-            maybe(metadata, "deletionTimestamp", "2026-11-23T06:24:16Z");
-            maybe(
-                    metadata,
-                    "ownerReferences",
-                    List.of(
-                            Map.of("kind", "X", "name", "x"),
-                            Map.of("kind", "StatefulSet", "name", "db", "controller", true)));
-            Map<String, Object> pod = new LinkedHashMap<>();
-            pod.put("metadata", metadata);
-            Map<String, Object> spec = new LinkedHashMap<>();
-            maybe(spec, "nodeSelector", Map.of("pool", "db"));
-            maybe(spec, "tolerations", List.of(Map.of("key", "k", "operator", "Exists"), Map.of()));
-            maybe(
-                    spec,
-                    "affinity",
-                    Map.of(
-                            "podAffinity",
-                            Map.of("x", List.of()),
-                            "nodeAffinity",
-                            Map.of(
-                                    "requiredDuringSchedulingIgnoredDuringExecution",
-                                    Map.of(
-                                            "nodeSelectorTerms",
-                                            List.of(
-                                                    Map.of(
-                                                            "matchExpressions",
-                                                            List.of(
-                                                                    Map.of(
-                                                                            "key",
-                                                                            "zone",
-                                                                            "operator",
-                                                                            "In",
-                                                                            "values",
-                                                                            List.of(
-                                                                                    "a",
-                                                                                    "b")))))))));
-            spec.putAll(
-                    Map.of(
-                            "volumes",
-                            List.of(
-                                    Map.of("name", "e", "ephemeral", Map.of("t", Map.of())),
-                                    Map.of("name", "c", "configMap", Map.of("name", "z")),
-                                    Map.of(
-                                            "name",
-                                            "d",
-                                            "persistentVolumeClaim",
-                                            Map.of("claimName", "d-db-0")))));
-            maybe(pod, "spec", spec);
-            maybe(pod, "status", Map.of("nominatedNodeName", "n1", "phase", "Failed"));
-            return pod;
+                    "creationTimestamp",
+                    "deletionTimestamp",
+                    "ownerReferences");
+            removeSome(pod.withObject("/spec"), "nodeSelector", "tolerations", "affinity");
+            removeSome(pod.withObject("/status"), "nominatedNodeName", "phase", "conditions");
+            removeSome(pod, "spec", "status");
+            return Fixture.MAPPER.convertValue(pod, new TypeReference<>() {});
         }
 
-        private void maybe(Map<String, Object> map, String key, Object value) {
-            if (random.nextBoolean()) {
-                map.put(key, value);
+        private void removeSome(ObjectNode object, String... keys) {
+            for (String key : keys) {
+                if (random.nextBoolean()) {
+                    object.remove(key);
+                }
             }
         }
 

@@ -295,4 +295,25 @@ final class FilterTest {
     private static String error(ExtenderAnswer answer) {
         return Fixture.tree(answer).get("Error").stringValue();
     }
+
+    @Test
+    void aDecisionThatTakesLongIsAnsweredWithFullEffortOnly() {
+        Extender extender =
+                new Extender(
+                        () -> new ViewState.Ready(Fixture.view("n0")),
+                        (_, _, effort) ->
+                                effort == Effort.FULL
+                                        ? Optional.of(new Decision())
+                                        : Optional.empty(),
+                        (_, _) -> true,
+                        FailurePolicy.Fail);
+        byte[] body = Fixture.args("n0");
+
+        assertThat(extender.filter(body, Effort.QUICK)).isEmpty();
+        assertThat(extender.prioritize(body, Effort.QUICK)).isEmpty();
+        assertThat(names(extender.filter(body))).containsExactly("n0");
+        assertThat(extender.filter(Fixture.bytes("[]"), Effort.QUICK).map(ExtenderAnswer::status))
+                .as("a bad body needs no decision")
+                .contains(400);
+    }
 }
