@@ -19,8 +19,10 @@ import dev.holdfast.app.exit.ExitCode;
 import dev.holdfast.cluster.storage.Profiles;
 import dev.holdfast.dryrun.Unanswerable;
 import dev.holdfast.dryrun.preset.Presets;
+import dev.holdfast.policy.document.Printable;
 import dev.holdfast.serving.log.LogQueue;
 import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.charset.Charset;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -129,7 +131,7 @@ public final class Main implements Callable<Integer> {
     private static int misused(CommandLine.ParameterException e) {
         CommandLine command = e.getCommandLine();
         PrintWriter err = command.getErr();
-        err.println("holdfast: " + e.getMessage());
+        err.println("holdfast: " + Printable.escape(String.valueOf(e.getMessage())));
         if (!CommandLine.UnmatchedArgumentException.printSuggestions(e, err)) {
             err.println("See: " + command.getCommandSpec().qualifiedName() + " --help");
         }
@@ -185,7 +187,12 @@ public final class Main implements Callable<Integer> {
 
     private static int bug(Throwable e, PrintWriter err) {
         err.println("holdfast: this is a bug; please report it with what follows");
-        e.printStackTrace(err);
+        StringWriter trace = new StringWriter();
+        e.printStackTrace(new PrintWriter(trace));
+        // The messages in it may quote the input.
+        trace.toString()
+                .lines()
+                .forEach(line -> err.println(Printable.escape(line.replace("\t", "    "))));
         return ExitCode.BUG;
     }
 

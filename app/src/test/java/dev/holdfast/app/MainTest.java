@@ -8,6 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class MainTest {
     @TempDir private Path folder;
@@ -40,6 +42,35 @@ final class MainTest {
 
         assertThat(run.exitCode()).isEqualTo(ExitCode.DATA);
         assertThat(run.err()).contains("prbes: unknown field; did you mean probes?");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "%s",
+                "serve --probes-port %s",
+                "serve --config %s",
+                "explain %s",
+                "survive --state %s",
+                "survive --kubeconfig %s",
+                "scheduler-config --ca-file c --url %s"
+            })
+    void anErrorEscapesTheArgumentThatItQuotes(String command) {
+        Run run = Run.of(command.formatted("a\033[2J\nb").split(" "));
+
+        assertThat(run.exitCode()).isNotZero();
+        assertThat(run.err()).contains("a\\u001B[2J\\nb").doesNotContain("\033");
+    }
+
+    @Test
+    void eachMistakeOfAConfigurationHasALine() throws IOException {
+        Path file = Files.writeString(folder.resolve("c.yaml"), "{prbes: 1, drian: 1}");
+
+        assertThat(Run.of("serve", "--config", file.toString()).err().lines())
+                .containsExactly(
+                        "holdfast: " + file + ":",
+                        "  prbes: unknown field; did you mean probes?",
+                        "  drian: unknown field; did you mean drain?");
     }
 
     @Test

@@ -1,8 +1,12 @@
 package dev.holdfast.extender;
 
+import dev.holdfast.policy.document.Printable;
 import java.util.Locale;
 
-/** A body that is not what the protocol says, with the place where it goes wrong. */
+/**
+ * A body that is not what the protocol says, with the place where it goes wrong. The message quotes
+ * the body, so it is {@link Printable}.
+ */
 final class BadRequest extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -29,7 +33,7 @@ final class BadRequest extends Exception {
      * @param offset bytes from the start of the body
      */
     BadRequest(Kind kind, String path, long offset, String message) {
-        super(path + " (byte " + offset + "): " + message, null, false, false);
+        super(Printable.escape(path + " (byte " + offset + "): " + message), null, false, false);
         this.kind = kind;
     }
 

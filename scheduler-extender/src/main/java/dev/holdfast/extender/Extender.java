@@ -2,6 +2,7 @@ package dev.holdfast.extender;
 
 import dev.holdfast.eviction.Eviction;
 import dev.holdfast.placement.PlacementDecision;
+import dev.holdfast.policy.document.Printable;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
@@ -146,7 +147,7 @@ public final class Extender {
     }
 
     private static String text(ReasonCode code, String cause) {
-        return code.text() + ": " + cause;
+        return code.text() + ": " + Printable.escape(cause);
     }
 
     private static ExtenderAnswer notReady(String text, ExtenderArgs args) {

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.extender.Fixture.Decision;
 import java.util.Arrays;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class BadBodiesTest {
     private static final String POD = "\"Pod\":{\"metadata\":{\"name\":\"a\",\"namespace\":\"b\"}}";
@@ -27,6 +29,31 @@ final class BadBodiesTest {
             assertThat(answer.outcome()).isEqualTo(ExtenderOutcome.BAD_REQUEST);
             assertThat(answer.problem()).isEqualTo(kind);
             assertThat(Fixture.text(answer)).contains(text).hasSizeLessThan(400);
+        }
+    }
+
+    /**
+     * Each body has an escape character, a line break or a C1 control where the error quotes it.
+     */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "\033[2J",
+                "{\"Pod\":x\033\177}",
+                "{\"Pod\":{\"metadata\":{\"labels\":{\"\\u001b[2J\\n\\u009b\":1}}}}",
+                "{\"Pod\":{\"\\u001b\\n\":1,\"\\u001b\\n\":2}}",
+                "{\"\033\":1,\"\033\":2}",
+                "{\"NodeNameToMetaVictims\":{\"\\u001b\\r\\n\":[]}}"
+            })
+    void whatAnErrorQuotesOfTheBodyIsOneLineWithoutControlCharacters(String text) {
+        Extender extender =
+                Fixture.extender(Fixture.view("n0"), new Decision(), FailurePolicy.Fail);
+        byte[] body = Fixture.bytes(text);
+
+        for (ExtenderAnswer answer :
+                List.of(extender.filter(body), extender.prioritize(body), extender.preempt(body))) {
+            assertThat(answer.status()).isEqualTo(400);
+            assertThat(Fixture.text(answer)).matches("\\P{Cc}+\n");
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.holdfast.serving;
 
+import dev.holdfast.serving.log.OneLine;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -81,7 +82,8 @@ public final class HealthListener {
         }
         String lines =
                 reasons.entrySet().stream()
-                        .map(reason -> reason.getKey() + ": " + reason.getValue() + "\n")
+                        .map(reason ->
+                                reason.getKey() + ": " + OneLine.of(reason.getValue()) + "\n")
                         .collect(Collectors.joining());
         text(context, 503, "not ready\n" + lines);
     }

@@ -1,5 +1,6 @@
 package dev.holdfast.serving;
 
+import dev.holdfast.serving.log.OneLine;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
@@ -35,12 +36,12 @@ public record Reply(
         return new Reply(200, "application/json", body, outcome, "");
     }
 
-    /** One line for people. */
+    /** One line for people; its control characters are escaped. */
     public static Reply text(int status, String line, String outcome, String problem) {
         return new Reply(
                 status,
                 "text/plain; charset=utf-8",
-                (line + "\n").getBytes(StandardCharsets.UTF_8),
+                (OneLine.of(line) + "\n").getBytes(StandardCharsets.UTF_8),
                 outcome,
                 problem);
     }

@@ -157,8 +157,6 @@ public final class PlanCommand implements Callable<Integer> {
     }
 
     private static CommandFailed refused(List<Problem> problems) {
-        return new CommandFailed(
-                ExitCode.DATA,
-                String.join("\nholdfast: ", problems.stream().map(Problem::message).toList()));
+        return CommandFailed.mistakes(problems.stream().map(Problem::message).toList());
     }
 }

@@ -4,6 +4,7 @@ import dev.holdfast.certs.Authority;
 import dev.holdfast.certs.CertifiedKey;
 import dev.holdfast.certs.Stored;
 import dev.holdfast.certs.Terms;
+import dev.holdfast.policy.document.Printable;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -43,7 +44,7 @@ record CertsReport(List<String> problems, List<String> facts) {
                                     + " configured. See its log.");
             case Stored.Damaged(String why) ->
                     problem(
-                            "The Secret is damaged: " + why + ".",
+                            "The Secret is damaged: " + Printable.escape(why) + ".",
                             "The leader writes it again within 10 minutes. To have a new"
                                     + " authority at once: holdfast certs repair --yes");
             case Stored.GivenUp() ->
@@ -113,7 +114,8 @@ record CertsReport(List<String> problems, List<String> facts) {
     private static String name(X509Certificate root) {
         return "%s (valid until %s)"
                 .formatted(
-                        root.getSubjectX500Principal().getName().replace("CN=", ""),
+                        Printable.escape(
+                                root.getSubjectX500Principal().getName().replace("CN=", "")),
                         DAY.format(end(root)));
     }
 

@@ -66,10 +66,9 @@ public final class DemoCommand implements Callable<Integer> {
             return serve(demo);
         } catch (CommandFailed e) {
             if (e.getCause() instanceof Shell.OpenFailed) {
-                throw new CommandFailed(
-                        e.exitCode(),
-                        e.getMessage()
-                                + "\nBeside another demo: holdfast demo --probes-port 0 --extender-port 0 --page-port 0");
+                throw e.followedBy(
+                        List.of(
+                                "Beside another demo: holdfast demo --probes-port 0 --extender-port 0 --page-port 0"));
             }
             throw e;
         }

@@ -138,7 +138,7 @@ public final class SchedulerConfigCommand implements Callable<Integer> {
                     ? ConfigurationFile.read(config.get())
                     : Configuration.defaults();
         } catch (InvalidConfiguration e) {
-            throw new CommandFailed(ExitCode.DATA, e.getMessage());
+            throw e.asFailure();
         }
     }
 

@@ -147,7 +147,7 @@ public final class ServeCommand implements Callable<Integer> {
             settings =
                     config.isPresent() ? ConfigurationFile.settings(config.get()) : Settings.NONE;
         } catch (InvalidConfiguration e) {
-            throw CommandFailed.because(ExitCode.DATA, e);
+            throw e.asFailure();
         }
         Map<String, Optional<?>> flags = new LinkedHashMap<>();
         flags.put("source.state", names(state));

@@ -1,5 +1,7 @@
 package dev.holdfast.app.config;
 
+import dev.holdfast.app.exit.CommandFailed;
+import dev.holdfast.app.exit.ExitCode;
 import dev.holdfast.cluster.document.UnreadableDocumentException;
 import dev.holdfast.policy.document.Printable;
 import java.nio.file.Path;
@@ -24,5 +26,10 @@ public final class InvalidConfiguration extends Exception {
                         + problems.stream()
                                 .map(Printable::escape)
                                 .collect(Collectors.joining("\n  ")));
+    }
+
+    /** As the failure of a command, with the same lines. */
+    public CommandFailed asFailure() {
+        return CommandFailed.ofLines(ExitCode.DATA, String.valueOf(getMessage()).lines().toList());
     }
 }

@@ -112,14 +112,13 @@ final class ExecPlugin {
                 }
             }
         }
-        // A hint is somebody else's text: it must not steer the terminal.
-        String hint = exec.text("installHint").strip().replaceAll("[\\p{Cc}&&[^\\n\\t]]", "?");
+        List<String> hint = exec.text("installHint").strip().replace("\t", "    ").lines().toList();
         throw exec.mistake(
-                (isPath
-                                ? places.getFirst() + " is missing or not executable"
-                                : command + " is not on the PATH")
-                        + "; install this credential plugin"
-                        + (hint.isEmpty() ? "" : "\n" + hint));
+                        (isPath
+                                        ? places.getFirst() + " is missing or not executable"
+                                        : command + " is not on the PATH")
+                                + "; install this credential plugin")
+                .followedBy(hint);
     }
 
     private static List<String> listed(String variable) {

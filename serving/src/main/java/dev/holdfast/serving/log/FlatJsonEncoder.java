@@ -43,7 +43,7 @@ public final class FlatJsonEncoder extends EncoderBase<ILoggingEvent> {
             json.writeStringProperty("ts", event.getInstant().toString());
             json.writeStringProperty("level", event.getLevel().toString());
             json.writeStringProperty("logger", event.getLoggerName());
-            json.writeStringProperty("msg", sayable(event.getFormattedMessage()));
+            json.writeStringProperty("msg", bounded(event.getFormattedMessage()));
             writePairs(json, event.getKeyValuePairs());
             @Nullable IThrowableProxy error = event.getThrowableProxy();
             if (error != null) {
@@ -51,8 +51,9 @@ public final class FlatJsonEncoder extends EncoderBase<ILoggingEvent> {
             }
             json.writeEndObject();
         }
-        out.write('\n');
-        return out.toByteArray();
+        // JSON itself escapes only the control characters below U+0020.
+        String line = OneLine.of(out.toString(StandardCharsets.UTF_8));
+        return (line + "\n").getBytes(StandardCharsets.UTF_8);
     }
 
     private static void writePairs(JsonGenerator json, @Nullable List<KeyValuePair> pairs) {
@@ -72,12 +73,12 @@ public final class FlatJsonEncoder extends EncoderBase<ILoggingEvent> {
             case Long number -> json.writeNumber(number);
             case Double number when Double.isFinite(number) -> json.writeNumber(number);
             case Boolean flag -> json.writeBoolean(flag);
-            default -> json.writeString(sayable(value.toString()));
+            default -> json.writeString(bounded(value.toString()));
         }
     }
 
     /** Callers choose some of what is logged: a pod's name may be long, or no valid Unicode. */
-    private static String sayable(String text) {
+    private static String bounded(String text) {
         String some = text.length() > LONGEST ? text.substring(0, LONGEST) + "..." : text;
         return new String(some.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
     }

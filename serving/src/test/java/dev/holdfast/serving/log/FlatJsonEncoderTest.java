@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.slf4j.event.KeyValuePair;
+import tools.jackson.databind.json.JsonMapper;
 
 final class FlatJsonEncoderTest {
     @Test
@@ -42,6 +43,21 @@ final class FlatJsonEncoderTest {
         assertThat(new String(new FlatJsonEncoder().encode(event), StandardCharsets.UTF_8))
                 .contains("\"msg\":\"?\"", "xxx...\"")
                 .hasSizeLessThan(5000);
+    }
+
+    @Test
+    void controlCharactersAreEscapedAndReadBackAsTheyWere() {
+        String chosen = "\033[2J\177\233" + Character.toString(0x202E) + "ü";
+        LoggingEvent event = new LoggingEvent();
+        event.setLoggerContext(new LoggerContext());
+        event.setLevel(Level.INFO);
+        event.setInstant(Instant.EPOCH);
+        event.setMessage(chosen);
+
+        String line = new String(new FlatJsonEncoder().encode(event), StandardCharsets.UTF_8);
+
+        assertThat(line).contains("\\u001B[2J\\u007F\\u009B\\u202Eü");
+        assertThat(new JsonMapper().readTree(line).get("msg").asString()).isEqualTo(chosen);
     }
 
     @Test
