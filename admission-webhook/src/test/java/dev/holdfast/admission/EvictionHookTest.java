@@ -158,6 +158,58 @@ final class EvictionHookTest {
     }
 
     @Test
+    void whoParksTooManyIsToldWhichMayBeParkedAndNotToWait() {
+        Memory state = new Memory(three().owner("db", 3, SmallCluster.DB));
+
+        assertThat(state.park("0,1", "Parallel").answer().message())
+                .isEqualTo(
+                        "HF4001: ns/p (db) would lose Reads and Writes: 1 member short; let db-1 run:"
+                                + " kubectl annotate statefulset db -n ns --overwrite holdfast.dev/parked=0");
+        assertThat(allowed(state.park("0", "Parallel"))).isTrue();
+        assertThat(state.park("0", "Parallel").warnings()).isEmpty();
+    }
+
+    @Test
+    void whoParksAnOrdinalThatIsNotThereIsWarned() {
+        Reviewed review = new Memory(three().owner("db", 3, SmallCluster.DB)).park("7", "Parallel");
+
+        assertThat(allowed(review)).isTrue();
+        assertThat(review.warnings())
+                .containsExactly(
+                        "holdfast.dev/parked names ordinals that db does not have: it has 3 replicas, from ordinal 0");
+    }
+
+    @Test
+    void whoParksUnderAPolicyThatWarnsHearsWhatWouldBeRefused() {
+        String policy =
+                "{selector: {matchLabels: {app: db}}, roles: [{name: db, replication: {factor: 3}}]}";
+        Memory state = new Memory(three().policy("p", policy).owner("db", 3, SmallCluster.DB));
+
+        Reviewed all = state.park("0-2", "Parallel");
+
+        assertThat(allowed(all)).isTrue();
+        assertThat(all.warnings())
+                .satisfiesExactly(
+                        first -> assertThat(first).contains("only warns", "enforcement: Enforce"),
+                        second ->
+                                assertThat(second)
+                                        .startsWith("HF4001: ns/p (db) would lose Reads"));
+        assertThat(state.park("1", "OrderedReady").warnings())
+                .singleElement()
+                .asString()
+                .startsWith("HF4008");
+    }
+
+    @Test
+    void whoParksWithoutAPolicyHearsThatNothingHappens() {
+        SmallCluster cluster =
+                new SmallCluster().nodes("a1").db("db-0@a1").owner("db", 1, SmallCluster.DB);
+
+        assertThat(new Memory(cluster).park("0", "Parallel").warnings())
+                .containsExactly("no policy covers db, so no member is parked");
+    }
+
+    @Test
     void aPolicyThatWarnsRefusesNothing() {
         Memory state =
                 new Memory(

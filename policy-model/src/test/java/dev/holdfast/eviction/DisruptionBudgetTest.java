@@ -1,0 +1,51 @@
+package dev.holdfast.eviction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.policy.LabelSelector;
+import dev.holdfast.reason.Remedy;
+import dev.holdfast.view.PodState;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class DisruptionBudgetTest {
+    private static final PodState POD = PodState.pending("ns", "db-0");
+
+    private static DisruptionBudget budget(String name, int allowed, boolean allReady) {
+        return new DisruptionBudget(name, LabelSelector.EVERYTHING, true, allowed, allReady);
+    }
+
+    private static List<Remedy> remedies(DisruptionBudget... budgets) {
+        return DisruptionBudget.against(POD, List.of(budgets)).orElseThrow().remedies();
+    }
+
+    @Test
+    void aBudgetWithRoomOrOfOtherPodsRefusesNothing() {
+        LabelSelector web = new LabelSelector(Map.of("app", "web"), List.of());
+        DisruptionBudget other = new DisruptionBudget("web", web, true, 0, true);
+
+        assertThat(DisruptionBudget.against(POD, List.of(budget("db", 1, true), other))).isEmpty();
+    }
+
+    @Test
+    void aSpentBudgetIsWaitedForOnlyWhileOneOfItsPodsIsDown() {
+        assertThat(remedies(budget("db", 0, false)))
+                .containsExactly(new Remedy.WaitForBudget("ns", "db"));
+        assertThat(remedies(budget("db", 0, true)))
+                .containsExactly(new Remedy.EditBudget("ns", "db"));
+    }
+
+    @Test
+    void twoBudgetsRefuseAlthoughBothHaveRoom() {
+        assertThat(remedies(budget("one", 1, true), budget("two", 1, true)))
+                .containsExactly(new Remedy.DeleteBudget("ns", "two"));
+    }
+
+    @Test
+    void aStatusOfAnOlderSpecAllowsNothing() {
+        DisruptionBudget old = new DisruptionBudget("db", LabelSelector.EVERYTHING, false, 1, true);
+
+        assertThat(DisruptionBudget.against(POD, List.of(old))).isPresent();
+    }
+}
