@@ -250,6 +250,7 @@ components:
                 - policy
                 - role
                 - goal
+                - failure
                 properties:
                   policy:
                     description: "The policy, `NAMESPACE/NAME`."
@@ -261,6 +262,10 @@ components:
                     maxLength: 2048
                   goal:
                     description: "The goal, for example `lose 1 zone`."
+                    type: string
+                    maxLength: 2048
+                  failure:
+                    description: "What it is to survive, for example `any 1 zone`."
                     type: string
                     maxLength: 2048
                   before:

@@ -27,33 +27,26 @@ import java.util.stream.Stream;
  * nodes,pods,pv,pvc,... -o yaml} (or {@code json}) writes them. The order of files, documents and
  * items does not change the view. What storage systems answered over REST can stand among them, as
  * {@link StorageAnswers} says.
+ *
+ * @param errors objects that could not be read, and are not in the view; policies among them
+ * @param warnings what was read but looks wrong
+ * @param policies in the order of namespace and name
+ * @param others the objects of further kinds that were asked for
+ * @param skipped how many objects there were of each kind that no rule reads
+ * @param newest the newest time in the objects, about when they were read from the cluster
  */
-public final class Dump {
+public record Dump(
+        ClusterView view,
+        List<Finding> errors,
+        List<Finding> warnings,
+        List<DataPlacementPolicy> policies,
+        Map<ObjectId, Map<?, ?>> others,
+        Map<String, Integer> skipped,
+        Optional<Instant> newest) {
     /** The most bytes that one file may expand to, unless the caller says otherwise: 4 GiB. */
     public static final long MAX_BYTES = 4L << 30;
 
     private static final List<String> ENDINGS = List.of(".yaml", ".yml", ".json");
-
-    private Dump() {}
-
-    /**
-     * What was read.
-     *
-     * @param errors objects that could not be read, and are not in the view; policies among them
-     * @param warnings what was read but looks wrong
-     * @param policies in the order of namespace and name
-     * @param others the objects of further kinds that were asked for
-     * @param skipped how many objects there were of each kind that no rule reads
-     * @param newest the newest time in the objects, about when they were read from the cluster
-     */
-    public record Result(
-            ClusterView view,
-            List<Finding> errors,
-            List<Finding> warnings,
-            List<DataPlacementPolicy> policies,
-            Map<ObjectId, Map<?, ?>> others,
-            Map<String, Integer> skipped,
-            Optional<Instant> newest) {}
 
     /**
      * How to read.
@@ -71,7 +64,7 @@ public final class Dump {
     }
 
     /** Reads files, and directories with all below them, with the built-in profiles. */
-    public static Result read(Path... filesOrDirectories) throws UnreadableDocumentException {
+    public static Dump read(Path... filesOrDirectories) throws UnreadableDocumentException {
         return read(List.of(filesOrDirectories), Options.defaults());
     }
 
@@ -81,7 +74,7 @@ public final class Dump {
      * @throws UnreadableDocumentException when a file cannot be read to its end: half a cluster
      *     would give wrong answers
      */
-    public static Result read(List<Path> filesOrDirectories, Options options)
+    public static Dump read(List<Path> filesOrDirectories, Options options)
             throws UnreadableDocumentException {
         DumpCollector collector = new DumpCollector(options.profiles(), options.others());
         try (BackgroundSink ahead = new BackgroundSink(collector)) {
@@ -116,7 +109,7 @@ public final class Dump {
      * @param objects hands them all to the sink that it is given
      * @param others as in {@link Options}
      */
-    public static Result of(
+    public static Dump of(
             Consumer<ObjectSink> objects, List<StorageProfile> profiles, Set<String> others) {
         DumpCollector collector = new DumpCollector(profiles, others);
         objects.accept(collector);

@@ -143,7 +143,7 @@ final class DumpCollector implements ObjectSink {
                         "is there in two versions; this one is newer and is taken"));
     }
 
-    Dump.Result result() {
+    Dump result() {
         entries.keySet().removeAll(conflicting);
         // Whatever the order of the files, the answer is the same.
         List<Map.Entry<ObjectId, Entry>> ordered =
@@ -175,7 +175,7 @@ final class DumpCollector implements ObjectSink {
                             "",
                             "skipped, no Kubernetes objects there"));
         }
-        return new Dump.Result(
+        return new Dump(
                 assembly.view(),
                 List.copyOf(errors),
                 List.copyOf(warnings),

@@ -41,9 +41,8 @@ public record InlineObjects(String field, Map<String, Object> value) {
      *
      * @param others as in {@link Dump.Options}
      */
-    public Dump.Result asDump(
-            List<StorageProfile> profiles, Set<String> others, List<Problem> problems) {
-        Dump.Result read = Dump.of(this::feed, profiles, others);
+    public Dump asDump(List<StorageProfile> profiles, Set<String> others, List<Problem> problems) {
+        Dump read = Dump.of(this::feed, profiles, others);
         read.errors().forEach(error -> problems.add(problem(error)));
         return read;
     }

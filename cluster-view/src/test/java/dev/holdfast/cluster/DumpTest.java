@@ -49,7 +49,7 @@ class DumpTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("cases")
     void everyObjectOfAGoldenCaseIsInTheView(Path folder) throws IOException {
-        Dump.Result read = Dump.read(folder.resolve("cluster.yaml"), folder.resolve("policy.yaml"));
+        Dump read = Dump.read(folder.resolve("cluster.yaml"), folder.resolve("policy.yaml"));
 
         assertThat(read.errors()).isEmpty();
         assertThat(read.warnings()).isEmpty();
@@ -250,7 +250,7 @@ class DumpTest {
                         """
                                 + node("n1"));
 
-        Dump.Result read = Dump.read(file);
+        Dump read = Dump.read(file);
 
         assertThat(read.view().nodeCount()).isEqualTo(1);
         assertThat(read.errors())
@@ -290,7 +290,7 @@ class DumpTest {
         Path recent = write("recent.yaml", node("n1", "12", "b"));
 
         for (List<Path> order : List.of(List.of(old, recent), List.of(recent, old))) {
-            Dump.Result read = Dump.read(order, Dump.Options.defaults());
+            Dump read = Dump.read(order, Dump.Options.defaults());
             assertThat(requireNonNull(read.view().node(0)).labels()).containsEntry("zone", "b");
             assertThat(read.warnings())
                     .singleElement()
@@ -303,13 +303,13 @@ class DumpTest {
         Path one = write("one.yaml", node("n1", "", "a"));
         Path other = write("other.yaml", node("n1", "", "b"));
 
-        Dump.Result read = Dump.read(one, other);
+        Dump read = Dump.read(one, other);
 
         assertThat(read.view().nodeCount()).isZero();
         assertThat(read.errors()).singleElement().asString().contains("n1", one.toString());
     }
 
-    private Dump.Result read(List<Map<String, Object>> objects, String name) throws IOException {
+    private Dump read(List<Map<String, Object>> objects, String name) throws IOException {
         Map<String, Object> list = Map.of("apiVersion", "v1", "kind", "List", "items", objects);
         return Dump.read(write(name, JSON.writeValueAsString(list)));
     }

@@ -13,14 +13,14 @@ import org.junit.jupiter.api.io.TempDir;
 final class NewestTimeTest {
     @TempDir private Path folder;
 
-    private Dump.Result read(String text) throws IOException, UnreadableDocumentException {
+    private Dump read(String text) throws IOException, UnreadableDocumentException {
         return Dump.read(Files.writeString(folder.resolve("dump.yaml"), text));
     }
 
     @Test
     void theLastReportOfANodeTellsWhenADumpWasTaken()
             throws IOException, UnreadableDocumentException {
-        Dump.Result dump =
+        Dump dump =
                 read(
                         """
                         apiVersion: v1

@@ -33,7 +33,7 @@ class StorageAnswersTest {
         write("a-resources", answer("linstor", "resources", recorded("resources")));
         write("z-nodes", answer("linstor", "nodes", recorded("nodes")));
 
-        Dump.Result read = Dump.read(folder);
+        Dump read = Dump.read(folder);
 
         assertThat(read.errors()).isEmpty();
         assertThat(read.warnings()).isEmpty();
@@ -53,7 +53,7 @@ class StorageAnswersTest {
         write("volume", VOLUME);
         write("resources", answer("linstor", "resources", recorded("resources")));
 
-        Dump.Result read = Dump.read(folder);
+        Dump read = Dump.read(folder);
 
         assertThat(read.warnings())
                 .singleElement()

@@ -1,6 +1,7 @@
 package dev.holdfast.eviction;
 
 import dev.holdfast.policy.Disruption;
+import dev.holdfast.policy.DomainValue;
 import dev.holdfast.policy.Goal;
 import dev.holdfast.policy.Goal.Operation;
 import dev.holdfast.policy.PolicyStatus.Result;
@@ -390,7 +391,7 @@ final class GroupEviction {
             if (after.isLargerThanDeclared() || verdict.result() == Result.UNKNOWN) {
                 goalUnknown(goal, after);
             } else if (verdict.result() == Result.FAIL) {
-                List<String> failure = verdict.breakingFailure().orElse(List.of());
+                List<String> failure = DomainValue.ids(verdict.breakingFailure().orElse(List.of()));
                 String example =
                         failure.isEmpty()
                                 ? ""

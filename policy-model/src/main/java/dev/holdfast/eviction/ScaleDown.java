@@ -4,6 +4,7 @@ import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.reason.Remedy;
+import dev.holdfast.status.Remark;
 import dev.holdfast.status.Survival;
 import dev.holdfast.status.Survival.GoalReport;
 import dev.holdfast.status.Survival.RoleReport;
@@ -266,7 +267,7 @@ public final class ScaleDown {
                                         name,
                                         then.goal().text(),
                                         after.members(),
-                                        String.join("; ", then.unknown())),
+                                        String.join("; ", Remark.labelled(then.unknown()))),
                         UnknownRemedies.of(view, policy, StorageDrain.members(policy)));
             }
         }

@@ -107,14 +107,14 @@ final class InterchangeableNodes {
 
     private static boolean canSpareOne(RoleContext role, PodState of, Listed listed) {
         Volume promise = role.firstRole(of).volume();
-        int spare = -DataVolume.needed(promise, listed);
+        int alive = 0;
         for (Copy copy : listed.copies()) {
-            boolean counts = DataVolume.counts(promise, listed, copy);
-            if (counts && role.isAlive(role.view().nodeId(copy.node())) && ++spare > 0) {
-                return true;
+            if (DataVolume.counts(promise, listed, copy)
+                    && role.isAlive(role.view().nodeId(copy.node()))) {
+                alive++;
             }
         }
-        return false;
+        return alive > DataVolume.needed(promise, listed);
     }
 
     private void add(int node, Object what) {

@@ -93,7 +93,9 @@ final class RoleValue {
         int value = value(domain, new Spot.OnNode(node));
         int count = 0;
         for (Placed other : others.placed()) {
-            count += (orWait || !other.waits()) && value(domain, other.spot()) == value ? 1 : 0;
+            if ((orWait || !other.waits()) && value(domain, other.spot()) == value) {
+                count++;
+            }
         }
         return count;
     }

@@ -47,9 +47,14 @@ public record Goal(
 
     /** For people, for example {@code lose 1 zone and 1 node}. */
     public String text() {
+        return "lose " + amounts();
+    }
+
+    /** What is lost, for example {@code 1 zone and 2 nodes}. */
+    public String amounts() {
         return lose.entrySet().stream()
                 .map(one -> one.getValue() + " " + one.getKey() + (one.getValue() == 1 ? "" : "s"))
-                .collect(Collectors.joining(" and ", "lose ", ""));
+                .collect(Collectors.joining(" and "));
     }
 
     /** Whether members may restart elsewhere before it is judged. */

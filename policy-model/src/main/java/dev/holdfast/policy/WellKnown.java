@@ -5,7 +5,10 @@ public final class WellKnown {
     /** Label of a member: the name of its policy, see {@link DataPlacementPolicy#label}. */
     public static final String POLICY = "holdfast.dev/policy";
 
-    /** Extended resource, quantity 0: kube-scheduler calls the extender only for pods with it. */
+    /**
+     * Extended resource with the quantity 0. kube-scheduler calls the extender only for pods that
+     * request it.
+     */
     public static final String MEMBER = "holdfast.dev/member";
 
     /** The kube-scheduler that Holdfast brings along. It asks about all of its pods. */

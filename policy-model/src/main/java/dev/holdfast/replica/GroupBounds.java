@@ -1,5 +1,6 @@
 package dev.holdfast.replica;
 
+import dev.holdfast.policy.DomainValue;
 import dev.holdfast.policy.Goal.Operation;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.quorum.Assume;
@@ -59,7 +60,7 @@ public final class GroupBounds {
      * @param lost what that failure loses
      */
     public record Verdict(
-            Result result, Optional<List<String>> breakingFailure, List<Operation> lost) {}
+            Result result, Optional<List<DomainValue>> breakingFailure, List<Operation> lost) {}
 
     /** Whether everything that the question asks for is kept, and if not, what breaks it. */
     public Verdict judge(Question question) {

@@ -1,5 +1,6 @@
 package dev.holdfast.replica;
 
+import dev.holdfast.policy.DomainValue;
 import dev.holdfast.quorum.Assume;
 import dev.holdfast.quorum.ReplicaGroup;
 import dev.holdfast.quorum.Sites;
@@ -129,14 +130,14 @@ public final class GroupSites {
         return labelled ? Optional.of(node == null ? "?" + value : node) : Optional.empty();
     }
 
-    /** A lost value as people read it, for example {@code zone/a}. */
-    public String name(ReplicaGroup.Loss loss) {
+    /** The zone, rack or node that a loss stands for. */
+    public DomainValue name(ReplicaGroup.Loss loss) {
         int domain = loss.domain();
         int alone =
                 loss.value() - (domain == topology.labelled() ? 0 : topology.valueBound(domain));
         @Nullable NodeState node = view.node(alone);
         String ofNode = node == null ? "new" : node.name();
         String value = alone < 0 ? topology.name(domain, loss.value()) : ofNode;
-        return topology.domains().get(domain).name() + "/" + value;
+        return new DomainValue(topology.domains().get(domain).name(), value);
     }
 }

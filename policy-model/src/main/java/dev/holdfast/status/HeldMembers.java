@@ -33,8 +33,6 @@ import java.util.stream.Stream;
  *     fenced, and does not now; that there is room for the members is taken for granted
  */
 public record HeldMembers(List<OfNode> nodes, Map<String, List<Operation>> regained) {
-    private static final int NAMED = 5;
-
     /** What somebody must know before they type {@link #commands}. */
     public static final String WARNING =
             "To start them elsewhere, fence the node. Only do this if its machine is off and stays"
@@ -159,10 +157,12 @@ public record HeldMembers(List<OfNode> nodes, Map<String, List<Operation>> regai
         String silent = nodes.size() == 1 ? "Node %s does not answer." : "Nodes %s do not answer.";
         String held =
                 " Kubernetes does not start %s on another node, since %s may still run."
-                        .formatted(names(movable), movable.size() == 1 ? "it" : "they");
-        return silent.formatted(names(nodes.stream().map(OfNode::node).toList()))
+                        .formatted(Wording.names(movable), movable.size() == 1 ? "it" : "they");
+        return silent.formatted(Wording.names(nodes.stream().map(OfNode::node).toList()))
                 + (movable.isEmpty() ? "" : held)
-                + (bound.isEmpty() ? "" : " The data of " + names(bound) + " is only there.");
+                + (bound.isEmpty()
+                        ? ""
+                        : " The data of " + Wording.names(bound) + " is only there.");
     }
 
     /** What to type for each node that is off; empty where that would start nobody. */
@@ -173,28 +173,27 @@ public record HeldMembers(List<OfNode> nodes, Map<String, List<Operation>> regai
     /** What that brings back. */
     public String effect() {
         StringBuilder again = new StringBuilder();
-        for (var policy : new TreeMap<>(regained).entrySet()) {
-            String verbs =
-                    policy.getValue().stream()
-                            .map(one -> one == Operation.Read ? "read" : "written")
-                            .collect(Collectors.joining(" and "));
-            if (!verbs.isEmpty()) {
-                again.append(
-                        ", and all data of " + policy.getKey() + " can be " + verbs + " again");
-            }
-        }
+        new TreeMap<>(regained)
+                .forEach((policy, operations) -> again.append(regainedText(policy, operations)));
         return "Then %s may start on another node%s. Before you use the node again, remove the taint."
-                .formatted(names(all(OfNode::movable)), again);
+                .formatted(Wording.names(all(OfNode::movable)), again);
+    }
+
+    private static String regainedText(String policy, List<Operation> operations) {
+        if (operations.isEmpty()) {
+            return "";
+        }
+        List<String> done = operations.stream().map(HeldMembers::participle).toList();
+        return ", and all data of %s can be %s again".formatted(policy, String.join(" and ", done));
+    }
+
+    private static String participle(Operation operation) {
+        return operation == Operation.Read ? "read" : "written";
     }
 
     private Set<String> all(Function<OfNode, Set<String>> which) {
         return nodes.stream()
                 .flatMap(node -> which.apply(node).stream())
                 .collect(Collectors.toCollection(TreeSet::new));
-    }
-
-    private static String names(Collection<String> names) {
-        String first = names.stream().limit(NAMED).collect(Collectors.joining(", "));
-        return names.size() > NAMED ? first + " and " + (names.size() - NAMED) + " more" : first;
     }
 }

@@ -1,5 +1,6 @@
 package dev.holdfast.status;
 
+import dev.holdfast.policy.DomainValue;
 import dev.holdfast.policy.Goal;
 import dev.holdfast.policy.Goal.Operation;
 import dev.holdfast.policy.PolicyStatus.Result;
@@ -24,13 +25,14 @@ import org.jspecify.annotations.Nullable;
 final class RoleTally {
     private final RoleContext context;
     private final List<GoalTally> goals = new ArrayList<>();
-    private final List<String> larger = new ArrayList<>();
+    private final List<Condition> larger = new ArrayList<>();
     private final double[] shares = new double[4];
     private final Map<Operation, Integer> nodesToLose = new EnumMap<>(Operation.class);
     private final Set<Operation> unknownNodes = new LinkedHashSet<>();
     private final Map<Operation, Result> now = new EnumMap<>(Operation.class);
     private final Map<Object, double[]> judged = new HashMap<>();
     private final List<String> ungrouped = new ArrayList<>();
+    private final List<DomainValue> down;
     private final boolean exposed;
     private int groups;
 
@@ -40,6 +42,7 @@ final class RoleTally {
     RoleTally(RoleContext context, Collection<PodState> missing, boolean exposed) {
         this.context = context;
         this.exposed = exposed;
+        this.down = DownDomains.of(context, missing);
         context.members().ungrouped().forEach((name, _) -> ungrouped.add(name));
         // A missing member may have listed a group of which nobody else is left.
         if (context.role().replication().sharing() == Replication.By.Annotation) {
@@ -73,22 +76,26 @@ final class RoleTally {
         if (group.isLargerThanDeclared()) {
             larger.add(tooLarge(name, group));
         }
+        if (exposed || !down.isEmpty()) {
+            addNow(group, Operation.Read);
+            addNow(group, Operation.Write);
+        }
         if (!exposed) {
             return new double[shares.length];
         }
         for (Operation operation : List.of(Operation.Read, Operation.Write, Operation.Data)) {
             addNodes(group, operation);
         }
-        addNow(group, Operation.Read);
-        addNow(group, Operation.Write);
         return group.isLargerThanDeclared() ? new double[] {0, 0, 0, 1} : group.exposure();
     }
 
-    private String tooLarge(String name, GroupBounds group) {
+    private Condition tooLarge(String name, GroupBounds group) {
         String who = name.isEmpty() ? "there are" : "group " + name + " has";
         int factor = context.role().replication().factor();
-        return "GroupLargerThanFactor: %s %s members, but factor is %s. If any %s of them may hold a piece of data, set by: Any"
-                .formatted(who, group.present(), factor, factor);
+        return new Condition(
+                Condition.Type.GroupLargerThanFactor,
+                "%s %s members, but factor is %s. If any %s of them may hold a piece of data, set by: Any"
+                        .formatted(who, group.present(), factor, factor));
     }
 
     private void addNow(GroupBounds group, Operation operation) {
@@ -128,7 +135,7 @@ final class RoleTally {
     }
 
     /** The groups that are larger than declared, a condition each. */
-    List<String> larger() {
+    List<Condition> larger() {
         return larger;
     }
 
@@ -154,25 +161,33 @@ final class RoleTally {
         return OptionalInt.of(nodes);
     }
 
+    private Optional<Outage> outage() {
+        if (down.isEmpty()) {
+            return Optional.empty();
+        }
+        boolean works = Result.worse(now(Operation.Read), now(Operation.Write)) == Result.HOLD;
+        return Optional.of(new Outage(down, works));
+    }
+
     /** One goal over the groups so far. */
     private final class GoalTally {
         private final Goal goal;
         private final ReplicaGroup.Question question;
-        private final Set<String> unknown = new LinkedHashSet<>();
+        private final Set<Remark> unknown = new LinkedHashSet<>();
         private int least = Integer.MAX_VALUE;
-        private Optional<List<String>> breakingFailure = Optional.empty();
+        private Optional<List<DomainValue>> breakingFailure = Optional.empty();
         private List<Operation> lost = List.of();
         private String worstGroup = "";
 
         GoalTally(Goal goal) {
             this.goal = goal;
             this.question = context.question(goal);
-            ungrouped.forEach(name -> unknown.add("the replica group of pod " + name));
+            ungrouped.forEach(name -> unknown.add(Remark.of("the replica group of pod " + name)));
         }
 
         void add(String name, GroupBounds group) {
             if (group.isLargerThanDeclared()) {
-                unknown.add(tooLarge(name, group));
+                unknown.add(Remark.of(tooLarge(name, group)));
                 return;
             }
             int margin = group.leastMargin(question);
@@ -182,10 +197,10 @@ final class RoleTally {
             }
             GroupBounds.Verdict verdict = group.judge(question);
             if (verdict.result() == Result.UNKNOWN) {
-                unknown.addAll(group.unknown());
+                group.unknown().forEach(cause -> unknown.add(Remark.of(cause)));
                 return;
             }
-            List<String> found = verdict.breakingFailure().orElse(List.of());
+            List<DomainValue> found = verdict.breakingFailure().orElse(List.of());
             if (breakingFailure.isEmpty() || found.size() < breakingFailure.get().size()) {
                 breakingFailure = Optional.of(found);
                 lost = verdict.lost();
@@ -193,11 +208,15 @@ final class RoleTally {
             }
         }
 
+        private Result result() {
+            if (breakingFailure.isPresent()) {
+                return Result.FAIL;
+            }
+            return unknown.isEmpty() ? Result.HOLD : Result.UNKNOWN;
+        }
+
         Survival.GoalReport report(int index) {
-            Result result =
-                    breakingFailure.isPresent()
-                            ? Result.FAIL
-                            : unknown.isEmpty() ? Result.HOLD : Result.UNKNOWN;
+            Result result = result();
             return new Survival.GoalReport(
                     index,
                     goal,
@@ -206,7 +225,8 @@ final class RoleTally {
                     breakingFailure,
                     lost,
                     worstGroup,
-                    List.copyOf(unknown));
+                    List.copyOf(unknown),
+                    result == Result.FAIL ? outage() : Optional.empty());
         }
     }
 }

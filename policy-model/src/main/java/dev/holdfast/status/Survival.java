@@ -1,5 +1,6 @@
 package dev.holdfast.status;
 
+import dev.holdfast.policy.DomainValue;
 import dev.holdfast.policy.Goal;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.policy.Replication;
@@ -34,7 +35,7 @@ public final class Survival {
      * @param members how many members there are
      * @param missing names of members that should be there and are not, as far as owners and claims
      *     tell
-     * @param conditions what is odd about the role, {@code Type: text}
+     * @param conditions what is odd about the role
      */
     public record RoleReport(
             String name,
@@ -42,7 +43,7 @@ public final class Survival {
             int members,
             List<String> missing,
             List<GoalReport> goals,
-            List<String> conditions,
+            List<Condition> conditions,
             Exposure exposure) {
         public RoleReport {
             missing = List.copyOf(missing);
@@ -62,19 +63,35 @@ public final class Survival {
      * @param lost what that failure loses
      * @param group the replica group that it breaks, empty when there is only one
      * @param unknown what is unknown
+     * @param outage what is down already; absent unless something is and the goal fails
      */
     public record GoalReport(
             int index,
             Goal goal,
             Result result,
             OptionalInt margin,
-            Optional<List<String>> breakingFailure,
+            Optional<List<DomainValue>> breakingFailure,
             List<Goal.Operation> lost,
             String group,
-            List<String> unknown) {
+            List<Remark> unknown,
+            Optional<Outage> outage) {
         public GoalReport {
             lost = List.copyOf(lost);
             unknown = List.copyOf(unknown);
+        }
+
+        /** The same goal, of which nothing can be said for these causes. */
+        public GoalReport unknownFor(List<String> causes) {
+            return new GoalReport(
+                    index,
+                    goal,
+                    Result.UNKNOWN,
+                    OptionalInt.empty(),
+                    Optional.empty(),
+                    List.of(),
+                    group,
+                    causes.stream().map(Remark::of).toList(),
+                    Optional.empty());
         }
     }
 
@@ -92,12 +109,12 @@ public final class Survival {
         Collection<PodState> missing = ExpectedMembers.of(view, policy, roleIndex);
         Map<String, List<PodState>> groups = groups(members, missing);
         RoleTally tally = new RoleTally(context, missing, true);
-        Conditions odd = new Conditions(context);
+        RoleConditions odd = new RoleConditions(context);
         groups.forEach((name, pods) -> {
             tally.add(name, bounds(context, pods, missing, GroupBuilder::addNow));
             pods.forEach(odd::add);
         });
-        List<String> conditions = odd.all();
+        List<Condition> conditions = odd.all();
         conditions.addAll(tally.larger());
         boolean nobody = members.all().isEmpty() && missing.isEmpty();
         return new RoleReport(

@@ -9,6 +9,7 @@ import dev.holdfast.eviction.StorageNode;
 import dev.holdfast.placement.Placement;
 import dev.holdfast.placement.PlacementDecision;
 import dev.holdfast.policy.DataPlacementPolicy;
+import dev.holdfast.policy.DomainValue;
 import dev.holdfast.policy.document.Documents;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.status.Survival;
@@ -59,7 +60,7 @@ final class ProductEngine implements Engine {
                                     goal.index(),
                                     Result.valueOf(goal.result().name()),
                                     goal.margin().orElse(0),
-                                    goal.breakingFailure().orElse(List.of()),
+                                    DomainValue.ids(goal.breakingFailure().orElse(List.of())),
                                     goal.lost().stream().map(Enum::name).toList()));
                 }
             }

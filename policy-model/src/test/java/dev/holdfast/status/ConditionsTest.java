@@ -19,7 +19,7 @@ class ConditionsTest {
     }
 
     private static List<String> conditions(SmallCluster cluster) {
-        return role(cluster).conditions();
+        return role(cluster).conditions().stream().map(Condition::labelled).toList();
     }
 
     @Test

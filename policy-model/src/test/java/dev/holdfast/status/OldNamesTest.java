@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.eviction.EvictionResult;
 import dev.holdfast.policy.DataLocality;
+import dev.holdfast.policy.DomainValue;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.policy.Replication;
 import dev.holdfast.policy.check.Finding;
@@ -77,7 +78,8 @@ class OldNamesTest {
 
     @Test
     void aMemberWithMostVotesIsNeeded() {
-        assertThat(goal(voting("3")).breakingFailure()).contains(List.of("zone/a"));
+        assertThat(goal(voting("3")).breakingFailure().map(DomainValue::ids))
+                .contains(List.of("zone/a"));
         assertThat(evict(voting("3"), "db-0").allowed()).isFalse();
         assertThat(evict(voting("3"), "db-1", "db-2").allowed()).isTrue();
     }
@@ -151,6 +153,7 @@ class OldNamesTest {
 
         assertThat(goal(cluster).result()).isEqualTo(Result.UNKNOWN);
         assertThat(role(cluster).conditions())
+                .map(Condition::labelled)
                 .contains(
                         "GroupUnknown: the replica group of pod db-0; its annotation sets must list 1 to 128 groups");
         assertThat(evict(cluster, "db-0").result()).isEqualTo(EvictionResult.UNKNOWN);

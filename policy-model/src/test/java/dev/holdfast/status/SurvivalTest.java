@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.offset;
 
 import dev.holdfast.policy.Amount;
+import dev.holdfast.policy.DomainValue;
 import dev.holdfast.policy.Goal.Operation;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.policy.WellKnown;
@@ -32,7 +33,7 @@ class SurvivalTest {
 
         assertThat(goal.result()).isEqualTo(Result.FAIL);
         assertThat(goal.margin()).hasValue(-1);
-        assertThat(goal.breakingFailure()).hasValue(List.of("zone/a"));
+        assertThat(goal.breakingFailure().map(DomainValue::ids)).hasValue(List.of("zone/a"));
         assertThat(goal.lost()).containsExactly(Operation.Read, Operation.Write);
     }
 
@@ -40,11 +41,12 @@ class SurvivalTest {
     void goalThatIsBrokenNowNeedsNoFailure() {
         SmallCluster cluster = cluster(ZONE).db("db-0@a1", "db-1@b1", "db-2@c1");
         cluster.change("db-0", pod -> pod.ready = false);
-        assertThat(goal(cluster).breakingFailure()).hasValue(List.of("zone/b"));
+        assertThat(goal(cluster).breakingFailure().map(DomainValue::ids))
+                .hasValue(List.of("zone/b"));
 
         cluster.change("db-1", pod -> pod.terminating = true);
 
-        assertThat(goal(cluster).breakingFailure()).hasValue(List.of());
+        assertThat(goal(cluster).breakingFailure().map(DomainValue::ids)).hasValue(List.of());
     }
 
     @Test
@@ -85,7 +87,7 @@ class SurvivalTest {
 
         assertThat(goal(cluster).result()).isEqualTo(Result.UNKNOWN);
         assertThat(goal(cluster).margin()).isEmpty();
-        assertThat(goal(cluster).unknown())
+        assertThat(Remark.texts(goal(cluster).unknown()))
                 .containsExactly("node x has no label topology.kubernetes.io/zone");
     }
 
@@ -98,7 +100,7 @@ class SurvivalTest {
         }
 
         assertThat(goal(cluster).result()).isEqualTo(Result.UNKNOWN);
-        assertThat(goal(cluster).unknown())
+        assertThat(Remark.texts(goal(cluster).unknown()))
                 .first()
                 .isEqualTo("claim data-db-0 is not in the data that was read");
     }
@@ -111,7 +113,7 @@ class SurvivalTest {
         cluster.local("db-0", "a1").local("db-1", "b1").local("db-2", "c1");
 
         assertThat(goal(cluster).result()).isEqualTo(Result.UNKNOWN);
-        assertThat(goal(cluster).unknown())
+        assertThat(Remark.texts(goal(cluster).unknown()))
                 .first()
                 .isEqualTo("volume.claims names no volume of pod db-0; its volumes are [data]");
     }
@@ -127,7 +129,7 @@ class SurvivalTest {
                                 new VolumeState.Copies.Unknown("the storage system is away"));
 
         assertThat(goal(cluster).result()).isEqualTo(Result.UNKNOWN);
-        assertThat(goal(cluster).unknown())
+        assertThat(Remark.texts(goal(cluster).unknown()))
                 .containsExactly("copies of volume pv-data-db-0: the storage system is away");
     }
 
@@ -209,7 +211,7 @@ class SurvivalTest {
                                             .formatted(copies))
                             .db("db-0@a1")
                             .replicated("db-0", Amount.Word.All, "a1", "a2");
-            assertThat(goal(cluster).breakingFailure())
+            assertThat(goal(cluster).breakingFailure().map(DomainValue::ids))
                     .hasValue(copies == 2 ? List.of("zone/a") : List.of());
         }
     }

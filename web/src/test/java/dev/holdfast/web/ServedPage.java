@@ -37,7 +37,7 @@ public final class ServedPage implements AutoCloseable {
 
     public ServedPage(Access access, Path cluster)
             throws Shell.OpenFailed, UnreadableDocumentException {
-        Dump.Result read = Dump.read(List.of(cluster), Dump.Options.defaults());
+        Dump read = Dump.read(List.of(cluster), Dump.Options.defaults());
         Snapshot snapshot =
                 Snapshot.of(
                         new Situation(

@@ -102,7 +102,7 @@ final class ClusterOptions {
         files.addAll(more);
         List<Preset> known = policies.isEmpty() ? presets() : List.of();
         StateOptions.State source = options.state(files, place, known, err);
-        Dump.Result read = complete(source.read());
+        Dump read = complete(source.read());
         if (source.refused().containsKey("nodes") || source.refused().containsKey("pods")) {
             throw new CommandFailed(
                     withoutNodes, "nothing can be judged without the right to list nodes and pods");
@@ -216,7 +216,7 @@ final class ClusterOptions {
         }
     }
 
-    private static Dump.Result complete(Dump.Result read) throws CommandFailed {
+    private static Dump complete(Dump read) throws CommandFailed {
         if (!read.errors().isEmpty()) {
             throw CommandFailed.unreadable(read.errors());
         }

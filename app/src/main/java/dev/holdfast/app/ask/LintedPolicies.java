@@ -44,8 +44,7 @@ record LintedPolicies(
         List<DataPlacementPolicy> policies = new ArrayList<>();
         List<Lint.Item> unreadable = new ArrayList<>();
         if (files.isEmpty() || !state.isEmpty() || options.wantCluster()) {
-            Dump.Result read =
-                    checked(options.state(state, Optional.empty(), List.of(), err).read());
+            Dump read = checked(options.state(state, Optional.empty(), List.of(), err).read());
             view = read.view();
             if (files.isEmpty()) {
                 policies.addAll(read.policies());
@@ -56,7 +55,7 @@ record LintedPolicies(
             }
         }
         if (!files.isEmpty()) {
-            Dump.Result read = checked(options.read(files, Set.of(), err));
+            Dump read = checked(options.read(files, Set.of(), err));
             List<StatefulSetState> statefulSets = new ArrayList<>();
             read.view().forEachStatefulSet(statefulSets::add);
             for (StatefulSetState statefulSet : statefulSets) {
@@ -109,7 +108,7 @@ record LintedPolicies(
         return List.copyOf(names);
     }
 
-    private static Dump.Result checked(Dump.Result read) throws CommandFailed {
+    private static Dump checked(Dump read) throws CommandFailed {
         List<Finding> broken =
                 read.errors().stream().filter(error -> !error.object().startsWith(TYPE)).toList();
         if (!broken.isEmpty()) {
@@ -118,7 +117,7 @@ record LintedPolicies(
         return read;
     }
 
-    private static List<Lint.Item> unreadable(Dump.Result read) {
+    private static List<Lint.Item> unreadable(Dump read) {
         return read.errors().stream()
                 .filter(error -> error.object().startsWith(TYPE))
                 .map(error ->

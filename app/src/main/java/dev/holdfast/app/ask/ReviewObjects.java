@@ -33,7 +33,7 @@ public record ReviewObjects(List<StorageProfile> profiles, List<Preset> presets)
 
     @Override
     public Situation state(Map<String, Object> objects, List<Problem> problems) {
-        Dump.Result read =
+        Dump read =
                 new InlineObjects("spec.state", objects)
                         .asDump(profiles, OperatorResources.types(presets), problems);
         return new Situation(

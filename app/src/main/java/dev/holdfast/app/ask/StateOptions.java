@@ -83,7 +83,7 @@ final class StateOptions {
      * @param everyPod whether it has the pods of all namespaces
      */
     record State(
-            Dump.Result read,
+            Dump read,
             Resources resources,
             Optional<Instant> now,
             Map<String, String> refused,
@@ -126,7 +126,7 @@ final class StateOptions {
                             + " are for a running cluster; leave them out, or leave out "
                             + files.getFirst());
         }
-        Dump.Result read = read(files, OperatorResources.types(presets), err);
+        Dump read = read(files, OperatorResources.types(presets), err);
         return new State(
                 read,
                 new OperatorResources(read.others(), Set.of()),
@@ -141,11 +141,11 @@ final class StateOptions {
      * @param others as in {@link Dump.Options}
      * @throws CommandFailed when a file cannot be read to its end, or a profile is none
      */
-    Dump.Result read(List<Path> files, Set<String> others, PrintWriter err) throws CommandFailed {
+    Dump read(List<Path> files, Set<String> others, PrintWriter err) throws CommandFailed {
         List<Path> readable = readable(files);
         try {
             Dump.Options options = new Dump.Options(storage(), others, Dump.MAX_BYTES);
-            Dump.Result read = Dump.read(readable, options);
+            Dump read = Dump.read(readable, options);
             Finding.lines(read.warnings())
                     .forEach(warning -> err.println("holdfast: warning: " + warning));
             return read;

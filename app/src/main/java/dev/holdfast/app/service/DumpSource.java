@@ -23,8 +23,7 @@ record DumpSource(ViewState state, Instant now, Schedulers schedulers) implement
     static DumpSource read(List<Path> state, List<StorageProfile> profiles, Schedulers schedulers)
             throws CommandFailed {
         try {
-            Dump.Result read =
-                    Dump.read(state, new Dump.Options(profiles, Set.of(), Dump.MAX_BYTES));
+            Dump read = Dump.read(state, new Dump.Options(profiles, Set.of(), Dump.MAX_BYTES));
             Finding.lines(read.warnings()).forEach(warning -> LOG.atWarn().log("{}", warning));
             if (!read.errors().isEmpty()) {
                 throw CommandFailed.unreadable(read.errors());

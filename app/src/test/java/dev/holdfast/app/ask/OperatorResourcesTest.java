@@ -145,7 +145,7 @@ final class OperatorResourcesTest {
     @ParameterizedTest
     @MethodSource("examples")
     void theResourceOfADumpSaysHowItsDatabaseIsSetUp(Example example) {
-        Dump.Result read =
+        Dump read =
                 Dump.of(
                         sink -> feed(example, sink),
                         Profiles.builtIn(),

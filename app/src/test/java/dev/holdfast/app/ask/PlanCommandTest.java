@@ -118,7 +118,7 @@ final class PlanCommandTest {
         assertThat(run.out())
                 .startsWith("No: db/store does not work without zone a.")
                 .containsPattern("\\(everybody\\) .* the data cannot be written now")
-                .containsPattern("\\(majority\\) .* without zone [bc]");
+                .containsPattern("\\(majority\\) .* zone a is down; works now");
     }
 
     @Test

@@ -20,7 +20,7 @@ public final class DumpFuzz {
 
     /** A dump is refused with its place, or becomes a view. */
     public static void fuzzerTestOneInput(byte[] dump) {
-        Dump.Result read =
+        Dump read =
                 Dump.of(
                         sink -> {
                             try {

@@ -76,7 +76,7 @@ final class RecordedConversationsTest {
     }
 
     private static Extender extender(Path state) throws Exception {
-        Dump.Result read = Dump.read(state);
+        Dump read = Dump.read(state);
         assertThat(read.errors()).isEmpty();
         ClusterView view = read.view();
         return new Extender(

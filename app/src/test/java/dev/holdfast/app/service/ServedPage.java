@@ -46,7 +46,7 @@ final class ServedPage implements AutoCloseable {
 
     ServedPage(Access access, Path cluster, Optional<TlsSource> tls)
             throws Shell.OpenFailed, UnreadableDocumentException {
-        Dump.Result read = Dump.read(List.of(cluster), Dump.Options.defaults());
+        Dump read = Dump.read(List.of(cluster), Dump.Options.defaults());
         Snapshot snapshot =
                 Snapshot.of(
                         new Situation(

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param read as from a dump
  * @param refused the resources that the API server did not let them list, and what it said
  */
-public record Listing(Dump.Result read, Map<String, String> refused) {
+public record Listing(Dump read, Map<String, String> refused) {
     private static final long PAGE = 500;
 
     /**
@@ -46,7 +46,7 @@ public record Listing(Dump.Result read, Map<String, String> refused) {
     public static Listing of(
             KubernetesClient client, String namespace, List<StorageProfile> profiles) {
         Map<String, String> refused = new TreeMap<>();
-        Dump.Result read =
+        Dump read =
                 Dump.of(
                         sink -> new Reader(client, profiles, sink, refused).all(namespace),
                         profiles,

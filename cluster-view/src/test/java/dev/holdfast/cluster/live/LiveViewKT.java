@@ -285,7 +285,7 @@ class LiveViewKT {
                             .orThrow()
                             .output();
             Path file = Files.writeString(folder.resolve("dump.yaml"), all);
-            Dump.Result read = Dump.read(file);
+            Dump read = Dump.read(file);
             assertThat(read.errors()).isEmpty();
             return Views.content(
                     read.view(),

@@ -327,7 +327,7 @@ class ProfilesTest {
                         csi("csi.acme.example").replace("volumeHandle: vol", "volumeHandle: vol/0")
                                 + "---\napiVersion: acme.example/v1\nkind: Disk\nmetadata: {name: vol}\nstatus: {replicas: {n1: {disk: OK}, n2: {disk: BAD}, n3: {}}}\n");
 
-        Dump.Result read =
+        Dump read =
                 Dump.read(
                         List.of(dump),
                         new Dump.Options(Profiles.with(List.of(profile)), Set.of(), 1 << 20));
@@ -385,7 +385,7 @@ class ProfilesTest {
     private ClusterView view(String... documents) throws IOException {
         Path file =
                 Files.writeString(folder.resolve("objects.yaml"), String.join("---\n", documents));
-        Dump.Result read = Dump.read(file);
+        Dump read = Dump.read(file);
         assertThat(read.errors()).isEmpty();
         return read.view();
     }

@@ -1,5 +1,6 @@
 package dev.holdfast.controller.status;
 
+import dev.holdfast.policy.DomainValue;
 import dev.holdfast.policy.PolicyStatus;
 import dev.holdfast.policy.PolicyStatus.Condition.Status;
 import dev.holdfast.policy.PolicyStatus.Exposure;
@@ -10,11 +11,14 @@ import dev.holdfast.policy.PolicyStatus.RoleStatus;
 import dev.holdfast.policy.check.Finding;
 import dev.holdfast.policy.check.PolicyValidator;
 import dev.holdfast.reason.Severity;
+import dev.holdfast.status.Condition;
 import dev.holdfast.status.HeldMembers;
 import dev.holdfast.status.PolicyReview;
+import dev.holdfast.status.Remark;
 import dev.holdfast.status.Survival;
 import dev.holdfast.status.Survival.GoalReport;
 import dev.holdfast.status.Survival.RoleReport;
+import dev.holdfast.status.Wording;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PolicyMembers;
 import java.time.Instant;
@@ -31,7 +35,6 @@ final class Assessment {
     /** Type of the condition that a node without a sign of life holds members up. */
     static final String UNREACHABLE = "NodeUnreachable";
 
-    private static final int NAMED = 5;
     private static final int MOST_COMMANDS = 3;
     private static final int MOST_UNKNOWN = 64;
     private static final int LONGEST_WHY = 512;
@@ -63,7 +66,7 @@ final class Assessment {
         List<RoleReport> roles = Survival.of(view, members);
         MemberCounts counts = MemberCounts.of(view, members, roles);
         Result state = worst(roles);
-        String why = Why.of(roles, state);
+        String why = Wording.why(roles, state);
         if (state == Result.HOLD && unreadable.isPresent()) {
             state = Result.UNKNOWN;
             why = "the newest version of this policy cannot be read: " + unreadable.get();
@@ -79,13 +82,15 @@ final class Assessment {
         addAccepted(findings, unreadable, conditions);
         readiness.addTo(conditions, members);
         for (RoleReport role : roles) {
-            role.conditions().forEach(text -> odd(text, conditions));
+            for (Condition odd : role.conditions()) {
+                conditions.add(odd.type().name(), Status.True, odd.type().name(), odd.text());
+            }
         }
         return new PolicyStatus(
                 generation,
                 Optional.empty(),
                 Optional.of(state),
-                Optional.of(safe(state)),
+                Optional.of(Wording.answer(state)),
                 Optional.of(cut(why, LONGEST_WHY)),
                 Optional.of(counts.all().matched() + "/" + counts.all().expected()),
                 Optional.of(counts.all().ready() + "/" + counts.all().expected()),
@@ -115,20 +120,12 @@ final class Assessment {
                 generation,
                 Optional.empty(),
                 Optional.of(Result.UNKNOWN),
-                Optional.of(safe(Result.UNKNOWN)),
+                Optional.of(Wording.answer(Result.UNKNOWN)),
                 Optional.of(cut(why, LONGEST_WHY)),
                 Optional.empty(),
                 Optional.empty(),
                 List.of(),
                 conditions.all());
-    }
-
-    private static String safe(Result state) {
-        return switch (state) {
-            case HOLD -> "yes";
-            case FAIL -> "NO";
-            case UNKNOWN -> "unknown";
-        };
     }
 
     /** For {@code kubectl wait --for=condition=Safe}. */
@@ -147,7 +144,7 @@ final class Assessment {
                     .formatted(namespace);
         }
         return ". Not running: %s; \"kubectl describe pod %s -n %s\" says why"
-                .formatted(names(down), down.iterator().next(), namespace);
+                .formatted(Wording.names(down), down.iterator().next(), namespace);
     }
 
     private void addHeld(PolicyMembers members, Conditions conditions) {
@@ -189,19 +186,6 @@ final class Assessment {
                 .collect(Collectors.joining("; "));
     }
 
-    /** The first few, and how many more there are. */
-    static String names(Set<String> names) {
-        String first = names.stream().limit(NAMED).collect(Collectors.joining(", "));
-        return names.size() > NAMED ? first + " and " + (names.size() - NAMED) + " more" : first;
-    }
-
-    /** A condition of the survival, {@code Type: text}. */
-    private static void odd(String text, Conditions conditions) {
-        int colon = text.indexOf(':');
-        String type = text.substring(0, colon);
-        conditions.add(type, Status.True, type, text.substring(colon + 1).strip());
-    }
-
     private static Result worst(List<RoleReport> roles) {
         return roles.stream()
                 .flatMap(role -> role.goals().stream())
@@ -212,7 +196,7 @@ final class Assessment {
 
     private static RoleStatus status(RoleReport role, MemberCounts.Count count) {
         Set<String> unknown = new TreeSet<>();
-        role.goals().forEach(goal -> unknown.addAll(goal.unknown()));
+        role.goals().forEach(goal -> unknown.addAll(Remark.labelled(goal.unknown())));
         return new RoleStatus(
                 role.name(),
                 count.matched(),
@@ -230,7 +214,7 @@ final class Assessment {
                         new Judgement(
                                 goal.result(),
                                 boxed(goal.margin()),
-                                goal.breakingFailure().orElse(List.of()),
+                                DomainValue.ids(goal.breakingFailure().orElse(List.of())),
                                 goal.lost())));
     }
 

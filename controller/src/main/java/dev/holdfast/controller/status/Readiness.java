@@ -4,6 +4,7 @@ import dev.holdfast.controller.Coverage;
 import dev.holdfast.policy.PolicyStatus.Condition;
 import dev.holdfast.policy.PolicyStatus.Condition.Status;
 import dev.holdfast.policy.WellKnown;
+import dev.holdfast.status.Wording;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.RoleMembers;
@@ -138,7 +139,7 @@ record Readiness(Optional<Coverage> coverage, Schedulers schedulers) {
         String them = pods.size() == 1 ? "it" : "them";
         String problem =
                 "the scheduler %s does not ask Holdfast where to run %s. "
-                        .formatted(scheduler, Assessment.names(pods));
+                        .formatted(scheduler, Wording.names(pods));
         String again =
                 pods.size() == 1
                         ? "Delete it, so that its controller makes it again"

@@ -1,5 +1,6 @@
 package dev.holdfast.dryrun.advice;
 
+import dev.holdfast.status.Remark;
 import java.util.List;
 import java.util.OptionalInt;
 
@@ -44,7 +45,7 @@ public record AdviceJson(List<Role> roles) {
                                     goal.index(),
                                     goal.result().toString(),
                                     goal.suggestions().stream().map(Suggested::of).toList(),
-                                    goal.notes()))
+                                    Remark.labelled(goal.notes())))
                     .toList();
         }
     }

@@ -2,6 +2,7 @@ package dev.holdfast.dryrun.advice;
 
 import dev.holdfast.dryrun.advice.Trial.Option;
 import dev.holdfast.policy.PolicyStatus.Result;
+import dev.holdfast.status.Remark;
 import dev.holdfast.status.Survival.GoalReport;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PolicyMembers;
@@ -68,12 +69,13 @@ final class AdviceSearch {
         if (found.isEmpty() && !budget.isUsedUp()) {
             suggest(goal, found);
         }
-        List<String> notes = new ArrayList<>(goal.unknown());
+        List<Remark> notes = new ArrayList<>(goal.unknown());
         if (found.isEmpty() && goal.result() == Result.FAIL) {
             notes.add(
-                    budget.isUsedUp()
-                            ? "no change was found in the time for it; there may be one"
-                            : "no small change was found that makes it hold");
+                    Remark.of(
+                            budget.isUsedUp()
+                                    ? "no change was found in the time for it; there may be one"
+                                    : "no small change was found that makes it hold"));
         }
         return new GoalAdvice(goal.index(), goal.goal(), goal.result(), found, notes);
     }

@@ -1,7 +1,6 @@
 package dev.holdfast.dryrun.advice;
 
 import dev.holdfast.dryrun.advice.Advice.OfRole;
-import dev.holdfast.dryrun.text.GoalText;
 import dev.holdfast.dryrun.text.Lines;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,7 +53,7 @@ public final class AdviceText {
                 lines.add("    - ", suggestion.text());
                 suggestion.givesUp().forEach(lost -> lines.add("      ", "But: " + lost));
             }
-            goal.notes().forEach(note -> lines.add("    ", GoalText.plain(note)));
+            goal.notes().forEach(note -> lines.add("    ", note.text()));
         }
     }
 

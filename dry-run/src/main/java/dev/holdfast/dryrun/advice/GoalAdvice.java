@@ -2,6 +2,7 @@ package dev.holdfast.dryrun.advice;
 
 import dev.holdfast.policy.Goal;
 import dev.holdfast.policy.PolicyStatus.Result;
+import dev.holdfast.status.Remark;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PolicyMembers;
 import java.time.Instant;
@@ -15,7 +16,7 @@ import java.util.List;
  * @param notes what was not tried, and what is unknown
  */
 public record GoalAdvice(
-        int index, Goal goal, Result result, List<Suggestion> suggestions, List<String> notes) {
+        int index, Goal goal, Result result, List<Suggestion> suggestions, List<Remark> notes) {
     public GoalAdvice {
         suggestions = List.copyOf(suggestions);
         notes = List.copyOf(notes);

@@ -5,7 +5,7 @@ import dev.holdfast.dryrun.advice.Trial.Option;
 import dev.holdfast.dryrun.whatif.WhatIf;
 import dev.holdfast.eviction.Eviction;
 import dev.holdfast.eviction.EvictionAnswer;
-import dev.holdfast.policy.Domain;
+import dev.holdfast.policy.DomainValue;
 import dev.holdfast.status.Survival.GoalReport;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClaimState;
@@ -135,7 +135,7 @@ final class MemberChanges {
     /** Whether a member runs where the breaking failure strikes. */
     private static boolean isHit(Trial trial, PodState pod, int goal) {
         GoalReport report = trial.goals().get(goal);
-        List<String> failure = report.breakingFailure().orElse(List.of());
+        List<DomainValue> failure = report.breakingFailure().orElse(List.of());
         Topology topology = trial.view().topology(trial.policy().policy());
         int node = pod.node().map(trial.view()::nodeId).orElse(-1);
         if (node < 0) {
@@ -144,11 +144,12 @@ final class MemberChanges {
         for (int domain = 0; domain < topology.labelled(); domain++) {
             int value = topology.value(domain, node);
             String name = topology.domains().get(domain).name();
-            if (value >= 0 && failure.contains(name + "/" + topology.name(domain, value))) {
+            if (value >= 0
+                    && failure.contains(new DomainValue(name, topology.name(domain, value)))) {
                 return true;
             }
         }
-        return failure.contains(Domain.NODE_NAME + "/" + pod.node().orElse(""));
+        return failure.contains(DomainValue.node(pod.node().orElse("")));
     }
 
     private Optional<Option> move(Trial trial, PodState pod) {

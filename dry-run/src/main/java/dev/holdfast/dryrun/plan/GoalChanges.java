@@ -3,11 +3,11 @@ package dev.holdfast.dryrun.plan;
 import dev.holdfast.dryrun.plan.PlacementReview.GoalChange;
 import dev.holdfast.dryrun.plan.PlacementReview.GoalState;
 import dev.holdfast.dryrun.preset.EmptyStatefulSets;
-import dev.holdfast.dryrun.text.GoalText;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.policy.Replication;
 import dev.holdfast.status.Survival;
 import dev.holdfast.status.Survival.GoalReport;
+import dev.holdfast.status.Wording;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.RoleMembers;
@@ -25,7 +25,7 @@ final class GoalChanges {
     private GoalChanges() {}
 
     /** One goal; the same goal of the same role has an equal key in both states. */
-    private record Key(String policy, String role, int index, String goal)
+    private record Key(String policy, String role, int index, String goal, String failure)
             implements Comparable<Key> {
         private static final Comparator<Key> ORDER =
                 Comparator.comparing(Key::policy)
@@ -55,6 +55,7 @@ final class GoalChanges {
                                 key.policy,
                                 key.role,
                                 key.goal,
+                                key.failure,
                                 Optional.ofNullable(then.get(key)),
                                 Optional.ofNullable(now.get(key))))
                 .toList();
@@ -87,7 +88,8 @@ final class GoalChanges {
                                         policy.policy().key(),
                                         members.role().name(),
                                         goal.index(),
-                                        GoalText.failure(goal.goal())),
+                                        Wording.goal(goal.goal()),
+                                        Wording.failure(goal.goal())),
                                 outcome(members, goal));
                     }
                 }
@@ -105,6 +107,6 @@ final class GoalChanges {
                 goal.result() == Result.HOLD
                         || (goal.result() == Result.FAIL
                                 && !goal.breakingFailure().orElse(List.of()).isEmpty());
-        return new GoalState(goal.result(), works, GoalText.because(chosen, goal));
+        return new GoalState(goal.result(), works, Wording.because(chosen, goal));
     }
 }

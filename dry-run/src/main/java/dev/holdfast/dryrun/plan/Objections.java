@@ -1,9 +1,9 @@
 package dev.holdfast.dryrun.plan;
 
 import dev.holdfast.dryrun.plan.PlacementReview.GoalChange;
+import dev.holdfast.dryrun.plan.PlacementReview.GoalState;
 import dev.holdfast.dryrun.plan.PlacementReview.Member;
 import dev.holdfast.dryrun.plan.PlacementReview.Move;
-import dev.holdfast.dryrun.plan.PlacementReview.GoalState;
 import dev.holdfast.dryrun.plan.PlacementReview.Status;
 import dev.holdfast.dryrun.plan.PlacementReview.Verdict;
 import dev.holdfast.dryrun.survive.Health;
@@ -183,7 +183,7 @@ final class Objections {
         Set<String> survived = new LinkedHashSet<>();
         goals.stream()
                 .filter(goal -> goal.after().isPresent())
-                .forEach(goal -> survived.add(goal.goal().replaceFirst("^lose ", "any ")));
+                .forEach(goal -> survived.add(goal.failure()));
         return (placed == 0 ? "" : "every member has a node, and ")
                 + who
                 + " survives the loss of "

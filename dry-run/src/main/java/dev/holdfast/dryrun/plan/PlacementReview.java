@@ -241,6 +241,8 @@ public record PlacementReview(
             @Doc("The policy, `NAMESPACE/NAME`.") @Schema.Required String policy,
             @Doc("The name of its role.") @Schema.Required String role,
             @Doc("The goal, for example `lose 1 zone`.") @Schema.Required String goal,
+            @Doc("What it is to survive, for example `any 1 zone`.") @Schema.Required
+                    String failure,
             @Doc("As it is now; nothing where the policy has no member yet.")
                     Optional<GoalState> before,
             @Doc("As it would be; nothing where the policy would be gone.")

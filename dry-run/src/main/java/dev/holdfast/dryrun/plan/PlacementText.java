@@ -5,8 +5,8 @@ import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toSet;
 
 import dev.holdfast.dryrun.plan.PlacementReview.GoalChange;
-import dev.holdfast.dryrun.plan.PlacementReview.Member;
 import dev.holdfast.dryrun.plan.PlacementReview.GoalState;
+import dev.holdfast.dryrun.plan.PlacementReview.Member;
 import dev.holdfast.dryrun.plan.PlacementReview.Status;
 import dev.holdfast.dryrun.text.Lines;
 import dev.holdfast.dryrun.text.Lines.Cell;
@@ -75,7 +75,7 @@ public final class PlacementText {
             rows.add(
                     List.of(
                             Cell.of(
-                                    goal.goal().replaceFirst("^lose ", "any ")
+                                    goal.failure()
                                             + (roles.size() > 1 ? " of " + goal.policy() : "")
                                             + (severalRoles ? " (" + goal.role() + ")" : "")),
                             word(goal.before()),

@@ -1,9 +1,9 @@
 package dev.holdfast.dryrun.survive;
 
-import dev.holdfast.dryrun.text.GoalText;
 import dev.holdfast.dryrun.text.Lines.Cell;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.status.Survival.GoalReport;
+import dev.holdfast.status.Wording;
 import java.util.List;
 
 /**
@@ -15,21 +15,15 @@ public record GoalAnswer(String failure, Result result, String because) {
     static GoalAnswer of(Survive.OfRole role, GoalReport goal) {
         boolean nobody = role.report().members() == 0 && role.report().missing().isEmpty();
         return new GoalAnswer(
-                GoalText.failure(goal.goal()).replaceFirst("^lose ", "any "),
+                Wording.failure(goal.goal()),
                 goal.result(),
                 nobody && goal.result() == Result.FAIL
                         ? "no pod matches; check the selector and the namespace of the policy"
-                        : GoalText.because(role.chosen(), goal));
+                        : Wording.because(role.chosen(), goal));
     }
 
     /** The cells of a table. */
     List<Cell> row() {
-        String word =
-                switch (result) {
-                    case HOLD -> "yes";
-                    case FAIL -> "NO";
-                    case UNKNOWN -> "unknown";
-                };
-        return List.of(Cell.of(failure), Cell.of(word, result), Cell.of(because));
+        return List.of(Cell.of(failure), Cell.of(Wording.answer(result), result), Cell.of(because));
     }
 }

@@ -1,9 +1,10 @@
 package dev.holdfast.dryrun.survive;
 
-import dev.holdfast.dryrun.text.GoalText;
 import dev.holdfast.policy.Goal.Operation;
 import dev.holdfast.policy.PolicyStatus.Result;
+import dev.holdfast.status.Remark;
 import dev.holdfast.status.Survival.GoalReport;
+import dev.holdfast.status.Wording;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -56,11 +57,10 @@ public record Health(
                                         goal.goal().afterFailover(),
                                         List.of());
                         // The policy may ask for less than the table says of "works".
-                        case UNKNOWN ->
-                                unknown(now.unknown().stream().map(GoalText::plain).toList());
+                        case UNKNOWN -> unknown(Remark.texts(now.unknown()));
                     };
             case FAIL -> new Health(Result.FAIL, goal.lost(), partly, false, List.of());
-            case UNKNOWN -> unknown(goal.unknown().stream().map(GoalText::plain).toList());
+            case UNKNOWN -> unknown(Remark.texts(goal.unknown()));
         };
     }
 
@@ -131,7 +131,7 @@ public record Health(
         if (lost.isEmpty()) {
             return "all data can be read and written";
         }
-        String what = (partly ? "some data " : "the data ") + GoalText.lost(lost);
+        String what = (partly ? "some data " : "the data ") + Wording.lost(lost);
         return failover
                 ? what + " until its members have restarted elsewhere"
                 : result == Result.HOLD ? what + ", which the policy allows" : what;

@@ -17,7 +17,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.concurrent.ForkJoinTask;
 
 /**
@@ -75,17 +74,7 @@ public record Survive(List<OfRole> roles, HeldMembers held, List<String> unknown
             List<GoalReport> goals =
                     report.goals().stream()
                             .map(goal ->
-                                    goal.result() == Result.HOLD
-                                            ? new GoalReport(
-                                                    goal.index(),
-                                                    goal.goal(),
-                                                    Result.UNKNOWN,
-                                                    OptionalInt.empty(),
-                                                    Optional.empty(),
-                                                    List.of(),
-                                                    goal.group(),
-                                                    causes)
-                                            : goal)
+                                    goal.result() == Result.HOLD ? goal.unknownFor(causes) : goal)
                             .toList();
             RoleReport less =
                     new RoleReport(

@@ -3,11 +3,14 @@ package dev.holdfast.dryrun.survive;
 import dev.holdfast.dryrun.advice.AdviceJson;
 import dev.holdfast.dryrun.lint.Lint;
 import dev.holdfast.dryrun.preset.Basis;
+import dev.holdfast.policy.DomainValue;
 import dev.holdfast.policy.Goal.Operation;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.policy.document.OldName;
+import dev.holdfast.status.Condition;
 import dev.holdfast.status.Exposure;
 import dev.holdfast.status.HeldMembers;
+import dev.holdfast.status.Remark;
 import dev.holdfast.status.Survival.GoalReport;
 import dev.holdfast.status.Survival.RoleReport;
 import java.util.List;
@@ -61,7 +64,7 @@ public record SurviveJson(
                     report.missing(),
                     report.groups(),
                     report.goals().stream().map(Goal::of).toList(),
-                    report.conditions(),
+                    report.conditions().stream().map(Condition::labelled).toList(),
                     Exposed.of(report.exposure()),
                     new Unknown(List.of(OldName.EXPECTED_MINUTES.warning())),
                     AdviceJson.Goal.allOf(role.advice()),
@@ -89,7 +92,8 @@ public record SurviveJson(
         static Goal of(GoalReport goal) {
             Optional<GoalReport> failed =
                     Optional.of(goal).filter(_ -> goal.result() == Result.FAIL);
-            Optional<List<String>> failure = failed.flatMap(GoalReport::breakingFailure);
+            Optional<List<String>> failure =
+                    failed.flatMap(GoalReport::breakingFailure).map(DomainValue::ids);
             return new Goal(
                     goal.index(),
                     goal.goal().lose(),
@@ -101,7 +105,8 @@ public record SurviveJson(
                     failure,
                     failed.map(one -> names(one.lost())),
                     failed.map(GoalReport::group),
-                    Optional.of(goal.unknown()).filter(causes -> !causes.isEmpty()));
+                    Optional.of(Remark.labelled(goal.unknown()))
+                            .filter(causes -> !causes.isEmpty()));
         }
 
         private static List<String> names(List<Operation> operations) {

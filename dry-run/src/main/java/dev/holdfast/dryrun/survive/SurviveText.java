@@ -4,8 +4,8 @@ import dev.holdfast.dryrun.advice.AdviceText;
 import dev.holdfast.dryrun.advice.Suggestion;
 import dev.holdfast.dryrun.survive.Survive.Detail;
 import dev.holdfast.dryrun.survive.Survive.OfRole;
-import dev.holdfast.dryrun.text.GoalText;
 import dev.holdfast.dryrun.text.Lines;
+import dev.holdfast.status.Condition;
 import dev.holdfast.status.Exposure;
 import dev.holdfast.status.HeldMembers;
 import dev.holdfast.status.Survival.RoleReport;
@@ -36,8 +36,8 @@ public final class SurviveText {
                     2,
                     role.answers().stream().map(GoalAnswer::row).toList());
             lines.gap();
-            for (String condition : role.report().conditions()) {
-                lines.add("  ", "Note: " + GoalText.plain(condition));
+            for (Condition condition : role.report().conditions()) {
+                lines.add("  ", "Note: " + condition.text());
             }
             if (details.contains(Detail.EXPOSURE)) {
                 exposure(role.report().exposure(), lines);

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.dryrun.advice.Suggestion.Kind;
 import dev.holdfast.policy.WellKnown;
+import dev.holdfast.status.Remark;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.PodState;
@@ -202,7 +203,9 @@ final class AdviceTest {
         GoalAdvice advice = advice(cluster).goals().getFirst();
 
         assertThat(advice.suggestions()).isEmpty();
-        assertThat(advice.notes()).containsExactly("no small change was found that makes it hold");
+        assertThat(advice.notes())
+                .map(Remark::text)
+                .containsExactly("no small change was found that makes it hold");
     }
 
     @Test
@@ -216,6 +219,7 @@ final class AdviceTest {
 
         assertThat(role.goals().getFirst().suggestions()).isEmpty();
         assertThat(role.goals().getFirst().notes())
+                .map(Remark::text)
                 .containsExactly("no change was found in the time for it; there may be one");
         assertThat(role.removal()).isEmpty();
     }

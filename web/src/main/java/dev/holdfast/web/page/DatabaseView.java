@@ -11,6 +11,8 @@ import dev.holdfast.dryrun.survive.Health;
 import dev.holdfast.dryrun.survive.Survive;
 import dev.holdfast.dryrun.why.Why;
 import dev.holdfast.policy.PolicyStatus.Result;
+import dev.holdfast.status.Condition;
+import dev.holdfast.status.Remark;
 import dev.holdfast.web.api.Query;
 import java.util.ArrayList;
 import java.util.List;
@@ -199,6 +201,7 @@ record DatabaseView(OverviewCache.Known known, Database database, String lost) {
                 Html.all(role.answers().stream().map(DatabaseView::answer)),
                 Html.all(
                         role.report().conditions().stream()
+                                .map(Condition::text)
                                 .map(text -> Html.of("<p class=\"note\">{}</p>\n", text))),
                 role.fix()
                         .map(fix -> Html.of("<p class=\"todo\">{}.</p>\n", fix))
@@ -240,6 +243,7 @@ record DatabaseView(OverviewCache.Known known, Database database, String lost) {
                                                                         "; ", each.givesUp())))),
                 Html.all(
                         goal.notes().stream()
+                                .map(Remark::text)
                                 .map(note -> Html.of("<li class=\"quiet\">{}</li>\n", note))));
     }
 

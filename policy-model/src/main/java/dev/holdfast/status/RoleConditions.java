@@ -3,11 +3,13 @@ package dev.holdfast.status;
 import dev.holdfast.policy.Replication;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.replica.RoleContext;
+import dev.holdfast.status.Condition.Type;
 import dev.holdfast.view.PodAnnotations;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.RoleMembers;
 import dev.holdfast.view.Topology;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -15,18 +17,19 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** What is odd about a role, each as {@code Type: text}; nothing here changes a verdict. */
-final class Conditions {
+/** Finds what is odd about a role; nothing here changes a verdict. */
+final class RoleConditions {
     private final RoleContext context;
-    private final List<String> found = new ArrayList<>();
-    private final Set<String> ofMembers = new TreeSet<>();
+    private final List<Condition> found = new ArrayList<>();
+    private final Set<Condition> ofMembers =
+            new TreeSet<>(Comparator.comparing(Condition::type).thenComparing(Condition::text));
 
-    Conditions(RoleContext context) {
+    RoleConditions(RoleContext context) {
         this.context = context;
     }
 
     /** The conditions of the role and of the members that were added; to be asked once. */
-    List<String> all() {
+    List<Condition> all() {
         members();
         racks();
         return found;
@@ -36,18 +39,24 @@ final class Conditions {
         RoleMembers members = context.members();
         Replication replication = context.role().replication();
         if (members.all().isEmpty()) {
-            found.add("NoMembers: role " + context.role().name() + " matches no pod");
+            found.add(
+                    new Condition(
+                            Type.NoMembers, "role " + context.role().name() + " matches no pod"));
         }
         if (replication.sharing() == Replication.By.Any
                 && replication.rack().isEmpty()
                 && members.all().size() > replication.factor()) {
             found.add(
-                    "AnyWithoutRack: any %s members may hold the same data, also of one zone"
-                            .formatted(replication.factor()));
+                    new Condition(
+                            Type.AnyWithoutRack,
+                            "any %s members may hold the same data, also of one zone"
+                                    .formatted(replication.factor())));
         }
         for (PodState pod : members.ungrouped().values()) {
             ofMembers.add(
-                    "GroupUnknown: the replica group of pod " + pod.name() + limit(replication));
+                    new Condition(
+                            Type.GroupUnknown,
+                            "the replica group of pod " + pod.name() + limit(replication)));
             add(pod);
         }
         found.addAll(ofMembers);
@@ -74,11 +83,13 @@ final class Conditions {
         for (DataVolume data : DataVolume.of(context.view(), context.firstRole(pod), pod)) {
             if (data.volume() != null && pod.node().isEmpty()) {
                 ofMembers.add(
-                        "VolumeBoundBeforeMember: pod %s is pending; it can run only where its volume can be attached"
-                                .formatted(pod.name()));
+                        new Condition(
+                                Type.VolumeBoundBeforeMember,
+                                "pod %s is pending; it can run only where its volume can be attached"
+                                        .formatted(pod.name())));
             }
             LostData.of(context.view(), pod, data)
-                    .ifPresent(text -> ofMembers.add("DataLost: " + text));
+                    .ifPresent(text -> ofMembers.add(new Condition(Type.DataLost, text)));
         }
     }
 
@@ -99,14 +110,17 @@ final class Conditions {
                 valuesOf.computeIfAbsent(name, _ -> new TreeSet<>()).add(value);
             }
         }
-        report(racksOf, " " + rack.domain() + " %s holds racks %s");
-        report(valuesOf, " rack %s is in " + rack.domain() + "s %s");
+        report(racksOf, rack.domain() + " %s holds racks %s");
+        report(valuesOf, "rack %s is in " + rack.domain() + "s %s");
     }
 
     private void report(Map<String, Set<String>> groups, String sentence) {
         groups.forEach((key, values) -> {
             if (values.size() > 1) {
-                found.add("RackMismatch:" + sentence.formatted(key, String.join(" and ", values)));
+                found.add(
+                        new Condition(
+                                Type.RackMismatch,
+                                sentence.formatted(key, String.join(" and ", values))));
             }
         });
     }

@@ -1,0 +1,164 @@
+package dev.holdfast.controller.webhook;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.harness.Cluster;
+import dev.holdfast.policy.DataPlacementPolicy;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.admissionregistration.v1.MatchConditionBuilder;
+import io.fabric8.kubernetes.api.model.admissionregistration.v1.MutatingWebhook;
+import io.fabric8.kubernetes.api.model.admissionregistration.v1.MutatingWebhookConfiguration;
+import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhookConfiguration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** The API server takes the webhook configurations, and the leader keeps them. */
+final class WebhookConfigurationsKT extends RunningLeader {
+    WebhookConfigurationsKT(Cluster cluster) {
+        super(cluster);
+    }
+
+    /** With dry runs, because the leader would take the entries away again. */
+    @Test
+    void theServerTakesTheLongestConditionsAndAddsNothingToAnyEntry() {
+        List<DataPlacementPolicy> many =
+                IntStream.range(0, 400)
+                        .mapToObj(i ->
+                                WebhooksTest.policy(
+                                        "shop",
+                                        "db-" + i,
+                                        "enforcement: Enforce, selector: {matchLabels: {app: db-%d}}, operators: [{name: operator-with-a-long-name-that-fills-the-condition}]"
+                                                .formatted(i)))
+                        .toList();
+        for (boolean ownScheduler : List.of(true, false)) {
+            Webhooks webhooks =
+                    new Webhooks(
+                            new HookSettings(
+                                    "holdfast",
+                                    new HookSettings.Address.OfService("holdfast", 443),
+                                    true,
+                                    ownScheduler,
+                                    List.of(),
+                                    Set.of()),
+                            new HookAccess(authority, KEY),
+                            many);
+            MutatingWebhookConfiguration mutating = new MutatingWebhookConfiguration();
+            mutating.setMetadata(new ObjectMetaBuilder().withName("trial").build());
+            mutating.setWebhooks(webhooks.mutating("o'neil\n").getFirst().entries().subList(0, 8));
+            ValidatingWebhookConfiguration validating = new ValidatingWebhookConfiguration();
+            validating.setMetadata(mutating.getMetadata());
+            validating.setWebhooks(webhooks.validating());
+
+            assertThat(mutating.getWebhooks().toString())
+                    .contains(ownScheduler ? "of-a-member" : "volumes-by-others");
+            assertThat(cluster.client().resource(mutating).dryRun().create().getWebhooks())
+                    .isEqualTo(mutating.getWebhooks());
+            assertThat(cluster.client().resource(validating).dryRun().create().getWebhooks())
+                    .isEqualTo(validating.getWebhooks());
+        }
+    }
+
+    @Test
+    void whatOthersChangeIsRepairedAndNothingIsWrittenWithoutNeed() {
+        String namespace = cluster.namespace();
+        apply(policy(namespace, "db", "Enforce"));
+        cluster.await(() -> !entries(namespace).isEmpty(), "an entry for the policy");
+        cluster.await(
+                () -> configurations.readBack().equals(Optional.of(authority)),
+                "the authority read back");
+        List<MutatingWebhook> before = podHooks().getWebhooks();
+        cluster.client()
+                .admissionRegistration()
+                .v1()
+                .mutatingWebhookConfigurations()
+                .withName(PODS)
+                .edit(object -> {
+                    MutatingWebhook entry = object.getWebhooks().getFirst();
+                    entry.getClientConfig().setCaBundle(null);
+                    entry.setMatchConditions(
+                            List.of(
+                                    new MatchConditionBuilder()
+                                            .withName("never")
+                                            .withExpression("false")
+                                            .build()));
+                    return object;
+                });
+
+        cluster.await(() -> podHooks().getWebhooks().equals(before), "the entry as before");
+        String version = podHooks().getMetadata().getResourceVersion();
+        WebhookConfigurations another =
+                WebhookConfigurations.of(
+                        client,
+                        new HookSettings(
+                                "holdfast",
+                                new HookSettings.Address.OfUrl(
+                                        before.getFirst()
+                                                .getClientConfig()
+                                                .getUrl()
+                                                .replaceAll(KEY + "/admission/.*", "")),
+                                true,
+                                true,
+                                List.of(),
+                                Set.of()),
+                        () -> Optional.of(new HookAccess(authority, KEY)));
+        another.lead(view.get().view());
+        assertThat(another.readBack()).contains(authority);
+        assertThat(podHooks().getMetadata().getResourceVersion()).isEqualTo(version);
+    }
+
+    @Test
+    void furtherObjectGoesWithTheFirstAndIsDeletedOnceItIsNotNeeded() {
+        String second = PODS + "-2";
+        new ConfigurationObjects(client).keepMutating(second, List.of());
+
+        assertThat(configuration(second).getMetadata().getOwnerReferences())
+                .singleElement()
+                .satisfies(owner -> assertThat(owner.getName()).isEqualTo(PODS));
+        cluster.await(() -> configuration(second) == null, "no second object");
+    }
+
+    @Test
+    void fullObjectFitsIntoEtcd() {
+        String letters = "v".repeat(60);
+        List<DataPlacementPolicy> greedy =
+                IntStream.range(0, 400)
+                        .mapToObj(i ->
+                                WebhooksTest.policy(
+                                        "shop",
+                                        "db-" + i,
+                                        "selector: {matchExpressions: [{key: a, operator: In,"
+                                                + " values: [%s]}]}"
+                                                        .formatted(
+                                                                IntStream.range(100, 160)
+                                                                        .mapToObj(n -> letters + n)
+                                                                        .collect(
+                                                                                Collectors.joining(
+                                                                                        ", ")))))
+                        .toList();
+        Webhooks webhooks =
+                new Webhooks(
+                        new HookSettings(
+                                "holdfast",
+                                new HookSettings.Address.OfUrl("https://x"),
+                                false,
+                                true,
+                                List.of(),
+                                Set.of()),
+                        new HookAccess(authority + authority, KEY),
+                        greedy);
+        List<Part> parts = webhooks.mutating("us");
+        String name = PODS + "-5";
+
+        assertThat(parts).hasSizeGreaterThan(1);
+        ConfigurationObjects objects = new ConfigurationObjects(client);
+        objects.keepMutating(name, parts.getFirst().entries());
+        // The second time the API server stores who manages the fields once more.
+        objects.keepMutating(name, parts.get(1).entries());
+        assertThat(configuration(name).getWebhooks()).hasSameSizeAs(parts.get(1).entries());
+        objects.deleteMutating(name);
+    }
+}
