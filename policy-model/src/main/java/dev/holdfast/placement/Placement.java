@@ -19,7 +19,7 @@ public final class Placement {
 
     private Placement() {}
 
-    private record Question(PodState pod, long second, long mostWork) {}
+    private record MemoKey(PodState pod, long second, long mostWork) {}
 
     /**
      * What the policies say about every node for a pod. Asked again about the same pod, view and
@@ -29,21 +29,21 @@ public final class Placement {
      * @param now compared with the pod's age and the time since when nodes are NotReady
      */
     public static PlacementDecision decide(ClusterView view, PodState pod, Instant now) {
-        return remembered(view, new Question(pod, now.getEpochSecond(), MOST_WORK));
+        return remembered(view, new MemoKey(pod, now.getEpochSecond(), MOST_WORK));
     }
 
     /** The same for a thread that others wait for; empty if it takes more than milliseconds. */
     public static Optional<PlacementDecision> ifQuick(ClusterView view, PodState pod, Instant now) {
-        var decision = remembered(view, new Question(pod, now.getEpochSecond(), LITTLE_WORK));
+        var decision = remembered(view, new MemoKey(pod, now.getEpochSecond(), LITTLE_WORK));
         boolean whole = decision.policies().stream().allMatch(one -> one.work() <= LITTLE_WORK);
         return whole ? Optional.of(decision) : Optional.empty();
     }
 
-    private static PolicyDecisions remembered(ClusterView view, Question question) {
-        return view.remembered(PolicyDecisions.class, question, asked -> decided(view, asked));
+    private static PolicyDecisions remembered(ClusterView view, MemoKey key) {
+        return view.remembered(PolicyDecisions.class, key, asked -> decided(view, asked));
     }
 
-    private static PolicyDecisions decided(ClusterView view, Question asked) {
+    private static PolicyDecisions decided(ClusterView view, MemoKey asked) {
         PodState pod = asked.pod;
         List<PolicyPlacement> policies = new ArrayList<>();
         boolean waited = false;

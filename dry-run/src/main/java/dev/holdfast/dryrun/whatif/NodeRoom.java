@@ -1,8 +1,9 @@
 package dev.holdfast.dryrun.whatif;
 
-import dev.holdfast.placement.Plan;
 import dev.holdfast.dryrun.whatif.BoundPods.Placed;
 import dev.holdfast.dryrun.whatif.Obstacle.Kind;
+import dev.holdfast.placement.FreeRoom;
+import dev.holdfast.placement.Plan;
 import dev.holdfast.replica.Nodes;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
@@ -12,7 +13,6 @@ import java.math.RoundingMode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * Kubernetes' own reasons against a node, as far as the pods and nodes of a view tell: whether it
@@ -87,29 +87,27 @@ public final class NodeRoom implements Plan.FreeResources {
         if (!Nodes.attaches(view, pod, node)) {
             return Optional.of(Kind.Volume);
         }
-        List<NodeState.Taint> taints =
-                node.taints().stream()
-                        .filter(taint -> !taint.effect().equals("PreferNoSchedule"))
-                        .toList();
-        return pod.constraints().tolerates(taints) ? Optional.empty() : Optional.of(Kind.Taint);
+        return pod.constraints().toleratesTaintsOf(node)
+                ? Optional.empty()
+                : Optional.of(Kind.Taint);
     }
 
     private Optional<Obstacle> tooLittle(PodState pod, NodeState node) {
-        for (Map.Entry<String, Long> ask : new TreeMap<>(pod.needs().requests()).entrySet()) {
-            String resource = ask.getKey();
-            long all = node.allocatable().getOrDefault(resource, 0L);
-            long left = all - neighbours.usedByOthers(pod, node, resource);
-            if (left < ask.getValue()) {
-                boolean full = all >= ask.getValue();
-                return Optional.of(
-                        new Obstacle(
-                                full ? Kind.Full : Kind.TooSmall,
-                                resource,
-                                Optional.of(text(resource, ask.getValue())),
-                                Optional.of(text(resource, full ? Math.max(0, left) : all))));
-            }
-        }
-        return Optional.empty();
+        Map<String, Long> requests = pod.needs().requests();
+        FreeRoom free =
+                new FreeRoom(node, resource -> neighbours.usedByOthers(pod, node, resource));
+        return free.lacking(requests)
+                .map(resource -> tooLittle(free, resource, requests.getOrDefault(resource, 0L)));
+    }
+
+    private static Obstacle tooLittle(FreeRoom free, String resource, long request) {
+        long all = free.allocatable(resource);
+        boolean full = all >= request;
+        return new Obstacle(
+                full ? Kind.Full : Kind.TooSmall,
+                resource,
+                Optional.of(text(resource, request)),
+                Optional.of(text(resource, full ? Math.max(0, free.left(resource)) : all)));
     }
 
     /** Thousandths for people; bytes in Gi or Mi. */
@@ -133,14 +131,7 @@ public final class NodeRoom implements Plan.FreeResources {
 
     @Override
     public double left(NodeState node) {
-        double least = 1;
-        for (String resource : List.of("cpu", "memory", "pods")) {
-            long all = node.allocatable().getOrDefault(resource, 0L);
-            if (all > 0) {
-                least = Math.min(least, (double) (all - neighbours.used(node, resource)) / all);
-            }
-        }
-        return least;
+        return new FreeRoom(node, resource -> neighbours.used(node, resource)).share();
     }
 
     @Override
