@@ -3,7 +3,6 @@ package dev.holdfast.status;
 import dev.holdfast.policy.Replication;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.replica.RoleContext;
-import dev.holdfast.status.Condition.Type;
 import dev.holdfast.view.PodAnnotations;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.RoleMembers;
@@ -41,21 +40,22 @@ final class RoleConditions {
         if (members.all().isEmpty()) {
             found.add(
                     new Condition(
-                            Type.NoMembers, "role " + context.role().name() + " matches no pod"));
+                            Condition.Type.NoMembers,
+                            "role " + context.role().name() + " matches no pod"));
         }
         if (replication.sharing() == Replication.By.Any
                 && replication.rack().isEmpty()
                 && members.all().size() > replication.factor()) {
             found.add(
                     new Condition(
-                            Type.AnyWithoutRack,
+                            Condition.Type.AnyWithoutRack,
                             "any %s members may hold the same data, also of one zone"
                                     .formatted(replication.factor())));
         }
         for (PodState pod : members.ungrouped().values()) {
             ofMembers.add(
                     new Condition(
-                            Type.GroupUnknown,
+                            Condition.Type.GroupUnknown,
                             "the replica group of pod " + pod.name() + limit(replication)));
             add(pod);
         }
@@ -84,12 +84,12 @@ final class RoleConditions {
             if (data.volume() != null && pod.node().isEmpty()) {
                 ofMembers.add(
                         new Condition(
-                                Type.VolumeBoundBeforeMember,
+                                Condition.Type.VolumeBoundBeforeMember,
                                 "pod %s is pending; it can run only where its volume can be attached"
                                         .formatted(pod.name())));
             }
             LostData.of(context.view(), pod, data)
-                    .ifPresent(text -> ofMembers.add(new Condition(Type.DataLost, text)));
+                    .ifPresent(text -> ofMembers.add(new Condition(Condition.Type.DataLost, text)));
         }
     }
 
@@ -119,7 +119,7 @@ final class RoleConditions {
             if (values.size() > 1) {
                 found.add(
                         new Condition(
-                                Type.RackMismatch,
+                                Condition.Type.RackMismatch,
                                 sentence.formatted(key, String.join(" and ", values))));
             }
         });
