@@ -3,6 +3,7 @@ package dev.holdfast.status;
 import dev.holdfast.policy.Goal.Operation;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.quorum.ReplicaGroup.Question;
+import dev.holdfast.reason.ShellCommand;
 import dev.holdfast.replica.ExpectedMembers;
 import dev.holdfast.replica.GroupBounds;
 import dev.holdfast.replica.GroupBuilder;
@@ -48,17 +49,28 @@ public record HeldMembers(List<OfNode> nodes, Map<String, List<Operation>> regai
      * What one node holds up, as {@code namespace/name}.
      *
      * @param movable members that start on other nodes once it is fenced, as far as is known
+     * @param empty those of them that start without their data, since no volume keeps it
      * @param bound members whose data is on this node only
+     * @param stranded members whose volumes other nodes could attach, but none of those takes pods
      */
-    public record OfNode(String node, Set<String> movable, Set<String> bound) {
+    public record OfNode(
+            String node,
+            Set<String> movable,
+            Set<String> empty,
+            Set<String> bound,
+            Set<String> stranded) {
         private OfNode(String node) {
-            this(node, new TreeSet<>(), new TreeSet<>());
+            this(node, new TreeSet<>(), new TreeSet<>(), new TreeSet<>(), new TreeSet<>());
         }
 
         /** What to type to fence it. */
         public String command() {
-            return "kubectl taint node %s %s=nodeshutdown:NoExecute"
-                    .formatted(node, NodeState.Taint.OUT_OF_SERVICE);
+            return ShellCommand.of(
+                    "kubectl",
+                    "taint",
+                    "node",
+                    node,
+                    NodeState.Taint.OUT_OF_SERVICE + "=nodeshutdown:NoExecute");
         }
     }
 
@@ -78,15 +90,27 @@ public record HeldMembers(List<OfNode> nodes, Map<String, List<Operation>> regai
             Map<String, OfNode> nodes,
             Map<String, List<Operation>> regained) {
         boolean fenceable = false;
+        boolean anyHeld =
+                policy.roles().stream()
+                        .flatMap(role -> role.all().values().stream())
+                        .anyMatch(pod -> isHeld(view, pod));
+        boolean othersHaveData =
+                anyHeld && result(view, policy, Operation.Data, _ -> false) == Result.HOLD;
         for (int role = 0; role < policy.roles().size(); role++) {
             RoleContext context = RoleContext.now(view, policy, role);
             for (PodState pod : context.members().all().values()) {
                 if (isHeld(view, pod)) {
                     OfNode node = nodes.computeIfAbsent(pod.node().orElseThrow(), OfNode::new);
-                    GroupBounds alone = GroupBounds.of(context, group -> group.addMovable(pod));
-                    boolean bound = alone.restarts() == Result.FAIL;
-                    (bound ? node.bound : node.movable).add(pod.key());
-                    fenceable |= !bound;
+                    switch (HeldMember.of(context, pod, othersHaveData)) {
+                        case Movable -> node.movable.add(pod.key());
+                        case StartsEmpty -> {
+                            node.movable.add(pod.key());
+                            node.empty.add(pod.key());
+                        }
+                        case DataOnlyThere -> node.bound.add(pod.key());
+                        case Stranded -> node.stranded.add(pod.key());
+                    }
+                    fenceable |= node.movable.contains(pod.key());
                 }
             }
         }
@@ -154,6 +178,7 @@ public record HeldMembers(List<OfNode> nodes, Map<String, List<Operation>> regai
     public String problem() {
         Set<String> movable = all(OfNode::movable);
         Set<String> bound = all(OfNode::bound);
+        Set<String> stranded = all(OfNode::stranded);
         String silent = nodes.size() == 1 ? "Node %s does not answer." : "Nodes %s do not answer.";
         String held =
                 " Kubernetes does not start %s on another node, since %s may still run."
@@ -162,7 +187,12 @@ public record HeldMembers(List<OfNode> nodes, Map<String, List<Operation>> regai
                 + (movable.isEmpty() ? "" : held)
                 + (bound.isEmpty()
                         ? ""
-                        : " The data of " + Wording.names(bound) + " is only there.");
+                        : " The data of " + Wording.names(bound) + " is only there.")
+                + (stranded.isEmpty()
+                        ? ""
+                        : " No other node can take "
+                                + Wording.names(stranded)
+                                + ": add or uncordon a node that the pod and its volumes allow.");
     }
 
     /** What to type for each node that is off; empty where that would start nobody. */
@@ -175,8 +205,15 @@ public record HeldMembers(List<OfNode> nodes, Map<String, List<Operation>> regai
         StringBuilder again = new StringBuilder();
         new TreeMap<>(regained)
                 .forEach((policy, operations) -> again.append(regainedText(policy, operations)));
-        return "Then %s may start on another node%s. Before you use the node again, remove the taint."
-                .formatted(Wording.names(all(OfNode::movable)), again);
+        Set<String> empty = all(OfNode::empty);
+        String refill =
+                empty.isEmpty()
+                        ? ""
+                        : " No volume keeps the data of "
+                                + Wording.names(empty)
+                                + ": the other members must copy it again.";
+        return "Then %s may start on another node%s.%s Before you use the node again, remove the taint."
+                .formatted(Wording.names(all(OfNode::movable)), again, refill);
     }
 
     private static String regainedText(String policy, List<Operation> operations) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.policy.Goal.Operation;
 import dev.holdfast.testkit.SmallCluster;
+import dev.holdfast.view.Change;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -63,6 +64,34 @@ class HeldMembersTest {
         assertThat(held().problem())
                 .isEqualTo(
                         "Nodes a1, b1 do not answer. The data of ns/db-0, ns/db-1 is only there.");
+    }
+
+    @Test
+    void aDiskOfAZoneThatIsDownIsNotOnTheNode() {
+        cluster.zonal("db-0", "a").put(new Change.NodeGone("a2"));
+        silence("a1");
+
+        assertThat(held().commands()).isEmpty();
+        assertThat(held().problem())
+                .startsWith(
+                        "Node a1 does not answer. No other node can take ns/db-0: add or uncordon");
+    }
+
+    @Test
+    void aMemberWithoutAVolumeStartsEmptyWhileOthersHaveTheData() {
+        silence("a1");
+
+        assertThat(held().problem()).doesNotContain("only there");
+        assertThat(held().commands()).hasSize(1);
+        assertThat(held().effect()).contains("No volume keeps the data of ns/db-0");
+    }
+
+    @Test
+    void theLastCopiesWithoutAVolumeAreNotFenced() {
+        silence("a1", "b1", "c1");
+
+        assertThat(held().commands()).isEmpty();
+        assertThat(held().problem()).endsWith("ns/db-2 is only there.");
     }
 
     @Test

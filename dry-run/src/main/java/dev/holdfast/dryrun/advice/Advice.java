@@ -37,6 +37,12 @@ public record Advice(List<OfRole> roles, Map<OfRole, List<Improvement>> improvem
             return ranking.get();
         }
 
+        /** This advice where something could not be read: it lets no member go. */
+        public OfRole knowingLess() {
+            return new OfRole(
+                    policy, name, goals.stream().map(GoalAdvice::knowingLess).toList(), List::of);
+        }
+
         private OfRole tried() {
             List<Removal> removal = removal();
             return new OfRole(policy, name, goals, () -> removal);

@@ -2,6 +2,7 @@ package dev.holdfast.dryrun.advice;
 
 import dev.holdfast.status.Remark;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 
 /** {@link Advice} for programs. Released fields keep their names. */
@@ -68,10 +69,23 @@ public record AdviceJson(List<Role> roles) {
         }
     }
 
-    record Action(String action, String subject, String from, String to, String note) {
+    record Action(
+            String action,
+            String subject,
+            String from,
+            String to,
+            String note,
+            Optional<String> command,
+            Optional<String> caution) {
         static Action of(Step step) {
             return new Action(
-                    step.action().name(), step.subject(), step.from(), step.to(), step.note());
+                    step.action().name(),
+                    step.subject(),
+                    step.from(),
+                    step.to(),
+                    step.note(),
+                    step.command(),
+                    step.caution());
         }
     }
 

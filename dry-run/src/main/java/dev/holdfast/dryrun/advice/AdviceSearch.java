@@ -70,14 +70,17 @@ final class AdviceSearch {
             suggest(goal, found);
         }
         List<Remark> notes = new ArrayList<>(goal.unknown());
-        if (found.isEmpty() && goal.result() == Result.FAIL) {
-            notes.add(
-                    Remark.of(
-                            budget.isUsedUp()
-                                    ? "no change was found in the time for it; there may be one"
-                                    : "no small change was found that makes it hold"));
+        boolean helpless =
+                goal.result() == Result.FAIL
+                        && found.stream().noneMatch(one -> one.givesUp().isEmpty());
+        Optional<String> obstacle = helpless ? Pinning.note(now, goal.goal()) : Optional.empty();
+        obstacle.map(Remark::of).ifPresent(notes::add);
+        if (found.isEmpty() && helpless && budget.isUsedUp()) {
+            notes.add(Remark.of("no change was found in the time for it; there may be one"));
+        } else if (found.isEmpty() && helpless && obstacle.isEmpty()) {
+            notes.add(Remark.of("no small change was found that makes it hold"));
         }
-        return new GoalAdvice(goal.index(), goal.goal(), goal.result(), found, notes);
+        return new GoalAdvice(goal.index(), goal.goal(), goal.result(), found, notes, obstacle);
     }
 
     private void suggest(GoalReport goal, List<Suggestion> found) {
@@ -94,6 +97,9 @@ final class AdviceSearch {
             if (found.isEmpty()) {
                 add(found, index, withNewNode(index));
             }
+            if (found.isEmpty()) {
+                add(found, index, unpinned(index));
+            }
             add(found, index, search(now, index, (trial, _) -> PolicyChanges.lowerQuorum(trial)));
         }
         found.sort(Comparator.comparing(Suggestion::kind));
@@ -109,16 +115,19 @@ final class AdviceSearch {
                 .findFirst()
                 .map(now::with)
                 .flatMap(trial ->
-                        trial.holds(goal) && trial.keepsGoalsOf(now)
+                        isEnough(trial, goal)
                                 ? Optional.of(trial)
                                 : search(trial, goal, members::of));
     }
 
-    /** A node helps only if a member then uses it. */
+    /** A node helps only if a member then uses it, or can fail over to it. */
     private Optional<Trial> withNewNode(int goal) {
         Iterator<Option> nodes = NewNode.options(now).iterator();
         while (!budget.isUsedUp() && nodes.hasNext()) {
             Trial larger = now.with(nodes.next());
+            if (now.goals().get(goal).goal().afterFailover() && isEnough(larger, goal)) {
+                return Optional.of(larger);
+            }
             for (Changes kind : List.<Changes>of(members::of, added::of)) {
                 Optional<Trial> used = search(larger, goal, kind).filter(NewNode::isUsed);
                 if (used.isPresent()) {
@@ -129,6 +138,22 @@ final class AdviceSearch {
         return Optional.empty();
     }
 
+    /** With members that ask less of their nodes, and then move. */
+    private Optional<Trial> unpinned(int goal) {
+        return Pinning.options(now)
+                .takeWhile(_ -> !budget.isUsedUp())
+                .map(now::with)
+                .flatMap(trial ->
+                        isEnough(trial, goal)
+                                ? Stream.of(trial)
+                                : search(trial, goal, members::of).stream())
+                .findFirst();
+    }
+
+    private boolean isEnough(Trial trial, int goal) {
+        return trial.holds(goal) && trial.keepsGoalsOf(now);
+    }
+
     /** Makes the change that helps most, again and again, until the goal holds. */
     private Optional<Trial> search(Trial start, int goal, Changes kind) {
         Trial trial = start;
@@ -137,7 +162,7 @@ final class AdviceSearch {
             Iterator<Option> options = kind.of(trial, goal).iterator();
             while (!budget.isUsedUp() && options.hasNext()) {
                 Trial next = trial.with(options.next());
-                if (next.holds(goal) && next.keepsGoalsOf(now)) {
+                if (isEnough(next, goal)) {
                     return Optional.of(next);
                 }
                 if (next.improves(best == null ? trial : best, goal)) {

@@ -20,6 +20,7 @@ public final class AdviceText {
             lines(role, lines);
             for (Improvement one : advice.improvements().getOrDefault(role, List.of())) {
                 lines.add("  ", "For more copies to spare: " + one.move().text());
+                how(List.of(one.move()), "    ", lines);
             }
             List<String> redundant = role.redundant().stream().map(Removal::member).toList();
             if (!redundant.isEmpty()) {
@@ -52,9 +53,21 @@ public final class AdviceText {
             for (Suggestion suggestion : goal.suggestions()) {
                 lines.add("    - ", suggestion.text());
                 suggestion.givesUp().forEach(lost -> lines.add("      ", "But: " + lost));
+                how(suggestion.steps(), "      ", lines);
             }
             goal.notes().forEach(note -> lines.add("    ", note.text()));
         }
+    }
+
+    /** What to know about some steps, and then their commands, each unbroken on its line. */
+    public static void how(List<Step> steps, String indent, Lines lines) {
+        steps.stream()
+                .flatMap(step -> step.caution().stream())
+                .distinct()
+                .forEach(caution -> lines.add(indent, caution));
+        steps.stream()
+                .flatMap(step -> step.command().stream())
+                .forEach(command -> lines.command(indent, command));
     }
 
     private static List<String> row(Removal removal) {

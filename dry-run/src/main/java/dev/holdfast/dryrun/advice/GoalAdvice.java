@@ -7,6 +7,7 @@ import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PolicyMembers;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What would make one goal hold.
@@ -14,12 +15,28 @@ import java.util.List;
  * @param index its position in the role's {@code survive}
  * @param suggestions the least disturbing first; any one of them is enough
  * @param notes what was not tried, and what is unknown
+ * @param obstacle what keeps the goal from holding, where no change was found; it is a note, too
  */
 public record GoalAdvice(
-        int index, Goal goal, Result result, List<Suggestion> suggestions, List<Remark> notes) {
+        int index,
+        Goal goal,
+        Result result,
+        List<Suggestion> suggestions,
+        List<Remark> notes,
+        Optional<String> obstacle) {
     public GoalAdvice {
         suggestions = List.copyOf(suggestions);
         notes = List.copyOf(notes);
+    }
+
+    GoalAdvice knowingLess() {
+        return new GoalAdvice(
+                index,
+                goal,
+                result,
+                suggestions.stream().map(Suggestion::knowingLess).toList(),
+                notes,
+                obstacle);
     }
 
     /**

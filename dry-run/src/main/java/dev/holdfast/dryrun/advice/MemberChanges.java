@@ -2,9 +2,10 @@ package dev.holdfast.dryrun.advice;
 
 import dev.holdfast.dryrun.advice.Step.Action;
 import dev.holdfast.dryrun.advice.Trial.Option;
+import dev.holdfast.dryrun.whatif.Kubectl;
+import dev.holdfast.dryrun.whatif.PodPlaces;
+import dev.holdfast.dryrun.whatif.Unparking;
 import dev.holdfast.dryrun.whatif.WhatIf;
-import dev.holdfast.eviction.Eviction;
-import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.policy.DomainValue;
 import dev.holdfast.status.Survival.GoalReport;
 import dev.holdfast.view.Change;
@@ -33,18 +34,24 @@ final class MemberChanges {
 
     /**
      * Each member of the failing group that is down, up; then each member in the failure that
-     * breaks the goal, on another node.
+     * breaks the goal, on another node, or with a node to fail over to.
      */
     Stream<Option> of(Trial trial, int goal) {
         List<PodState> members = trial.failing(goal);
-        return Stream.concat(
-                Stream.concat(
-                        members.stream().flatMap(pod -> start(trial, pod).stream()).limit(MOST),
-                        Stream.of(members).flatMap(all -> startTogether(trial, all).stream())),
+        List<PodState> hit =
                 members.stream()
                         .filter(pod -> pod.ready() && WhatIf.moves(pod) && isHit(trial, pod, goal))
                         .limit(MOST)
-                        .flatMap(pod -> move(trial, pod).stream()));
+                        .toList();
+        boolean failover = trial.goals().get(goal).goal().afterFailover();
+        // Lazily, since the search ends with the first change that is enough.
+        return Stream.of(
+                        members.stream().flatMap(pod -> start(trial, pod)).limit(MOST),
+                        Stream.of(members).flatMap(all -> startTogether(trial, all).stream()),
+                        hit.stream().filter(_ -> failover).flatMap(pod -> spareNodes(trial, pod)),
+                        hit.stream().flatMap(pod -> move(trial, pod)))
+                .reduce(Stream::concat)
+                .orElseThrow();
     }
 
     /** Each member that runs, on a better node with its volumes. */
@@ -54,8 +61,7 @@ final class MemberChanges {
                 .sorted(Comparator.comparing(PodState::name))
                 .limit(MOST)
                 .takeWhile(_ -> !budget.isUsedUp())
-                .flatMap(pod -> move(trial, pod).stream())
-                .filter(option -> option.steps().getFirst().action() == Action.Move);
+                .flatMap(pod -> onBest(trial, pod, places.of(trial.view(), pod)).stream());
     }
 
     /** Members without a node may help only together, where their volumes tie them to zones. */
@@ -68,7 +74,7 @@ final class MemberChanges {
         List<Change> changes = new ArrayList<>();
         Trial started = trial;
         for (PodState pod : waiting) {
-            Optional<Option> one = start(started, pod);
+            Optional<Option> one = start(started, pod).findFirst();
             if (one.isPresent()) {
                 steps.addAll(one.get().steps());
                 changes.addAll(one.get().changes());
@@ -78,19 +84,77 @@ final class MemberChanges {
         return steps.size() < 2 ? Optional.empty() : Optional.of(new Option(steps, changes));
     }
 
-    private Optional<Option> start(Trial trial, PodState pod) {
-        ClusterView view = trial.view();
-        int id = pod.node().map(view::nodeId).orElse(-1);
-        @Nullable NodeState node = id < 0 ? null : view.node(id);
+    private Stream<Option> start(Trial trial, PodState pod) {
+        if (pod.isParked()) {
+            Unparking unparking = Unparking.of(trial.view(), pod);
+            Step step = new Step(Action.Unpark, pod.name(), "", "", "").by(unparking.command());
+            Option unpark = new Option(List.of(step), unparking.changes());
+            return elsewhere(trial.with(unpark), unparking.pod()).map(unpark::and);
+        }
+        @Nullable NodeState node = pod.node().map(name -> trial.view().node(name)).orElse(null);
         if (node == null) {
-            return places.best(view, pod).map(to -> run(trial, Action.Move, pod, "", to));
+            return elsewhere(trial, pod.with(fields -> fields.node = Optional.empty()));
         }
         if (!node.ready()) {
-            return Optional.of(restored(trial, node));
+            return Stream.of(restored(trial, node));
         }
         return pod.ready() && !pod.terminating()
-                ? Optional.empty()
-                : Optional.of(run(trial, Action.RestoreMember, pod, node.name(), node));
+                ? Stream.empty()
+                : Stream.of(run(step(trial, Action.RestoreMember, pod, node), pod, node));
+    }
+
+    /** The member on the best other node that is open, and on the best that is cordoned. */
+    private Stream<Option> elsewhere(Trial trial, PodState pod) {
+        PodPlaces where = places.of(trial.view(), pod);
+        Stream<Option> opened =
+                where.cordoned().stream()
+                        .filter(one -> one.allowedByPolicy() && !isOn(pod, one.node()))
+                        .limit(1)
+                        .flatMap(one -> {
+                            Option uncordon = uncordon(one.node());
+                            Trial open = trial.with(uncordon);
+                            return onBest(open, pod, places.of(open.view(), pod))
+                                    .filter(option ->
+                                            option.steps()
+                                                    .getFirst()
+                                                    .to()
+                                                    .equals(one.node().name()))
+                                    .map(uncordon::and)
+                                    .stream();
+                        });
+        return Stream.concat(onBest(trial, pod, where).stream(), opened);
+    }
+
+    private Optional<Option> onBest(Trial trial, PodState pod, PodPlaces where) {
+        return where.best()
+                .filter(to -> !isOn(pod, to))
+                .map(to -> {
+                    Step move = step(trial, Action.Move, pod, to);
+                    return run(
+                            pod.node().isEmpty()
+                                    ? move
+                                    : Deletion.of(move, trial, pod, where, places.now()),
+                            pod,
+                            to);
+                });
+    }
+
+    private static boolean isOn(PodState pod, NodeState node) {
+        return pod.node().filter(node.name()::equals).isPresent();
+    }
+
+    /** Cordoned nodes where the member could restart. */
+    private Stream<Option> spareNodes(Trial trial, PodState pod) {
+        return places.of(trial.view(), pod).cordoned().stream()
+                .limit(MOST)
+                .map(one -> uncordon(one.node()));
+    }
+
+    private static Option uncordon(NodeState node) {
+        Step step =
+                new Step(Action.Uncordon, node.name(), "", node.name(), "")
+                        .by(Kubectl.uncordon(node.name()));
+        return new Option(List.of(step), List.of(new Change.NodePut(WhatIf.uncordoned(node))));
     }
 
     /** A node with all its members of the role. */
@@ -108,12 +172,13 @@ final class MemberChanges {
         return new Option(List.of(step), changes);
     }
 
-    private static Option run(
-            Trial trial, Action action, PodState pod, String from, NodeState to, Change... more) {
-        List<Change> changes = new ArrayList<>(List.of(more));
-        changes.add(new Change.PodPut(running(pod, to)));
+    private static Step step(Trial trial, Action action, PodState pod, NodeState to) {
         String zone = Places.zone(trial.policy().policy().spec().domains(), to);
-        return new Option(List.of(new Step(action, pod.name(), from, to.name(), zone)), changes);
+        return new Step(action, pod.name(), pod.node().orElse(""), to.name(), zone);
+    }
+
+    private static Option run(Step step, PodState pod, NodeState to) {
+        return new Option(List.of(step), List.of(new Change.PodPut(running(pod, to))));
     }
 
     private static PodState running(PodState pod, NodeState node) {
@@ -152,21 +217,14 @@ final class MemberChanges {
         return failure.contains(DomainValue.node(pod.node().orElse("")));
     }
 
-    private Optional<Option> move(Trial trial, PodState pod) {
-        String from = pod.node().orElse("");
-        Optional<NodeState> to = places.best(trial.view(), pod);
-        if (to.isPresent() && !to.get().name().equals(from)) {
-            return Optional.of(run(trial, Action.Move, pod, from, to.get()));
-        }
-        return pod.claims().isEmpty() || !mayBeEmptied(trial, pod)
-                ? Optional.empty()
-                : rebuild(trial, pod);
-    }
-
-    /** Whether the others serve, and so can fill it. */
-    private boolean mayBeEmptied(Trial trial, PodState pod) {
-        EvictionAnswer answer = Eviction.of(trial.view(), pod, places.now());
-        return answer.allowed() && answer.warnings().isEmpty();
+    /** With its volumes if they can follow; else empty, since that costs more. */
+    private Stream<Option> move(Trial trial, PodState pod) {
+        List<Option> moves = elsewhere(trial, pod).toList();
+        return moves.isEmpty()
+                        && !pod.claims().isEmpty()
+                        && Deletion.mayGo(trial.view(), pod, places.now())
+                ? rebuild(trial, pod).stream()
+                : moves.stream();
     }
 
     private Optional<Option> rebuild(Trial trial, PodState pod) {
@@ -188,10 +246,10 @@ final class MemberChanges {
                 view = view.apply(unbound);
             }
         }
-        String from = pod.node().orElse("");
         return places.best(view, pod)
-                .filter(to -> !to.name().equals(from))
+                .filter(to -> !isOn(pod, to))
                 .map(to ->
-                        run(trial, Action.Rebuild, pod, from, to, emptied.toArray(Change[]::new)));
+                        new Option(List.of(), emptied)
+                                .and(run(step(trial, Action.Rebuild, pod, to), pod, to)));
     }
 }

@@ -2,6 +2,7 @@ package dev.holdfast.dryrun.advice;
 
 import dev.holdfast.dryrun.advice.Step.Action;
 import dev.holdfast.dryrun.advice.Trial.Option;
+import dev.holdfast.dryrun.whatif.Kubectl;
 import dev.holdfast.dryrun.whatif.WhatIf;
 import dev.holdfast.policy.Amount;
 import dev.holdfast.policy.Goal;
@@ -62,10 +63,21 @@ final class NewMembers {
             changes.add(put);
             view = view.apply(put);
             String zone = Places.zone(trial.policy().policy().spec().domains(), node.get());
-            steps.add(new Step(Action.AddMember, pod.name(), "", node.get().name(), zone));
+            Step step = new Step(Action.AddMember, pod.name(), "", node.get().name(), zone);
+            steps.add(i < count - 1 ? step : scaling(step, owner, owner.replicas() + count));
         }
         changes.add(new Change.StatefulSetPut(owner.withReplicas(owner.replicas() + count)));
         return raised(trial, group, count, steps, changes);
+    }
+
+    /** An operator would undo {@code kubectl scale}. */
+    private static Step scaling(Step step, StatefulSetState owner, int replicas) {
+        return owner.ownerKind()
+                .map(kind ->
+                        step.but(
+                                "Raise the number of members in the %s that owns StatefulSet %s."
+                                        .formatted(kind, owner.name())))
+                .orElseGet(() -> step.by(Kubectl.scale(owner, replicas)));
     }
 
     /** With a larger factor, where every member of a full group holds all its data. */

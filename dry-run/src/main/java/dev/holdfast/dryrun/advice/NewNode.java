@@ -19,6 +19,9 @@ final class NewNode {
     /** What the node is called. */
     private static final String NAME = "new-node";
 
+    /** The value of a zone that the cluster does not have. No label has it. */
+    static final String ZONE = "(new)";
+
     private static final int MOST_ZONES = 5;
 
     private NewNode() {}
@@ -41,8 +44,7 @@ final class NewNode {
                                         outermost.name() + " " + zone,
                                         Map.of(outermost.key(), zone)));
         String place = "a new " + outermost.name();
-        return Stream.concat(
-                there, Stream.of(option(model, place, Map.of(outermost.key(), "new"))));
+        return Stream.concat(there, Stream.of(option(model, place, Map.of(outermost.key(), ZONE))));
     }
 
     /** Whether a member runs on it. */

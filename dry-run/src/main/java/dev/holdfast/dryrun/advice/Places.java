@@ -33,7 +33,9 @@ record Places(ClusterView start, Instant now) {
     static String zone(List<Domain> domains, NodeState node) {
         Domain outermost = domains.getFirst();
         @Nullable String value = Topology.valueOf(outermost, node);
-        return value == null || outermost.name().equals(Domain.NODE_NAME)
+        return value == null
+                        || value.equals(NewNode.ZONE)
+                        || outermost.name().equals(Domain.NODE_NAME)
                 ? ""
                 : outermost.name() + " " + value;
     }

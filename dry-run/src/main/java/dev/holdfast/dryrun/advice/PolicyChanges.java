@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What the policy might say wrongly of the database, or ask too much. */
@@ -78,10 +79,19 @@ final class PolicyChanges {
 
     private static Stream<Option> edited(
             Trial trial, Action action, String section, Map<String, Object> values) {
-        String fields = values.toString().replace("=", ": ");
-        Step step = new Step(action, trial.role().role().name(), "", fields, "");
+
+        Step step = new Step(action, trial.role().role().name(), "", yaml(values), "");
         return PolicyEdit.role(trial.policy().policy(), trial.roleIndex(), section, values)
                 .map(policy -> new Option(List.of(step), List.of(new Change.PolicyPut(policy))))
                 .stream();
+    }
+
+    /** In YAML's flow style. */
+    private static String yaml(Object value) {
+        return value instanceof Map<?, ?> map
+                ? map.entrySet().stream()
+                        .map(field -> field.getKey() + ": " + yaml(field.getValue()))
+                        .collect(Collectors.joining(", ", "{", "}"))
+                : value.toString();
     }
 }

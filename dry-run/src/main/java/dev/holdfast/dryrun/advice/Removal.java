@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param group its replica group, empty when there is only one
  * @param node where it runs, empty when nowhere
- * @param because why it comes early in the list, most important first
+ * @param causes why it comes early in the list, most important first
  * @param hold goals of its role that hold without it
  * @param fail goals of its role that fail without it
  * @param unknown goals of its role of which that is unknown
@@ -37,28 +37,43 @@ public record Removal(
         String member,
         String group,
         String node,
-        List<String> because,
+        List<Cause> causes,
         int hold,
         int fail,
         int unknown,
         OptionalInt margin,
         boolean losesData) {
-    private static final String DOWN = "it does not run now";
-    private static final String LEAVING = "it is leaving";
-    private static final String LAST = "a scale-down of its StatefulSet removes this one";
+    /** Why a member is a good one to remove. */
+    public enum Cause {
+        Down("it does not run now"),
+        Cordoned("its node is cordoned"),
+        Leaving("it is leaving"),
+        Last("a scale-down of its StatefulSet removes this one");
+
+        private final String text;
+
+        Cause(String text) {
+            this.text = text;
+        }
+    }
 
     private static final Comparator<Removal> BEST_FIRST =
             Comparator.comparing(Removal::losesData)
-                    .thenComparing(removal -> !removal.because.contains(DOWN))
-                    .thenComparing(removal -> !removal.because.contains(LEAVING))
+                    .thenComparing(removal -> !removal.causes.contains(Cause.Down))
+                    .thenComparing(removal -> !removal.causes.contains(Cause.Leaving))
                     .thenComparingInt(Removal::fail)
                     .thenComparingInt(Removal::unknown)
                     .thenComparingInt(removal -> -removal.margin.orElse(Integer.MIN_VALUE + 1))
-                    .thenComparing(removal -> !removal.because.contains(LAST))
+                    .thenComparing(removal -> !removal.causes.contains(Cause.Last))
                     .thenComparing(Removal::member);
 
     public Removal {
-        because = List.copyOf(because);
+        causes = List.copyOf(causes);
+    }
+
+    /** Its causes, each as a clause. */
+    public List<String> because() {
+        return causes.stream().map(cause -> cause.text).toList();
     }
 
     /**
@@ -101,7 +116,7 @@ public record Removal(
                 pod.name(),
                 String.join(",", groups),
                 pod.node().orElse(""),
-                because(now.view(), pod),
+                causes(now.view(), pod),
                 hold,
                 all - hold - unknown,
                 unknown,
@@ -120,18 +135,18 @@ public record Removal(
         return (int) goals.stream().filter(goal -> goal.result() == result).count();
     }
 
-    private static List<String> because(ClusterView view, PodState pod) {
-        List<String> because = new ArrayList<>();
+    private static List<Cause> causes(ClusterView view, PodState pod) {
+        List<Cause> causes = new ArrayList<>();
         int id = pod.node().map(view::nodeId).orElse(-1);
         @Nullable NodeState node = id < 0 ? null : view.node(id);
         if (!pod.ready() || pod.terminating() || node == null || !node.ready()) {
-            because.add(DOWN);
+            causes.add(Cause.Down);
         } else if (!node.schedulable()) {
-            because.add("its node is cordoned");
+            causes.add(Cause.Cordoned);
         }
         String annotated = pod.annotations().getOrDefault(WellKnown.LEAVING, "false");
         if (!pod.labels().getOrDefault(WellKnown.LEAVING, annotated).equals("false")) {
-            because.add(LEAVING);
+            causes.add(Cause.Leaving);
         }
         @Nullable StatefulSetState owner =
                 pod.owner().map(each -> view.owner(pod.namespace(), each.name())).orElse(null);
@@ -139,9 +154,9 @@ public record Removal(
                 && pod.ordinal()
                         .filter(at -> at == owner.firstOrdinal() + owner.replicas() - 1)
                         .isPresent()) {
-            because.add(LAST);
+            causes.add(Cause.Last);
         }
-        return because;
+        return causes;
     }
 
     /** Without the member and its claims; who is missing already stays so without their owner. */

@@ -1,6 +1,7 @@
 package dev.holdfast.dryrun.advice;
 
 import dev.holdfast.dryrun.advice.Suggestion.Kind;
+import java.util.Optional;
 
 /**
  * One thing to do.
@@ -9,14 +10,54 @@ import dev.holdfast.dryrun.advice.Suggestion.Kind;
  * @param from the node that a member runs on; empty when it runs nowhere
  * @param to the node, the zone or the value that it gets
  * @param note where that is, or what to know about it; may be empty
+ * @param command does it, where one does
+ * @param caution a sentence: why no command does it, or what to know before it
  */
-public record Step(Action action, String subject, String from, String to, String note) {
+public record Step(
+        Action action,
+        String subject,
+        String from,
+        String to,
+        String note,
+        Optional<String> command,
+        Optional<String> caution) {
+    /** A step that no command does. */
+    Step(Action action, String subject, String from, String to, String note) {
+        this(action, subject, from, to, note, Optional.empty(), Optional.empty());
+    }
+
+    Step by(String line) {
+        return new Step(action, subject, from, to, note, Optional.of(line), caution);
+    }
+
+    Step but(String sentence) {
+        return new Step(action, subject, from, to, note, command, Optional.of(sentence));
+    }
+
+    /** This step where nobody knows whether an eviction is allowed: no command deletes a member. */
+    Step knowingLess() {
+        return action == Action.Move ? new Step(action, subject, from, to, note) : this;
+    }
+
+    /** Whether it changes the policy. */
+    public boolean editsPolicy() {
+        return action == Action.RaiseFactor
+                || action == Action.CorrectPolicy
+                || action == Action.LowerQuorum;
+    }
+
     /** What is done. */
     public enum Action {
         /** A member that is not Ready is made Ready where it is. */
         RestoreMember(Kind.Restore),
         /** A node that is not Ready is brought back. */
         RestoreNode(Kind.Restore),
+        /** A member that is parked may start again. */
+        Unpark(Kind.Restore),
+        /** A node takes pods again. */
+        Uncordon(Kind.Restore),
+        /** The pod template no longer asks for a node label: {@code to} is its key. */
+        Unpin(Kind.Move),
         /** A member starts on a node, or moves to another with its volumes. */
         Move(Kind.Move),
         /** A member starts on another node with new, empty volumes; the others fill it. */
@@ -50,6 +91,12 @@ public record Step(Action action, String subject, String from, String to, String
                 switch (action) {
                     case RestoreMember -> "make " + subject + " Ready again on " + to;
                     case RestoreNode -> "bring node " + subject + " back";
+                    case Unpark -> "unpark " + subject;
+                    case Uncordon -> "uncordon " + subject;
+                    case Unpin ->
+                            "remove "
+                                    + to
+                                    + " from the nodeSelector or node affinity of the pod template";
                     case Move ->
                             from.isEmpty()
                                     ? "start " + subject + " on " + to

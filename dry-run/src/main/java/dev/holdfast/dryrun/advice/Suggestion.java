@@ -52,4 +52,18 @@ public record Suggestion(List<Step> steps, List<Integer> holds, int margin) {
     public String text() {
         return String.join(", ", steps.stream().map(Step::text).toList());
     }
+
+    /** The commands of its steps, in their order. Some steps have none. */
+    public List<String> commands() {
+        return steps.stream().flatMap(step -> step.command().stream()).toList();
+    }
+
+    /** What to know about its steps, in whole sentences. */
+    public List<String> cautions() {
+        return steps.stream().flatMap(step -> step.caution().stream()).distinct().toList();
+    }
+
+    Suggestion knowingLess() {
+        return new Suggestion(steps.stream().map(Step::knowingLess).toList(), holds, margin);
+    }
 }

@@ -15,6 +15,7 @@ import dev.holdfast.view.StatefulSetState;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +31,14 @@ record Trial(
         List<GoalReport> goals) {
 
     /** A change that may help. */
-    record Option(List<Step> steps, List<Change> changes) {}
+    record Option(List<Step> steps, List<Change> changes) {
+        /** This change, and then another. */
+        Option and(Option next) {
+            return new Option(
+                    Stream.concat(steps.stream(), next.steps.stream()).toList(),
+                    Stream.concat(changes.stream(), next.changes.stream()).toList());
+        }
+    }
 
     /** The role as it is. */
     static Trial now(ClusterView view, PolicyMembers policy, int roleIndex) {
@@ -95,7 +103,7 @@ record Trial(
         return members;
     }
 
-    /** A missing member comes back with the volumes that it left, and only where they are. */
+    /** A missing member comes back by its template, and with the volumes that it left. */
     private PodState withClaims(PodState missing) {
         @Nullable StatefulSetState statefulSet =
                 view.owner(
@@ -123,6 +131,11 @@ record Trial(
                 mounts.add(new PodState.Mount("data", missing.name()));
             }
         }
-        return missing.with(pod -> pod.claims = mounts.stream().distinct().toList());
+        PodState template = statefulSet == null ? missing : statefulSet.template();
+        return missing.with(pod -> {
+            pod.claims = mounts.stream().distinct().toList();
+            pod.constraints = template.constraints();
+            pod.needs = template.needs();
+        });
     }
 }

@@ -50,7 +50,8 @@ public record SurviveJson(
             Exposed exposure,
             Unknown expectedMinutes,
             List<AdviceJson.Goal> advice,
-            AdviceJson.Redundant redundant) {
+            AdviceJson.Redundant redundant,
+            Optional<List<String>> parked) {
         static Role of(Survive.OfRole role) {
             RoleReport report = role.report();
             Optional<Basis> basis = role.preset().map(Survive.Assumed::basis);
@@ -68,7 +69,8 @@ public record SurviveJson(
                     Exposed.of(report.exposure()),
                     new Unknown(List.of(OldName.EXPECTED_MINUTES.warning())),
                     AdviceJson.Goal.allOf(role.advice()),
-                    AdviceJson.Redundant.of(role.advice()));
+                    AdviceJson.Redundant.of(role.advice()),
+                    Optional.of(role.parked()).filter(names -> !names.isEmpty()));
         }
     }
 
@@ -138,6 +140,7 @@ public record SurviveJson(
             String node,
             Set<String> mayStartElsewhere,
             Set<String> dataOnlyThere,
+            Set<String> withoutOtherNode,
             Optional<String> command,
             Optional<String> warning) {
         static HeldUp of(HeldMembers.OfNode node) {
@@ -147,6 +150,7 @@ public record SurviveJson(
                     node.node(),
                     node.movable(),
                     node.bound(),
+                    node.stranded(),
                     command,
                     command.map(_ -> HeldMembers.WARNING));
         }

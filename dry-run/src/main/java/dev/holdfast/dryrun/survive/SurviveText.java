@@ -1,6 +1,7 @@
 package dev.holdfast.dryrun.survive;
 
 import dev.holdfast.dryrun.advice.AdviceText;
+import dev.holdfast.dryrun.advice.Step;
 import dev.holdfast.dryrun.advice.Suggestion;
 import dev.holdfast.dryrun.survive.Survive.Detail;
 import dev.holdfast.dryrun.survive.Survive.OfRole;
@@ -11,8 +12,10 @@ import dev.holdfast.status.HeldMembers;
 import dev.holdfast.status.Survival.RoleReport;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** {@link Survive} for people. */
 public final class SurviveText {
@@ -39,13 +42,18 @@ public final class SurviveText {
             for (Condition condition : role.report().conditions()) {
                 lines.add("  ", "Note: " + condition.text());
             }
+            role.remarks().forEach(remark -> lines.add("  ", "Note: " + remark));
             if (details.contains(Detail.EXPOSURE)) {
                 exposure(role.report().exposure(), lines);
             }
             if (details.contains(Detail.ADVICE)) {
                 AdviceText.lines(role.advice(), lines);
+                hintAtInit(
+                        role,
+                        role.advice().goals().stream().flatMap(goal -> goal.suggestions().stream()),
+                        lines);
             } else {
-                role.fix().ifPresent(fix -> lines.add("  ", fix));
+                bestFix(role, lines);
             }
         }
         fencing(answer.held(), lines);
@@ -57,6 +65,28 @@ public final class SurviveText {
                                     + String.join(", ", answer.unknown()));
         }
         return lines;
+    }
+
+    private static void bestFix(OfRole role, Lines lines) {
+        Optional<Suggestion> best = role.advice().best();
+        if (best.isPresent()) {
+            lines.add("  ", fix(role, best.get()));
+            AdviceText.how(best.get().steps(), "    ", lines);
+            hintAtInit(role, best.stream(), lines);
+        } else {
+            role.advice().goals().stream()
+                    .flatMap(goal -> goal.obstacle().stream())
+                    .distinct()
+                    .forEach(obstacle -> lines.add("  ", "Note: " + obstacle));
+        }
+    }
+
+    /** Advice may name a field of the policy, and a preset is none. */
+    private static void hintAtInit(OfRole role, Stream<Suggestion> shown, Lines lines) {
+        if (role.preset().isPresent()
+                && shown.flatMap(one -> one.steps().stream()).anyMatch(Step::editsPolicy)) {
+            lines.add("  ", "There is no policy to change yet: holdfast init prints one.");
+        }
     }
 
     /** Nodes that do not answer, and how to fence them. */

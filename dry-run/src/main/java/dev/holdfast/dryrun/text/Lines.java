@@ -68,7 +68,12 @@ public final class Lines {
 
     /** Adds a command to copy: it is never broken. */
     public Lines command(String text) {
-        lines.add("  " + text);
+        return command("  ", text);
+    }
+
+    /** The same with another indent. */
+    public Lines command(String indent, String text) {
+        lines.add(indent + text);
         return this;
     }
 

@@ -151,6 +151,18 @@ public final class PodPlaces {
                 .map(OfNode::node);
     }
 
+    /**
+     * The nodes of which Kubernetes would take the pod if they were not cordoned, the best first.
+     */
+    public List<OfNode> cordoned() {
+        return nodes.stream()
+                .filter(one -> one.obstacle.isPresent() && hardest(one).kind() == Kind.Cordoned)
+                .sorted(
+                        Comparator.comparing((OfNode one) -> !one.allowedByPolicy)
+                                .thenComparingInt(one -> -decision.score(one.id)))
+                .toList();
+    }
+
     /** The message of a reason in words that name no node, so that it is the same for many. */
     public String message(OfNode node, Reason reason) {
         return switch (reason.code()) {

@@ -162,7 +162,7 @@ final class AdviceTest {
 
         assertThat(first.kind()).isEqualTo(Kind.AddNodes);
         assertThat(first.text())
-                .isEqualTo("add a node in a new zone, move db-0 from a1 to new-node (zone new)");
+                .isEqualTo("add a node in a new zone, move db-0 from a1 to new-node");
     }
 
     @Test

@@ -23,7 +23,7 @@ final class FencingTest {
 
     @Test
     void theWarningComesBeforeTheCommandAndTheCommandIsOnOneLine() {
-        String text = text(new OfNode(LONG_NAME, Set.of("db/pg-1"), Set.of()));
+        String text = text(new OfNode(LONG_NAME, Set.of("db/pg-1"), Set.of(), Set.of(), Set.of()));
 
         assertThat(text.lines().map(String::strip))
                 .contains(
@@ -35,7 +35,7 @@ final class FencingTest {
 
     @Test
     void noCommandIsNamedThatStartsNobody() {
-        OfNode node = new OfNode("b1", Set.of(), Set.of("db/pg-1"));
+        OfNode node = new OfNode("b1", Set.of(), Set.of(), Set.of("db/pg-1"), Set.of());
 
         assertThat(text(node)).contains("is only there").doesNotContain("kubectl");
         assertThat(fields(SurviveJson.HeldUp.of(node))).doesNotContainKey("command");

@@ -8,6 +8,7 @@ import static dev.holdfast.testkit.SmallCluster.DB;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.dryrun.Examples;
 import dev.holdfast.dryrun.advice.Budget;
 import dev.holdfast.dryrun.preset.Databases;
 import dev.holdfast.testkit.SmallCluster;
@@ -53,7 +54,38 @@ final class SurviveTest {
                           any 1 node      yes            with no copy to spare
 
                           To fix it: move db-0 from a1 to c1 (zone c)
+                            db-0 starts empty, and the other members must fill it.
+                            kubectl delete pod db-0 -n db
                         """);
+    }
+
+    @Test
+    void noMemberIsDeletedWhileSomethingIsUnread() {
+        Survive answer = survive(twoInOneZone()).knowingLess(List.of("you may not list pods"));
+
+        assertThat(SurviveText.of(answer, Set.of()).text())
+                .contains("move db-0")
+                .doesNotContain("kubectl");
+    }
+
+    @Test
+    void aParkedMemberIsCalledParked() {
+        SmallCluster cluster = Examples.parked(twoInOneZone().db("db-1"), 3, "1", "db-1");
+
+        assertThat(SurviveText.of(survive(cluster), Set.of()).text().lines())
+                .endsWith(
+                        "  Note: db-1 is parked.",
+                        "  To fix both: unpark db-1, start db-1 on c1 (zone c)",
+                        "    kubectl annotate statefulset db -n db --overwrite holdfast.dev/parked-");
+    }
+
+    @Test
+    void aZoneThatIsDownIsNamedBesideTheZoneThatMustNotFail() {
+        SmallCluster cluster =
+                twoInOneZone().db("db-1@c1").change(node -> node.notReady(1), "a1", "a2");
+
+        assertThat(SurviveText.of(survive(cluster), Set.of()).text())
+                .contains("Note: No node of zone a is Ready.");
     }
 
     @Test

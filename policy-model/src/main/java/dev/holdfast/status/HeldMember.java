@@ -1,0 +1,88 @@
+package dev.holdfast.status;
+
+import dev.holdfast.policy.PolicyStatus.Result;
+import dev.holdfast.replica.DataVolume;
+import dev.holdfast.replica.GroupBounds;
+import dev.holdfast.replica.Nodes;
+import dev.holdfast.replica.RoleContext;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.NodeAffinity;
+import dev.holdfast.view.PodNeeds;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.VolumeState;
+import java.util.Arrays;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** What becomes of a member on a node that does not answer, once the node is fenced. */
+enum HeldMember {
+    /** It starts on another node with its data, as far as is known. */
+    Movable,
+    /** It starts on another node without data, and other members have a copy. */
+    StartsEmpty,
+    /** Its data is on the node. */
+    DataOnlyThere,
+    /** No other node can take it now, although one could attach its volumes. */
+    Stranded;
+
+    /**
+     * @param othersHaveData whether all data of the policy has a copy on the nodes that answer
+     */
+    static HeldMember of(RoleContext context, PodState pod, boolean othersHaveData) {
+        if (GroupBounds.of(context, group -> group.addMovable(pod)).restarts() != Result.FAIL) {
+            return Movable;
+        }
+        ClusterView view = context.view();
+        if (DataVolume.allOf(view, pod).stream()
+                .anyMatch(volume -> isOnlyThere(view, pod, volume))) {
+            return DataOnlyThere;
+        }
+        if (!Nodes.keepsDataAtHome(context, pod)) {
+            return Stranded;
+        }
+        if (!othersHaveData || pod.needs().notModelled().contains(PodNeeds.HOST_DATA)) {
+            return DataOnlyThere;
+        }
+        return hasOtherNode(view, pod) ? StartsEmpty : Stranded;
+    }
+
+    private static boolean isOnlyThere(ClusterView view, PodState pod, DataVolume data) {
+        @Nullable VolumeState volume = data.volume();
+        if (volume == null || data.goesWith(pod)) {
+            return false;
+        }
+        if (volume.copies() instanceof VolumeState.Copies.Listed listed) {
+            return listed.current().allMatch(node -> pod.node().equals(Optional.of(node)));
+        }
+        return !volume.affinity().isEmpty()
+                && view.matching(volume.affinity()).length <= 1
+                && !isZonal(volume.affinity());
+    }
+
+    /** The disk of a zone outlives the zone's only node. Drivers have zone labels of their own. */
+    private static boolean isZonal(NodeAffinity affinity) {
+        return affinity.terms().stream()
+                .allMatch(term ->
+                        term.fields().isEmpty()
+                                && term.labels().stream()
+                                        .allMatch(label ->
+                                                label.key().endsWith("/zone")
+                                                        || label.key().endsWith("/region")));
+    }
+
+    private static boolean hasOtherNode(ClusterView view, PodState pod) {
+        return Arrays.stream(view.matching(pod.constraints().affinity()))
+                .mapToObj(id -> view.node(id))
+                .anyMatch(node ->
+                        node != null
+                                && node.ready()
+                                && node.schedulable()
+                                && pod.constraints()
+                                        .tolerates(
+                                                node.taints().stream()
+                                                        .filter(taint ->
+                                                                !taint.effect()
+                                                                        .equals("PreferNoSchedule"))
+                                                        .toList()));
+    }
+}
