@@ -7,19 +7,29 @@ import java.util.stream.Collectors;
 
 /**
  * What removes the cause of a refusal. Each kind holds the facts that are needed to do it, and
- * makes its sentence from them. A command stands at the end of the sentence, behind a colon.
+ * makes its sentence from them.
  */
 public sealed interface Remedy {
     /** What to do, for people. */
-    String text();
+    String action();
+
+    /** The command that does it, ready for a shell; empty where none does. */
+    default Optional<String> command() {
+        return Optional.empty();
+    }
+
+    /** Both in one line. */
+    default String text() {
+        return action() + command().map(command -> ": " + command).orElse("");
+    }
 
     /** Advice that no facts of the cluster go into. */
-    record InWords(String text) implements Remedy {}
+    record InWords(String action) implements Remedy {}
 
     /** Members are down or missing, and come back by themselves. */
     record WaitForMembers(List<String> members) implements Remedy {
         @Override
-        public String text() {
+        public String action() {
             return "wait until " + subject(members, "is", "are") + " back";
         }
     }
@@ -27,7 +37,7 @@ public sealed interface Remedy {
     /** Members have been Ready for less than {@code disruption.settle}. */
     record WaitToSettle(List<String> members) implements Remedy {
         @Override
-        public String text() {
+        public String action() {
             return "wait until " + subject(members, "has", "have") + " settled";
         }
     }
@@ -35,7 +45,7 @@ public sealed interface Remedy {
     /** The volumes of members lack current copies, or their storage system does not know. */
     record WaitForCopies(List<String> members) implements Remedy {
         @Override
-        public String text() {
+        public String action() {
             return "wait until the storage system reports enough current copies for "
                     + names(members);
         }
@@ -44,7 +54,7 @@ public sealed interface Remedy {
     /** The kubelets of nodes do not renew their Leases. */
     record WaitForNodes(List<String> nodes) implements Remedy {
         @Override
-        public String text() {
+        public String action() {
             return "wait until the kubelet on " + names(nodes) + " is back";
         }
     }
@@ -59,35 +69,38 @@ public sealed interface Remedy {
             String namespace, String statefulSet, List<Integer> ordinals, List<String> running)
             implements Remedy {
         @Override
-        public String text() {
-            String annotation =
-                    ordinals.isEmpty()
-                            ? WellKnown.PARKED + "-"
-                            : ordinals.stream()
-                                    .map(String::valueOf)
-                                    .collect(Collectors.joining(",", WellKnown.PARKED + "=", ""));
-            return "let %s run: %s"
-                    .formatted(
-                            names(running),
-                            kubectl(namespace, "annotate", "statefulset", statefulSet)
-                                    + " --overwrite "
-                                    + annotation);
+        public String action() {
+            return "let " + names(running) + " run";
+        }
+
+        @Override
+        public Optional<String> command() {
+            String list = ordinals.stream().map(String::valueOf).collect(Collectors.joining(","));
+            String annotation = WellKnown.PARKED + (list.isEmpty() ? "-" : "=" + list);
+            return Optional.of(
+                    kubectl(namespace, "annotate", "statefulset", statefulSet)
+                            + " --overwrite "
+                            + annotation);
         }
     }
 
     /** A StatefulSet has fewer replicas than the policy's factor. */
     record ScaleUp(String namespace, String statefulSet, int replicas) implements Remedy {
         @Override
-        public String text() {
-            return "the database has fewer members than its factor, so add some: "
-                    + scale(namespace, statefulSet, replicas);
+        public String action() {
+            return "add members, because there are fewer than replication.factor";
+        }
+
+        @Override
+        public Optional<String> command() {
+            return Optional.of(scale(namespace, statefulSet, replicas));
         }
     }
 
     /** A group has fewer members than the policy's factor, and no one StatefulSet makes them. */
     record AddMembers(int count) implements Remedy {
         @Override
-        public String text() {
+        public String action() {
             return count == 1
                     ? "bring back or add the missing member"
                     : "bring back or add the " + count + " missing members";
@@ -97,16 +110,20 @@ public sealed interface Remedy {
     /** A scale-down that is allowed, in place of the one that is not. */
     record ScaleInstead(String namespace, String statefulSet, int replicas) implements Remedy {
         @Override
-        public String text() {
-            return "StatefulSet %s can lose one replica instead: %s"
-                    .formatted(statefulSet, scale(namespace, statefulSet, replicas));
+        public String action() {
+            return "take one replica from StatefulSet " + statefulSet + " instead";
+        }
+
+        @Override
+        public Optional<String> command() {
+            return Optional.of(scale(namespace, statefulSet, replicas));
         }
     }
 
     /** Members that are too many at once, although nobody else is down. */
     record OneAtATime(List<String> members) implements Remedy {
         @Override
-        public String text() {
+        public String action() {
             return "evict " + names(members) + " one at a time, and wait until each is back";
         }
     }
@@ -114,7 +131,7 @@ public sealed interface Remedy {
     /** Members run on the node whose storage system's pod is to go. */
     record EvictFirst(String node, List<String> members) implements Remedy {
         @Override
-        public String text() {
+        public String action() {
             return "move " + names(members) + " away from " + node + " first";
         }
     }
@@ -122,7 +139,7 @@ public sealed interface Remedy {
     /** Members need the copies of their volumes on a node. */
     record CopyVolumes(String node, List<String> members) implements Remedy {
         @Override
-        public String text() {
+        public String action() {
             return "have the storage system copy the volumes of %s from %s to another node first"
                     .formatted(names(members), node);
         }
@@ -131,7 +148,7 @@ public sealed interface Remedy {
     /** The data of a member goes with its pod. */
     record KeepDataOnClaim(String member) implements Remedy {
         @Override
-        public String text() {
+        public String action() {
             return "the data of %s goes with its pod, so move it to a claim that stays first"
                     .formatted(member);
         }
@@ -140,7 +157,7 @@ public sealed interface Remedy {
     /** Only one node can attach the volume of a member. */
     record MoveVolume(String member) implements Remedy {
         @Override
-        public String text() {
+        public String action() {
             return "move the data of %s to a volume that another node can attach".formatted(member);
         }
     }
@@ -148,15 +165,20 @@ public sealed interface Remedy {
     /** A member could run on a node that is cordoned. */
     record Uncordon(String node) implements Remedy {
         @Override
-        public String text() {
-            return "let " + node + " take pods: " + ShellCommand.of("kubectl", "uncordon", node);
+        public String action() {
+            return "let " + node + " take pods";
+        }
+
+        @Override
+        public Optional<String> command() {
+            return Optional.of(ShellCommand.of("kubectl", "uncordon", node));
         }
     }
 
     /** No other node fits a member. */
     record AddNode(String member) implements Remedy {
         @Override
-        public String text() {
+        public String action() {
             return "add a node that %s may run on, and that can attach its volumes"
                     .formatted(member);
         }
@@ -165,7 +187,7 @@ public sealed interface Remedy {
     /** A group cannot do without a member even while all others run. */
     record Grow() implements Remedy {
         @Override
-        public String text() {
+        public String action() {
             return "add members and raise replication.factor, so that the others are a quorum";
         }
     }
@@ -173,20 +195,26 @@ public sealed interface Remedy {
     /** The goals of a role fail without a member even while all others run. */
     record KeepQuorumOnly(PolicyRole role) implements Remedy {
         @Override
-        public String text() {
-            return "add members and raise replication.factor; or, if the goals may fail for a"
-                    + " short time, set disruption.keep to Quorum"
-                    + role.patch("disruption/keep", "\"Quorum\"");
+        public String action() {
+            return "add members and raise replication.factor; or, if the goals may fail for a short time, set disruption.keep to Quorum";
+        }
+
+        @Override
+        public Optional<String> command() {
+            return role.patch("disruption/keep", "\"Quorum\"");
         }
     }
 
     /** A group has more members than its role's factor. */
     record RaiseFactor(PolicyRole role, int factor) implements Remedy {
         @Override
-        public String text() {
-            return "if all these members hold the same data, set replication.factor to "
-                    + factor
-                    + role.patch("replication/factor", String.valueOf(factor));
+        public String action() {
+            return "if all these members hold the same data, set replication.factor to " + factor;
+        }
+
+        @Override
+        public Optional<String> command() {
+            return role.patch("replication/factor", String.valueOf(factor));
         }
     }
 
@@ -197,94 +225,131 @@ public sealed interface Remedy {
      */
     record DescribeStorage(PolicyRole role, boolean hasVolume) implements Remedy {
         @Override
-        public String text() {
-            return "let Holdfast read the storage system; or, if the volumes outlive any node or"
-                    + " zone (NFS, an external Ceph), set volume.copies: 0"
-                    + (hasVolume
-                            ? role.patch("volume/copies", "0")
-                            : role.patch("volume", "{\"copies\":0}"));
+        public String action() {
+            return "let Holdfast read the storage system; or, if the volumes outlive any node or zone (NFS, an external Ceph), set volume.copies: 0 in the policy";
+        }
+
+        @Override
+        public Optional<String> command() {
+            return hasVolume
+                    ? role.patch("volume/copies", "0")
+                    : role.patch("volume", "{\"copies\":0}");
         }
     }
 
     /** A claim of a member, or its volume, was not read. */
     record ReadClaim(String namespace, String claim) implements Remedy {
         @Override
-        public String text() {
-            return "a dump must have pvc and pv; check that the claim is there and bound: "
-                    + kubectl(namespace, "get", "pvc", claim);
+        public String action() {
+            return "add pvc and pv to the dump, or check that claim "
+                    + claim
+                    + " is there and bound";
+        }
+
+        @Override
+        public Optional<String> command() {
+            return Optional.of(kubectl(namespace, "get", "pvc", claim));
         }
     }
 
     /** A node lacks the label of a failure domain. */
     record LabelNode(String node, String key) implements Remedy {
         @Override
-        public String text() {
-            return "label the node: "
-                    + ShellCommand.of("kubectl", "label", "node", node, key + "=VALUE");
+        public String action() {
+            return "give node " + node + " its label";
+        }
+
+        @Override
+        public Optional<String> command() {
+            return Optional.of(ShellCommand.of("kubectl", "label", "node", node, key + "=VALUE"));
         }
     }
 
     /** A member lacks labels that name its replica group. */
     record LabelPod(String namespace, String pod, List<String> keys) implements Remedy {
         @Override
-        public String text() {
-            return "label the pod with its group: "
-                    + kubectl(namespace, "label", "pod", pod)
-                    + keys.stream()
-                            .map(key -> " " + ShellCommand.of(key + "=VALUE"))
-                            .collect(Collectors.joining());
+        public String action() {
+            return "label " + pod + " with its replica group";
+        }
+
+        @Override
+        public Optional<String> command() {
+            String[] labels = keys.stream().map(key -> key + "=VALUE").toArray(String[]::new);
+            return Optional.of(
+                    kubectl(namespace, "label", "pod", pod) + " " + ShellCommand.of(labels));
         }
     }
 
     /** Kubernetes deletes the claims of the pods that a StatefulSet loses. */
     record RetainClaims(String namespace, String statefulSet) implements Remedy {
         @Override
-        public String text() {
+        public String action() {
+            return "set persistentVolumeClaimRetentionPolicy.whenScaled to Retain";
+        }
+
+        @Override
+        public Optional<String> command() {
             String patch =
                     "{\"spec\":{\"persistentVolumeClaimRetentionPolicy\":{\"whenScaled\":\"Retain\"}}}";
-            return "keep the claims: "
-                    + kubectl(namespace, "patch", "statefulset", statefulSet)
-                    + " -p "
-                    + ShellCommand.of(patch);
+            return Optional.of(
+                    kubectl(namespace, "patch", "statefulset", statefulSet)
+                            + " -p "
+                            + ShellCommand.of(patch));
         }
     }
 
     /** A person may let a pod go although its policy refuses. The date is GNU's. */
     record Exempt(String namespace, String pod) implements Remedy {
         @Override
-        public String text() {
-            return "to accept the outage for an hour: "
-                    + kubectl(namespace, "annotate", "pod", pod)
-                    + " --overwrite %s=$(date -u -d '+1 hour' +%%FT%%TZ) %s=REASON"
-                            .formatted(WellKnown.MAY_GO_UNTIL, WellKnown.MAY_GO_BECAUSE);
+        public String action() {
+            return "if you accept the outage, let " + pod + " go for the next hour";
+        }
+
+        @Override
+        public Optional<String> command() {
+            return Optional.of(
+                    kubectl(namespace, "annotate", "pod", pod)
+                            + " --overwrite %s=$(date -u -d '+1 hour' +%%FT%%TZ) %s=REASON"
+                                    .formatted(WellKnown.MAY_GO_UNTIL, WellKnown.MAY_GO_BECAUSE));
         }
     }
 
     /** A PodDisruptionBudget allows no eviction while some of its pods are down. */
     record WaitForBudget(String namespace, String budget) implements Remedy {
         @Override
-        public String text() {
-            return "wait until more of its pods are Ready: "
-                    + kubectl(namespace, "get", "pdb", budget)
-                    + " --watch";
+        public String action() {
+            return "wait until more of its pods are Ready";
+        }
+
+        @Override
+        public Optional<String> command() {
+            return Optional.of(kubectl(namespace, "get", "pdb", budget) + " --watch");
         }
     }
 
     /** A PodDisruptionBudget allows no eviction although all its pods are Ready. */
     record EditBudget(String namespace, String budget) implements Remedy {
         @Override
-        public String text() {
-            return "all its pods are Ready, so let it allow one eviction: "
-                    + kubectl(namespace, "edit", "pdb", budget);
+        public String action() {
+            return "all its pods are Ready, so let it allow one eviction";
+        }
+
+        @Override
+        public Optional<String> command() {
+            return Optional.of(kubectl(namespace, "edit", "pdb", budget));
         }
     }
 
     /** Several PodDisruptionBudgets select one pod. */
     record DeleteBudget(String namespace, String budget) implements Remedy {
         @Override
-        public String text() {
-            return "Kubernetes evicts no pod with several budgets, so keep one, for example: "
-                    + kubectl(namespace, "delete", "pdb", budget);
+        public String action() {
+            return "Kubernetes evicts no pod that has several budgets, so keep one, for example";
+        }
+
+        @Override
+        public Optional<String> command() {
+            return Optional.of(kubectl(namespace, "delete", "pdb", budget));
         }
     }
 
@@ -295,17 +360,15 @@ public sealed interface Remedy {
      * @param index in {@code spec.roles}
      */
     record PolicyRole(String namespace, Optional<String> stored, int index) {
-        /** The end of a sentence: the command that sets a field of this role to a JSON value. */
-        private String patch(String field, String value) {
+        /** The command that sets a field of this role to a JSON value. */
+        private Optional<String> patch(String field, String value) {
             String patch =
                     "[{\"op\":\"add\",\"path\":\"/spec/roles/%d/%s\",\"value\":%s}]"
                             .formatted(index, field, value);
             return stored.map(name ->
-                            " with this command: "
-                                    + kubectl(namespace, "patch", "dpp", name)
-                                    + " --type=json -p "
-                                    + ShellCommand.of(patch))
-                    .orElse(" in the policy");
+                    kubectl(namespace, "patch", "dpp", name)
+                            + " --type=json -p "
+                            + ShellCommand.of(patch));
         }
     }
 

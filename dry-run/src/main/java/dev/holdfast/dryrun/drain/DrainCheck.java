@@ -12,6 +12,7 @@ import dev.holdfast.eviction.StorageNode;
 import dev.holdfast.policy.PolicyStatus;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ReasonCode;
+import dev.holdfast.reason.ShellCommand;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
@@ -21,6 +22,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -29,11 +31,25 @@ import org.jspecify.annotations.Nullable;
  * Whether a pod may be evicted, or a node drained.
  *
  * @param subject what was asked about
+ * @param stranded the members that a drain of the node leaves without a node, as {@code
+ *     namespace/name}; absent for a pod, and where it was not looked at. They do not change the
+ *     answer: the data is safe without them.
  * @param notes what to know besides: assumptions, and which pods a node has
  */
 public record DrainCheck(
-        Subject subject, EvictionAnswer answer, List<String> notes, Lint findings) {
+        Subject subject,
+        EvictionAnswer answer,
+        Optional<List<String>> stranded,
+        List<String> notes,
+        Lint findings) {
+    /**
+     * Placing the members of one node looks at every pod and node. For all nodes it is left out
+     * beyond so many looks.
+     */
+    private static final long MOST_LOOKS = 500_000;
+
     public DrainCheck {
+        stranded = stranded.map(List::copyOf);
         notes = List.copyOf(notes);
     }
 
@@ -64,6 +80,7 @@ public record DrainCheck(
         return new DrainCheck(
                 new Subject(Kind.POD, pod.key()),
                 Eviction.of(view, pod, now),
+                Optional.empty(),
                 databases.assumed(pod).stream().toList(),
                 Lint.of(view, pod).without(databases.known().keySet()));
     }
@@ -78,6 +95,7 @@ public record DrainCheck(
                 node,
                 drained(databases).getOrDefault(node, List.of()),
                 new StorageDrain(databases.view(), _ -> true),
+                true,
                 now,
                 Lint.of(databases.view()));
     }
@@ -88,15 +106,32 @@ public record DrainCheck(
         Lint findings = Lint.of(view);
         Map<String, List<PodState>> drained = drained(databases);
         StorageDrain copies = new StorageDrain(view, _ -> true);
+        boolean places = drained.size() * size(view) <= MOST_LOOKS;
         Map<String, DrainCheck> all = new TreeMap<>();
         for (int id = 0; id < view.nodeBound(); id++) {
             @Nullable NodeState node = view.node(id);
             if (node != null) {
                 List<PodState> pods = drained.getOrDefault(node.name(), List.of());
-                all.put(node.name(), ofNode(databases, node.name(), pods, copies, now, findings));
+                all.put(
+                        node.name(),
+                        ofNode(databases, node.name(), pods, copies, places, now, findings));
             }
         }
         return all;
+    }
+
+    private static long size(ClusterView view) {
+        long[] size = {view.nodeCount()};
+        view.forEachPod(_ -> size[0]++);
+        return size[0];
+    }
+
+    private static Optional<List<String>> stranded(
+            ClusterView view, String node, List<PodState> pods, boolean places, Instant now) {
+        if (pods.isEmpty()) {
+            return Optional.of(List.of());
+        }
+        return places ? Optional.of(StrandedMembers.of(view, node, now)) : Optional.empty();
     }
 
     /** The pods of databases that a drain evicts, by their nodes. */
@@ -120,6 +155,7 @@ public record DrainCheck(
             String node,
             List<PodState> pods,
             StorageDrain copies,
+            boolean places,
             Instant now,
             Lint findings) {
         EvictionAnswer answer = Eviction.together(databases.view(), pods, now);
@@ -150,6 +186,7 @@ public record DrainCheck(
         return new DrainCheck(
                 new Subject(Kind.NODE, node),
                 answer,
+                stranded(databases.view(), node, pods, places, now),
                 notes,
                 findings.without(databases.known().keySet()));
     }
@@ -171,6 +208,7 @@ public record DrainCheck(
         return new DrainCheck(
                 new Subject(Kind.POD, pod),
                 new StorageDrain(databases.view(), _ -> true).ofPod(node, now),
+                Optional.empty(),
                 List.of(),
                 Lint.of(databases.view()).without(databases.known().keySet()));
     }
@@ -191,6 +229,7 @@ public record DrainCheck(
         return new DrainCheck(
                 subject,
                 new EvictionAnswer(EvictionResult.UNKNOWN, reasons, answer.warnings()),
+                stranded,
                 notes,
                 findings);
     }
@@ -202,6 +241,25 @@ public record DrainCheck(
             case REFUSED -> PolicyStatus.Result.FAIL;
             case UNKNOWN, NO_POLICY -> PolicyStatus.Result.UNKNOWN;
         };
+    }
+
+    /** What to know besides a yes: the outages that the rules accept, and who stays down. */
+    public List<String> warnings() {
+        List<String> warnings = new ArrayList<>(answer.warnings());
+        String plan = ShellCommand.of("holdfast", "plan", "--drain", subject.name());
+        if (stranded.isEmpty() && subject.kind() == Kind.NODE) {
+            warnings.add(
+                    "whether its members get another node was not looked at; " + plan + " says");
+        }
+        stranded.filter(members -> !members.isEmpty())
+                .ifPresent(members ->
+                        warnings.add(
+                                "no other node takes %s now, so %s would stay down; %s says why"
+                                        .formatted(
+                                                String.join(", ", members),
+                                                members.size() == 1 ? "it" : "they",
+                                                plan)));
+        return warnings;
     }
 
     /** The answer for people. */
@@ -219,10 +277,13 @@ public record DrainCheck(
             lines.add("  ", reason.toString());
         }
         answer.reasons().stream()
-                .flatMap(reason -> reason.fixes().stream())
+                .flatMap(reason -> reason.remedies().stream())
                 .distinct()
-                .forEach(fix -> lines.add("  ", "To do: " + fix));
-        answer.warnings().forEach(warning -> lines.add("  ", "warning: " + warning));
+                .forEach(remedy -> {
+                    lines.add("  ", "To do: " + remedy.action());
+                    remedy.command().ifPresent(command -> lines.command("  " + command));
+                });
+        warnings().forEach(warning -> lines.add("  ", "warning: " + warning));
         notes.forEach(note -> lines.add("", note));
         return lines;
     }

@@ -8,6 +8,8 @@ import java.util.Optional;
 
 /**
  * {@link DrainCheck} for programs, with either a pod or a node. Released fields keep their names.
+ *
+ * @param stranded the members that a drain of the node leaves without a node
  */
 public record DrainCheckJson(
         Optional<String> pod,
@@ -16,6 +18,7 @@ public record DrainCheckJson(
         String result,
         List<String> reasons,
         List<String> warnings,
+        Optional<List<String>> stranded,
         List<String> notes,
         List<Lint.Json> findings) {
     /** The same answer. */
@@ -26,7 +29,8 @@ public record DrainCheckJson(
                 check.answer().allowed(),
                 check.answer().result().name().toLowerCase(Locale.ROOT),
                 check.answer().reasons().stream().map(Reason::toString).toList(),
-                check.answer().warnings(),
+                check.warnings(),
+                check.stranded(),
                 check.notes(),
                 check.findings().json());
     }

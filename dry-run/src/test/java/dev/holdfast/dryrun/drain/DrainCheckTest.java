@@ -147,6 +147,43 @@ final class DrainCheckTest {
     }
 
     @Test
+    void aMemberThatGetsNoOtherNodeIsNamedBesideAYes() {
+        SmallCluster cluster =
+                two().nodes("a2", "b2").db("db-2@c1").local("db-0", "a1").zonal("db-1", "b");
+        Map<String, DrainCheck> all = DrainCheck.ofNodes(Databases.without(cluster.view()), NOW);
+        DrainCheck local = requireNonNull(all.get("a1"));
+
+        assertThat(local.lines().text())
+                .startsWith("a1 may be drained.")
+                .contains("warning: no other node takes db/db-0 now, so it would stay down");
+        assertThat(DrainCheckJson.of(local).stranded()).contains(List.of("db/db-0"));
+        assertThat(requireNonNull(all.get("b1")).stranded()).contains(List.of());
+    }
+
+    @Test
+    void theNodesOfALargeClusterSayThatTheirMembersWereNotPlaced() {
+        SmallCluster cluster = withRole("replication: {factor: 3}");
+        for (int i = 0; i < 501; i++) {
+            cluster.nodes("a" + i).db("db-" + i + "@a" + i);
+        }
+        Databases databases = Databases.without(cluster.view());
+
+        assertThat(requireNonNull(DrainCheck.ofNodes(databases, NOW).get("a1")).warnings())
+                .singleElement()
+                .asString()
+                .contains("was not looked at", "holdfast plan --drain a1");
+        assertThat(DrainCheck.ofNode(databases, "a1", NOW).stranded()).isPresent();
+    }
+
+    @Test
+    void theCommandOfAnAdviceIsNotBroken() {
+        SmallCluster cluster = two().owner("db", 2, SmallCluster.DB);
+
+        assertThat(check(cluster, "db-0").lines().text().lines())
+                .contains("    kubectl scale statefulset db -n db --replicas=3");
+    }
+
+    @Test
     void aMemberThatStopsWithoutTheNodeIsNamedBesideAYes() {
         SmallCluster cluster =
                 two().nodes("d1").db("db-2@c1").replicated("db-0", Amount.Word.One, "d1");

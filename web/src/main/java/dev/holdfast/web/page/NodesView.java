@@ -74,7 +74,7 @@ record NodesView(Overview overview, boolean everyPod) {
                 "{}{}",
                 Html.all(drain.answer().reasons().stream().map(NodesView::reason)),
                 Html.all(
-                        drain.answer().warnings().stream()
+                        drain.warnings().stream()
                                 .map(warning -> Html.of("<p>But {}.</p>", warning))));
     }
 

@@ -87,6 +87,7 @@ final class HeadlinesTest {
                 new DrainCheck(
                         new DrainCheck.Subject(DrainCheck.Kind.NODE, "a1"),
                         drained,
+                        Optional.of(List.of()),
                         List.of(),
                         new Lint(List.of()));
         Overview one =

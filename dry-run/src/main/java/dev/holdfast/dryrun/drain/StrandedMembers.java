@@ -1,0 +1,48 @@
+package dev.holdfast.dryrun.drain;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.holdfast.dryrun.whatif.NodeRoom;
+import dev.holdfast.dryrun.whatif.PodPlaces;
+import dev.holdfast.dryrun.whatif.WhatIf;
+import dev.holdfast.view.Change;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.NodeState;
+import dev.holdfast.view.PodState;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * The members that a drain leaves without a node. They are placed as {@code plan --drain} places
+ * them: with {@link PodPlaces}, one after the other, and after the node's other pods.
+ */
+final class StrandedMembers {
+    private StrandedMembers() {}
+
+    /** Their keys, {@code namespace/name}, sorted. It looks at all pods and nodes of the view. */
+    static List<String> of(ClusterView view, String node, Instant now) {
+        List<NodeState> drained = List.of(requireNonNull(view.node(node), node));
+        Map<Boolean, List<PodState>> byMembership =
+                WhatIf.leaving(view, drained).stream()
+                        .collect(Collectors.partitioningBy(pod -> !view.policiesOf(pod).isEmpty()));
+        ClusterView after = WhatIf.drained(view, drained);
+        NodeRoom room = new NodeRoom(after);
+        room.settle(byMembership.getOrDefault(false, List.of()), WhatIf.nodes(after));
+        List<String> stranded = new ArrayList<>();
+        for (PodState member : byMembership.getOrDefault(true, List.of())) {
+            PodState waiting = WhatIf.waiting(member);
+            Optional<NodeState> next = PodPlaces.of(after, room, waiting, now).likely();
+            if (next.isPresent()) {
+                room.take(waiting, next.get());
+                after = after.apply(new Change.PodPut(waiting.runningOn(next.get().name())));
+            } else {
+                stranded.add(member.key());
+            }
+        }
+        return stranded;
+    }
+}
