@@ -32,6 +32,11 @@
       <groupId>tools.jackson.dataformat</groupId>
       <artifactId>jackson-dataformat-yaml</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.holdfast</groupId>
+      <artifactId>holdfast-test-harness</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- Reads the clusters of the tests. -->
     <dependency>
       <groupId>dev.holdfast</groupId>

@@ -2,6 +2,7 @@ package dev.holdfast.serving;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Future;
+import io.vertx.core.Handler;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpConnection;
@@ -9,16 +10,11 @@ import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerRequest;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A listener for calls on one event loop, over HTTP/1.1 and HTTP/2, with {@link Limits}. No router:
- * the paths are few and exact.
- */
-public final class CallListener {
+/** A listener for calls on one event loop, over HTTP/1.1 and HTTP/2, with {@link Limits}. */
+final class CallListener {
     /** So long connections without a request are open while the process ends. */
     private static final Duration LAST_CALLS = Duration.ofSeconds(1);
 
@@ -31,32 +27,29 @@ public final class CallListener {
     private final MeterRegistry registry;
     private final Health health;
     private final HttpServer server;
-    private final UnaryOperator<String> paths;
-    private final Map<String, Endpoint> endpoints = new HashMap<>();
-    private final Map<String, CallMetrics> metrics = new HashMap<>();
-    private final CallMetrics strangers;
-    private final Capacity capacity;
+    private final Calls calls;
     private final Map<HttpConnection, Long> withoutRequest = new HashMap<>();
-    private final Map<HttpConnection, Caller> callers = new HashMap<>();
     private @Nullable HttpConnection first;
     private int connections;
-    private int inFlight;
+
+    /** Finds the endpoint of each request, and hands both to the listener's {@link Calls}. */
+    interface Dispatch {
+        Handler<HttpServerRequest> handler(Vertx vertx, Calls calls);
+    }
 
     /**
      * @param vertx for this listener alone, with one event loop
      * @param service what its endpoints belong to, for metrics
-     * @param paths from what a caller says to the path of an endpoint
      * @param health is told of a certificate that cannot be served, and knows whether the process
      *     is about to end
      * @throws Shell.OpenFailed when there is no certificate or key for TLS
      */
-    public CallListener(
+    CallListener(
             Vertx vertx,
             ListenAt at,
             Limits limits,
             String service,
-            List<Endpoint> endpoints,
-            UnaryOperator<String> paths,
+            Dispatch dispatch,
             MeterRegistry registry,
             Health health)
             throws Shell.OpenFailed {
@@ -64,29 +57,25 @@ public final class CallListener {
         this.at = at;
         this.limits = limits;
         this.service = service;
-        this.paths = paths;
         this.registry = registry;
         this.health = health;
-        this.capacity = Capacity.of(vertx, limits, health::draining);
-        this.strangers = new CallMetrics(registry, service, "none");
-        for (Endpoint endpoint : endpoints) {
-            this.endpoints.put(endpoint.path(), endpoint);
-            metrics.put(
-                    endpoint.path(),
-                    new CallMetrics(registry, endpoint.service(), endpoint.name()));
-        }
+        this.calls = new Calls(Capacity.of(vertx, limits, health::draining), registry, service);
+        Handler<HttpServerRequest> handler = dispatch.handler(vertx, calls);
         this.server =
                 at.server(vertx, limits)
                         .connectionHandler(this::connected)
-                        .invalidRequestHandler(this::notHttp)
-                        .requestHandler(this::handle);
+                        .invalidRequestHandler(calls::notHttp)
+                        .requestHandler(request -> {
+                            spokeFirst(request.connection());
+                            handler.handle(request);
+                        });
     }
 
     /**
      * Starts to listen, and to follow the source of its certificate; fails when the address is
      * taken.
      */
-    public Future<Integer> listen() {
+    Future<Integer> listen() {
         return server.listen()
                 .onSuccess(_ ->
                         at.tls()
@@ -101,7 +90,7 @@ public final class CallListener {
      * Whoever has connected by now, or was told nothing yet, may have sent a call: it is answered,
      * too.
      */
-    public Future<Void> shutdown(Duration limit) {
+    Future<Void> shutdown(Duration limit) {
         if (limit.isZero()) {
             return server.shutdown(limit);
         }
@@ -143,7 +132,7 @@ public final class CallListener {
         connection.closeHandler(_ -> {
             connections--;
             spokeFirst(connection);
-            callers.remove(connection);
+            calls.closed(connection);
         });
     }
 
@@ -152,63 +141,5 @@ public final class CallListener {
         if (timer != null) {
             vertx.cancelTimer(timer);
         }
-    }
-
-    private void handle(HttpServerRequest request) {
-        spokeFirst(request.connection());
-        @Nullable String said = request.path();
-        @Nullable Endpoint endpoint = endpoints.get(said == null ? "" : paths.apply(said));
-        if (endpoint == null) {
-            call(request, strangers).refuse(notFound());
-            if (!callers.containsKey(request.connection())) {
-                // Others may need the connection, and who knows no address here needs none.
-                var _ = request.connection().shutdown();
-            }
-            return;
-        }
-        Call call = call(request, metrics.getOrDefault(endpoint.path(), strangers));
-        if (!request.method().equals(endpoint.method())) {
-            request.response().putHeader("allow", endpoint.method().name());
-            call.refuse(wrongMethod(endpoint));
-        } else if (inFlight > limits.inFlight()) {
-            call.refuse(busy());
-        } else {
-            call.run(endpoint, callers.computeIfAbsent(request.connection(), Caller::of));
-        }
-    }
-
-    private void notHttp(HttpServerRequest request) {
-        strangers.answered(Reply.text(400, "", "bad_request", "not_http"), 0);
-        HttpServerRequest.DEFAULT_INVALID_REQUEST_HANDLER.handle(request);
-    }
-
-    private Call call(HttpServerRequest request, CallMetrics meters) {
-        inFlight++;
-        return new Call(request, meters, capacity, () -> inFlight--);
-    }
-
-    private Reply notFound() {
-        return Reply.text(
-                404,
-                "holdfast: there is nothing here; paths are "
-                        + String.join(", ", endpoints.keySet().stream().sorted().toList()),
-                "bad_request",
-                "not_found");
-    }
-
-    private static Reply wrongMethod(Endpoint endpoint) {
-        return Reply.text(
-                405,
-                "holdfast: " + endpoint.path() + " takes " + endpoint.method() + " only",
-                "bad_request",
-                "wrong_method");
-    }
-
-    private Reply busy() {
-        return Reply.text(
-                503,
-                "holdfast: more than " + limits.inFlight() + " requests at a time",
-                "shed",
-                "");
     }
 }

@@ -1,7 +1,6 @@
 package dev.holdfast.serving;
 
 import io.vertx.core.Future;
-import io.vertx.core.http.HttpMethod;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -11,7 +10,6 @@ import java.util.function.Supplier;
  *
  * @param service the part of the product that it belongs to, for metrics: {@code extender}
  * @param name what it does, the metrics' label {@code verb}
- * @param method the only one that it takes
  * @param path where it is found, for example {@code /extender/filter}
  * @param runs which threads call the function
  * @param function may complete its reply later, on any thread; a failed one is answered with 500
@@ -23,7 +21,6 @@ import java.util.function.Supplier;
 public record Endpoint(
         String service,
         String name,
-        HttpMethod method,
         String path,
         Runs runs,
         Function<Request, Future<Reply>> function,
@@ -49,23 +46,11 @@ public record Endpoint(
     public Endpoint(
             String service,
             String name,
-            HttpMethod method,
             String path,
             Runs runs,
             Function<Request, Future<Reply>> function,
             Optional<Supplier<Reply>> tooLarge) {
-        this(service, name, method, path, runs, function, tooLarge, Optional.empty());
-    }
-
-    /** Called by POST. */
-    public Endpoint(
-            String service,
-            String name,
-            String path,
-            Runs runs,
-            Function<Request, Future<Reply>> function,
-            Optional<Supplier<Reply>> tooLarge) {
-        this(service, name, HttpMethod.POST, path, runs, function, tooLarge);
+        this(service, name, path, runs, function, tooLarge, Optional.empty());
     }
 
     /** On the event loop, from the body alone; with 413 for bodies above the limit. */
@@ -81,7 +66,6 @@ public record Endpoint(
 
     /** The same with a {@link #quickAttempt}. */
     public Endpoint withQuickAttempt(Function<byte[], Optional<Reply>> attempt) {
-        return new Endpoint(
-                service, name, method, path, runs, function, tooLarge, Optional.of(attempt));
+        return new Endpoint(service, name, path, runs, function, tooLarge, Optional.of(attempt));
     }
 }

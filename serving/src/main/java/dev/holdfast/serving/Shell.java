@@ -116,9 +116,23 @@ public final class Shell implements AutoCloseable {
             List<Endpoint> endpoints,
             UnaryOperator<String> paths)
             throws OpenFailed {
+        return open(at, limits, service, (_, taken) -> new ExactPaths(taken, endpoints, paths));
+    }
+
+    /**
+     * Opens a listener with a router; it waits for no other.
+     *
+     * @return its port
+     * @throws OpenFailed when it cannot be opened
+     */
+    public int openRoutes(ListenAt at, Limits limits, Routes routes) throws OpenFailed {
+        return open(at, limits, routes.service(), routes::router);
+    }
+
+    private int open(ListenAt at, Limits limits, String service, CallListener.Dispatch dispatch)
+            throws OpenFailed {
         CallListener listener =
-                new CallListener(
-                        eventLoop(), at, limits, service, endpoints, paths, registry, health);
+                new CallListener(eventLoop(), at, limits, service, dispatch, registry, health);
         calls.add(listener);
         return opened(listener.listen(), at);
     }
@@ -141,8 +155,8 @@ public final class Shell implements AutoCloseable {
                             anywhere,
                             Limits.DEFAULT,
                             "rehearsal",
-                            endpoints,
-                            UnaryOperator.identity(),
+                            (_, taken) ->
+                                    new ExactPaths(taken, endpoints, UnaryOperator.identity()),
                             new SimpleMeterRegistry(),
                             new Health());
             rehearsal.accept(opened(listener.listen(), anywhere));

@@ -6,10 +6,13 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelConfig;
 import io.netty.channel.MaxMessagesRecvByteBufAllocator;
 import io.netty.channel.nio.AbstractNioChannel;
+import io.netty.handler.codec.http.QueryStringDecoder;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.impl.HttpServerConnection;
 import io.vertx.core.internal.buffer.BufferInternal;
+import java.util.HashMap;
+import java.util.Map;
 
 /**
  * Every use of Vert.x's internal API and of the Netty below it. The public API cannot limit how
@@ -36,6 +39,23 @@ final class VertxInternals {
         return bytes.hasArray() && bytes.array().length == chunk.length()
                 ? bytes.array()
                 : chunk.getBytes();
+    }
+
+    /**
+     * Decodes a form as Vert.x decodes a query. Its public API decodes only a form that it reads
+     * itself, beyond our limits.
+     *
+     * @throws IllegalArgumentException when an escape is malformed
+     */
+    static Map<String, String> formFields(String encoded) {
+        Map<String, String> fields = new HashMap<>();
+        QueryStringDecoder.builder()
+                .hasPath(false)
+                .semicolonIsNormalChar(true)
+                .build(encoded)
+                .parameters()
+                .forEach((name, values) -> fields.put(name, values.getLast()));
+        return fields;
     }
 
     /** Lets a new connection take turns with the others. */

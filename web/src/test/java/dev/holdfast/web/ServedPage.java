@@ -5,14 +5,12 @@ import dev.holdfast.cluster.document.UnreadableDocumentException;
 import dev.holdfast.dryrun.preset.Presets;
 import dev.holdfast.dryrun.preset.Resources;
 import dev.holdfast.dryrun.situation.Situation;
-import dev.holdfast.serving.Endpoint;
 import dev.holdfast.serving.Limits;
 import dev.holdfast.serving.ListenAt;
+import dev.holdfast.serving.Routes;
 import dev.holdfast.serving.Shell;
 import dev.holdfast.web.access.Access;
 import dev.holdfast.web.api.AnswerEndpoints;
-import dev.holdfast.web.page.OverviewCache;
-import dev.holdfast.web.page.Pages;
 import dev.holdfast.web.snapshot.Snapshot;
 import java.io.IOException;
 import java.net.URI;
@@ -22,7 +20,6 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -33,7 +30,7 @@ public final class ServedPage implements AutoCloseable {
 
     private final Shell shell = new Shell();
     private final HttpClient client = HttpClient.newHttpClient();
-    private final String url;
+    private final int port;
 
     public ServedPage(Access access, Path cluster)
             throws Shell.OpenFailed, UnreadableDocumentException {
@@ -45,28 +42,23 @@ public final class ServedPage implements AutoCloseable {
                                 Presets.builtIn(),
                                 Resources.NONE,
                                 read.newest().orElseGet(Instant::now),
-                                true,
+                                Situation.hasEveryPod(read.view()),
                                 List.of()),
                         "");
-        List<Endpoint> endpoints =
-                new ArrayList<>(
-                        Pages.of(
-                                access,
-                                new OverviewCache(
-                                        () -> snapshot, Duration.ZERO, System::nanoTime)));
-        endpoints.addAll(AnswerEndpoints.of(access, () -> snapshot));
-        int port =
-                shell.openCalls(
-                        new ListenAt("127.0.0.1", 0, Optional.empty()),
-                        Limits.DEFAULT,
-                        AnswerEndpoints.SERVICE,
-                        endpoints);
-        this.url = "http://127.0.0.1:" + port;
+        Routes routes = WebRoutes.page(access, () -> snapshot, Duration.ZERO);
+        AnswerEndpoints.addTo(routes, access, () -> snapshot);
+        ListenAt anywhere = new ListenAt("127.0.0.1", 0, Optional.empty());
+        this.port = shell.openRoutes(anywhere, Limits.DEFAULT, routes);
+    }
+
+    /** On loopback. */
+    public int port() {
+        return port;
     }
 
     /** Of a path. */
     public String url(String path) {
-        return url + path;
+        return "http://127.0.0.1:" + port + path;
     }
 
     /** What it answers to a GET, or to a POST of a body that is not empty. */

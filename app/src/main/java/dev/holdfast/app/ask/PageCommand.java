@@ -6,10 +6,8 @@ import dev.holdfast.app.exit.ExitCode;
 import dev.holdfast.dryrun.Questions;
 import dev.holdfast.serving.ListenAt;
 import dev.holdfast.serving.Shell;
+import dev.holdfast.web.WebRoutes;
 import dev.holdfast.web.access.LocalAccess;
-import dev.holdfast.web.api.AnswerEndpoints;
-import dev.holdfast.web.page.OverviewCache;
-import dev.holdfast.web.page.Pages;
 import dev.holdfast.web.snapshot.Snapshot;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -62,13 +60,10 @@ public final class PageCommand implements Callable<Integer> {
         Clusters clusters = new Clusters(read(spec.commandLine().getErr()));
         try (Shell shell = new Shell()) {
             int open =
-                    shell.openCalls(
+                    shell.openRoutes(
                             new ListenAt("127.0.0.1", port, Optional.empty()),
                             DryRunConfig.DEFAULT_LIMITS,
-                            AnswerEndpoints.SERVICE,
-                            Pages.of(
-                                    new LocalAccess(),
-                                    new OverviewCache(clusters, Watch.PAUSE, System::nanoTime)));
+                            WebRoutes.page(new LocalAccess(), clusters, Watch.PAUSE));
             out.println("Open http://127.0.0.1:" + open + " in your browser. Ctrl-C ends it.");
             out.flush();
             new CountDownLatch(1).await();

@@ -10,18 +10,14 @@ import dev.holdfast.controller.certificate.OwnCertificates;
 import dev.holdfast.dryrun.preset.Presets;
 import dev.holdfast.serving.Endpoint;
 import dev.holdfast.serving.ListenAt;
+import dev.holdfast.serving.Routes;
 import dev.holdfast.serving.Shell;
+import dev.holdfast.web.WebRoutes;
 import dev.holdfast.web.access.Access;
 import dev.holdfast.web.access.LocalAccess;
 import dev.holdfast.web.access.TokenAccess;
-import dev.holdfast.web.api.AnswerEndpoints;
-import dev.holdfast.web.api.PlacementReviews;
-import dev.holdfast.web.api.ReviewEndpoint;
-import dev.holdfast.web.page.OverviewCache;
-import dev.holdfast.web.page.Pages;
 import dev.holdfast.web.snapshot.Snapshot;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -92,21 +88,12 @@ final class Listeners {
                                         listen.tls().isPresent(),
                                         cookieKey()))
                         .orElseGet(LocalAccess::new);
-        List<Endpoint> endpoints =
-                new ArrayList<>(
-                        Pages.of(access, new OverviewCache(clusters, FRESH, System::nanoTime)));
-        endpoints.add(
-                ReviewEndpoint.of(
-                        access,
-                        clusters,
-                        new PlacementReviews(
-                                new ReviewObjects(
-                                        Profiles.with(configuration.source().profiles()),
-                                        Presets.builtIn()))));
-        endpoints.addAll(AnswerEndpoints.of(access, clusters));
+        ReviewObjects reader =
+                new ReviewObjects(
+                        Profiles.with(configuration.source().profiles()), Presets.builtIn());
+        Routes routes = WebRoutes.pageAndApi(access, clusters, FRESH, reader);
         try {
-            return shell.openCalls(
-                    listen, dryRun.listenerLimits(), AnswerEndpoints.SERVICE, endpoints);
+            return shell.openRoutes(listen, dryRun.listenerLimits(), routes);
         } catch (Shell.OpenFailed e) {
             if (!listen.equals(DryRunConfig.DEFAULT_ADDRESS)) {
                 throw e;
@@ -114,8 +101,7 @@ final class Listeners {
             // A script that starts several instances may set only the other ports.
             LOG.warn("{}; the page takes a free port", e.getMessage());
             ListenAt free = new ListenAt(listen.host(), 0, listen.tls());
-            return shell.openCalls(
-                    free, dryRun.listenerLimits(), AnswerEndpoints.SERVICE, endpoints);
+            return shell.openRoutes(free, dryRun.listenerLimits(), routes);
         }
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.cluster.document.UnreadableDocumentException;
 import dev.holdfast.dryrun.plan.PlacementReview;
-import dev.holdfast.serving.Request;
+import dev.holdfast.serving.RoutedRequest;
 import dev.holdfast.serving.Shell;
 import dev.holdfast.web.access.Access;
 import java.io.IOException;
@@ -39,7 +39,7 @@ final class ReviewEndpointIT {
     /** Whoever has a token may see the namespace "db". */
     private static final class DbaAccess implements Access {
         @Override
-        public Decision decide(Request request, Optional<String> namespace) {
+        public Decision decide(RoutedRequest request, Optional<String> namespace) {
             if (request.header("authorization").isEmpty()) {
                 return new Decision.Unknown("a token is needed");
             }

@@ -7,17 +7,13 @@ import dev.holdfast.cluster.storage.Profiles;
 import dev.holdfast.dryrun.preset.Presets;
 import dev.holdfast.dryrun.preset.Resources;
 import dev.holdfast.dryrun.situation.Situation;
-import dev.holdfast.serving.Endpoint;
 import dev.holdfast.serving.Limits;
 import dev.holdfast.serving.ListenAt;
+import dev.holdfast.serving.Routes;
 import dev.holdfast.serving.Shell;
 import dev.holdfast.serving.TlsSource;
+import dev.holdfast.web.WebRoutes;
 import dev.holdfast.web.access.Access;
-import dev.holdfast.web.api.AnswerEndpoints;
-import dev.holdfast.web.api.PlacementReviews;
-import dev.holdfast.web.api.ReviewEndpoint;
-import dev.holdfast.web.page.OverviewCache;
-import dev.holdfast.web.page.Pages;
 import dev.holdfast.web.snapshot.Snapshot;
 import java.io.IOException;
 import java.net.URI;
@@ -27,7 +23,6 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -57,25 +52,9 @@ final class ServedPage implements AutoCloseable {
                                 true,
                                 List.of()),
                         "");
-        List<Endpoint> endpoints =
-                new ArrayList<>(
-                        Pages.of(
-                                access,
-                                new OverviewCache(
-                                        () -> snapshot, Duration.ZERO, System::nanoTime)));
-        endpoints.add(
-                ReviewEndpoint.of(
-                        access,
-                        () -> snapshot,
-                        new PlacementReviews(
-                                new ReviewObjects(Profiles.builtIn(), Presets.builtIn()))));
-        endpoints.addAll(AnswerEndpoints.of(access, () -> snapshot));
-        int port =
-                shell.openCalls(
-                        new ListenAt("127.0.0.1", 0, tls),
-                        Limits.DEFAULT,
-                        AnswerEndpoints.SERVICE,
-                        endpoints);
+        ReviewObjects reader = new ReviewObjects(Profiles.builtIn(), Presets.builtIn());
+        Routes routes = WebRoutes.pageAndApi(access, () -> snapshot, Duration.ZERO, reader);
+        int port = shell.openRoutes(new ListenAt("127.0.0.1", 0, tls), Limits.DEFAULT, routes);
         this.url = (tls.isPresent() ? "https://localhost:" : "http://127.0.0.1:") + port;
     }
 

@@ -1,6 +1,6 @@
 package dev.holdfast.web.access;
 
-import dev.holdfast.serving.Request;
+import dev.holdfast.serving.RoutedRequest;
 import java.util.Optional;
 
 /** Who may ask. */
@@ -11,7 +11,7 @@ public interface Access {
      * @param namespace whose pods the answer names, empty for all namespaces; absent when it says
      *     nothing about the cluster
      */
-    Decision decide(Request request, Optional<String> namespace);
+    Decision decide(RoutedRequest request, Optional<String> namespace);
 
     /** Whether people sign in. */
     default Optional<SignIn> signIn() {
@@ -19,7 +19,7 @@ public interface Access {
     }
 
     /** Browsers say where a request comes from; other programs say nothing. */
-    static boolean isFromOurPage(Request request) {
+    static boolean isFromOurPage(RoutedRequest request) {
         return request.header("sec-fetch-site")
                 .filter(site -> !site.equals("same-origin") && !site.equals("none"))
                 .isEmpty();

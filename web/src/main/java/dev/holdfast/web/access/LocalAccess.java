@@ -1,7 +1,7 @@
 package dev.holdfast.web.access;
 
 import dev.holdfast.serving.ListenAt;
-import dev.holdfast.serving.Request;
+import dev.holdfast.serving.RoutedRequest;
 import java.util.Optional;
 
 /**
@@ -10,13 +10,8 @@ import java.util.Optional;
  */
 public final class LocalAccess implements Access {
     @Override
-    public Decision decide(Request request, Optional<String> namespace) {
-        String host =
-                request.header("host")
-                        .or(() -> request.header(":authority"))
-                        .orElse("")
-                        .replaceFirst(":[0-9]+$", "");
-        return ListenAt.isLoopback(host.replaceAll("[\\[\\]]", ""))
+    public Decision decide(RoutedRequest request, Optional<String> namespace) {
+        return ListenAt.isLoopback(request.host().replaceAll("[\\[\\]]", ""))
                 ? new Decision.Granted()
                 : new Decision.Denied("open this page as http://127.0.0.1, not by another name");
     }

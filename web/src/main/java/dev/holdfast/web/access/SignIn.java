@@ -2,7 +2,6 @@ package dev.holdfast.web.access;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.holdfast.serving.Request;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
@@ -12,6 +11,7 @@ import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -99,11 +99,8 @@ public final class SignIn {
     }
 
     /** The token that the caller signed in with, unless that is too long ago. */
-    Optional<String> token(Request request) {
-        return Arrays.stream(request.header("cookie").orElse("").split("; *", -1))
-                .filter(cookie -> cookie.startsWith(COOKIE + "="))
-                .findFirst()
-                .flatMap(cookie -> opened(cookie.substring(COOKIE.length() + 1)));
+    Optional<String> token(Map<String, String> cookies) {
+        return Optional.ofNullable(cookies.get(COOKIE)).flatMap(this::opened);
     }
 
     private Optional<String> opened(String cookie) {

@@ -1,6 +1,6 @@
 package dev.holdfast.web.access;
 
-import dev.holdfast.serving.Request;
+import dev.holdfast.serving.RoutedRequest;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -40,12 +40,12 @@ public final class TokenAccess implements Access {
     }
 
     @Override
-    public Decision decide(Request request, Optional<String> namespace) {
+    public Decision decide(RoutedRequest request, Optional<String> namespace) {
         return decide(
                 request.header("authorization")
                         .filter(header -> header.regionMatches(true, 0, SCHEME, 0, SCHEME.length()))
                         .map(header -> header.substring(SCHEME.length()).strip())
-                        .or(() -> signIn.token(request))
+                        .or(() -> signIn.token(request.cookies()))
                         .orElse(""),
                 namespace);
     }

@@ -8,16 +8,12 @@ import dev.holdfast.dryrun.Printout;
 import dev.holdfast.dryrun.Questions;
 import dev.holdfast.dryrun.Unanswerable;
 import dev.holdfast.dryrun.survive.Survive.Detail;
-import dev.holdfast.serving.Endpoint;
-import dev.holdfast.serving.Endpoint.Runs;
 import dev.holdfast.serving.Reply;
-import dev.holdfast.serving.Request;
+import dev.holdfast.serving.RoutedRequest;
+import dev.holdfast.serving.Routes;
 import dev.holdfast.web.access.Access;
 import dev.holdfast.web.snapshot.Snapshot;
-import io.vertx.core.Future;
-import io.vertx.core.http.HttpMethod;
 import java.util.EnumSet;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -28,9 +24,6 @@ import java.util.Set;
  * an answer is about. They are answered as the command line does.
  */
 public final class AnswerEndpoints {
-    /** What the endpoints belong to, for metrics. */
-    public static final String SERVICE = "dryrun";
-
     /** The header with the exit code of the command. */
     public static final String EXIT_CODE = "Holdfast-Exit-Code";
 
@@ -49,53 +42,49 @@ public final class AnswerEndpoints {
         Printout answer(Questions cluster) throws Unanswerable;
     }
 
-    private interface Command {
-        Asked asked(Query query) throws Unanswerable;
+    private interface QuestionReader {
+        Asked read(RoutedRequest request) throws Unanswerable;
     }
 
-    /** All of them. */
-    public static List<Endpoint> of(Access access, Snapshot.Source source) {
-        AnswerEndpoints endpoints = new AnswerEndpoints(access, source);
-        return List.of(
-                endpoints.endpoint("survive", AnswerEndpoints::survive),
-                endpoints.endpoint(
-                        "why",
-                        query -> {
-                            PodName pod = PodName.of(query.get("pod"));
-                            return new Asked(
-                                    pod.namespace(), cluster -> Printout.of(cluster.why(pod)));
-                        }),
-                endpoints.endpoint(
-                        "drain-check",
-                        query -> {
-                            PodName pod = PodName.of(query.get("pod"));
-                            return new Asked(
-                                    pod.namespace(), cluster -> Printout.of(cluster.evict(pod)));
-                        }));
+    /** Adds their routes. */
+    public static void addTo(Routes routes, Access access, Snapshot.Source source) {
+        AnswerEndpoints api = new AnswerEndpoints(access, source);
+        routes.get("/survive", "survive", request -> api.answer(request, AnswerEndpoints::survive));
+        routes.get("/why", "why", request -> api.answer(request, AnswerEndpoints::why));
+        routes.get(
+                "/drain-check",
+                "drain-check",
+                request -> api.answer(request, AnswerEndpoints::drainCheck));
     }
 
-    private static Asked survive(Query query) {
-        String namespace = query.get("namespace");
+    private static Asked survive(RoutedRequest request) {
+        String namespace = request.parameter("namespace");
         Set<Detail> details = EnumSet.allOf(Detail.class);
-        details.removeIf(detail -> query.get(detail.name().toLowerCase(Locale.ROOT)).isEmpty());
+        details.removeIf(detail -> !isOn(request, detail.name().toLowerCase(Locale.ROOT)));
         return new Asked(namespace, cluster -> Printout.of(cluster.survive(namespace), details));
     }
 
-    private Endpoint endpoint(String name, Command command) {
-        return new Endpoint(
-                SERVICE,
-                name,
-                HttpMethod.GET,
-                "/" + name,
-                Runs.ON_VIRTUAL_THREAD,
-                request -> Future.succeededFuture(answer(request, command)),
-                Optional.empty());
+    private static Asked why(RoutedRequest request) throws Unanswerable {
+        PodName pod = PodName.of(request.parameter("pod"));
+        return new Asked(pod.namespace(), cluster -> Printout.of(cluster.why(pod)));
     }
 
-    private Reply answer(Request request, Command command) {
+    private static Asked drainCheck(RoutedRequest request) throws Unanswerable {
+        PodName pod = PodName.of(request.parameter("pod"));
+        return new Asked(pod.namespace(), cluster -> Printout.of(cluster.evict(pod)));
+    }
+
+    /** Any value turns an option on. */
+    private static boolean isOn(RoutedRequest request, String option) {
+        return !request.parameter(option).isEmpty();
+    }
+
+    private Reply answer(RoutedRequest request, QuestionReader question) {
+        if (request.query().isEmpty()) {
+            return FailureStatus.BAD_REQUEST.reply("the query of the URL cannot be decoded");
+        }
         try {
-            Query query = Query.of(request.query());
-            Asked asked = command.asked(query);
+            Asked asked = question.read(request);
             Optional<Reply> refusal =
                     FailureStatus.refusal(access.decide(request, Optional.of(asked.namespace)));
             if (refusal.isPresent()) {
@@ -103,26 +92,32 @@ public final class AnswerEndpoints {
             }
             return reply(
                     format(request),
-                    !query.get("color").isEmpty(),
+                    isOn(request, "color"),
                     asked.answering.answer(source.read().questions()));
-        } catch (IllegalArgumentException _) {
-            return FailureStatus.BAD_REQUEST.reply("the query of the URL cannot be decoded");
         } catch (Unanswerable e) {
-            return e.reason() == Unanswerable.Cause.MALFORMED
-                    ? FailureStatus.BAD_REQUEST.reply(String.valueOf(e.getMessage()))
-                    : FailureStatus.NOT_FOUND.reply(
-                            e.getMessage()
-                                    + "; a running Holdfast knows namespaces with a policy only");
+            return noAnswer(e);
         } catch (Snapshot.NotKnown e) {
             return FailureStatus.UNAVAILABLE.reply(String.valueOf(e.getMessage()));
         }
     }
 
-    private static Format format(Request request) {
+    private static Reply noAnswer(Unanswerable why) {
+        String message = String.valueOf(why.getMessage());
+        return switch (why.reason()) {
+            case MALFORMED -> FailureStatus.BAD_REQUEST.reply(message);
+            case NOT_FOUND ->
+                    FailureStatus.NOT_FOUND.reply(
+                            message + "; a running Holdfast knows namespaces with a policy only");
+            case UNREAD -> FailureStatus.UNAVAILABLE.reply(message);
+        };
+    }
+
+    private static Format format(RoutedRequest request) {
         String accept = request.header("accept").orElse("");
-        return accept.contains("yaml")
-                ? Format.yaml
-                : accept.contains("json") ? Format.json : Format.table;
+        if (accept.contains("yaml")) {
+            return Format.yaml;
+        }
+        return accept.contains("json") ? Format.json : Format.table;
     }
 
     private static Reply reply(Format format, boolean coloured, Printout answer) {

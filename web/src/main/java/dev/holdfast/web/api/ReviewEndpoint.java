@@ -2,13 +2,11 @@ package dev.holdfast.web.api;
 
 import dev.holdfast.dryrun.plan.PlacementReview;
 import dev.holdfast.dryrun.situation.Situation;
-import dev.holdfast.serving.Endpoint;
-import dev.holdfast.serving.Endpoint.Runs;
 import dev.holdfast.serving.Reply;
-import dev.holdfast.serving.Request;
+import dev.holdfast.serving.RoutedRequest;
+import dev.holdfast.serving.Routes;
 import dev.holdfast.web.access.Access;
 import dev.holdfast.web.snapshot.Snapshot;
-import io.vertx.core.Future;
 import java.util.Optional;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.dataformat.yaml.YAMLMapper;
@@ -28,23 +26,20 @@ public final class ReviewEndpoint {
         this.reviews = reviews;
     }
 
-    /** The endpoint. */
-    public static Endpoint of(Access access, Snapshot.Source source, PlacementReviews reviews) {
-        ReviewEndpoint endpoint = new ReviewEndpoint(access, source, reviews);
-        return new Endpoint(
-                AnswerEndpoints.SERVICE,
-                "review",
+    /** Adds its route. */
+    public static void addTo(
+            Routes routes, Access access, Snapshot.Source source, PlacementReviews reviews) {
+        routes.post(
                 PlacementReview.PATH,
-                Runs.ON_VIRTUAL_THREAD,
-                request -> Future.succeededFuture(endpoint.review(request)),
-                Optional.of(() ->
-                        FailureStatus.TOO_LARGE.reply(
-                                "the question is longer than dryRun.limits.bodyBytes allows; leave out"
-                                        + " objects that it does not need, or ask holdfast plan without"
-                                        + " --server")));
+                "review",
+                new ReviewEndpoint(access, source, reviews)::review,
+                FailureStatus.TOO_LARGE.reply(
+                        "the question is longer than dryRun.limits.bodyBytes allows; leave out"
+                                + " objects that it does not need, or ask holdfast plan without"
+                                + " --server"));
     }
 
-    private Reply review(Request request) {
+    private Reply review(RoutedRequest request) {
         if (!Access.isFromOurPage(request)) {
             return FailureStatus.FORBIDDEN.reply("pages of other sites may not ask");
         }
@@ -58,7 +53,7 @@ public final class ReviewEndpoint {
         }
     }
 
-    private Situation live(Request request, Optional<String> namespace) {
+    private Situation live(RoutedRequest request, Optional<String> namespace) {
         require(request, Optional.of(namespace.orElse("")));
         try {
             return source.read().questions().situation();
@@ -67,7 +62,7 @@ public final class ReviewEndpoint {
         }
     }
 
-    private void require(Request request, Optional<String> namespace) {
+    private void require(RoutedRequest request, Optional<String> namespace) {
         Optional<Reply> refusal = FailureStatus.refusal(access.decide(request, namespace));
         if (refusal.isPresent()) {
             throw new Refused(refusal.get());

@@ -13,7 +13,6 @@ import dev.holdfast.dryrun.why.Why;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.status.Condition;
 import dev.holdfast.status.Remark;
-import dev.holdfast.web.api.Query;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,23 +22,14 @@ import java.util.TreeMap;
 /**
  * One database: its members on their nodes, what it survives, why, and what to do.
  *
- * @param lost the zone or node that is taken away, {@code zone/a}; empty for none
+ * @param lost the zone or node that is taken away
  */
-record DatabaseView(OverviewCache.Known known, Database database, String lost) {
+record DatabaseView(OverviewCache.Known known, Database database, Optional<Loss> lost) {
     /** So many members without a node are explained. */
     private static final int EXPLAINED = 3;
 
-    /** The same page with a zone or a node taken away. */
-    static String losing(String url, String domain, String value) {
-        return url + Query.url("", "lose", domain + "/" + value).replace('?', '&') + "#members";
-    }
-
-    private String url() {
-        return Query.url("/database", "name", database.policy());
-    }
-
-    private String namespace() {
-        return database.policy().substring(0, database.policy().indexOf('/'));
+    private DatabaseName name() {
+        return DatabaseName.of(database.policy());
     }
 
     Html content() {
@@ -48,9 +38,9 @@ record DatabaseView(OverviewCache.Known known, Database database, String lost) {
                 Html.of(
                         "<p class=\"path\"><a href=\"/\">All databases</a> /"
                                 + " <a href=\"{}\">{}</a></p>\n<h1>{}</h1>\n<p class=\"lead\">{}</p>\n",
-                        Query.url("/", "namespace", namespace()),
-                        namespace(),
-                        database.policy().substring(namespace().length() + 1),
+                        name().namespaceUrl(),
+                        name().namespace(),
+                        name().name(),
                         now()),
                 Html.all(survive.roles().stream().map(role -> role(role, survive.roles().size()))),
                 members(),
@@ -100,54 +90,56 @@ record DatabaseView(OverviewCache.Known known, Database database, String lost) {
         }
         return Html.of(
                 "<h2 id=\"members\">Members</h2>\n{}<div class=\"zones\">\n{}</div>\n",
-                comparison(),
+                lost.map(this::comparison).orElse(Html.NONE),
                 Html.all(columns.stream()));
     }
 
-    private Html comparison() {
-        Optional<Health> after = after();
-        if (after.isEmpty()) {
-            return Html.NONE;
-        }
-        return Html.of(
-                """
-                <dl class="compare">
-                <div><dt>Now</dt><dd>{} {}</dd></div>
-                <div><dt>Without {}</dt><dd>{} {}</dd></div>
-                </dl>
-                """,
-                Cells.health(database.now()),
-                database.now().text(),
-                lost.replace('/', ' '),
-                Cells.health(after.get()),
-                after.get().text());
+    private Html comparison(Loss loss) {
+        return after(loss)
+                .map(after ->
+                        Html.of(
+                                """
+                                <dl class="compare">
+                                <div><dt>Now</dt><dd>{} {}</dd></div>
+                                <div><dt>Without {}</dt><dd>{} {}</dd></div>
+                                </dl>
+                                """,
+                                Cells.health(database.now()),
+                                database.now().text(),
+                                loss.text(),
+                                Cells.health(after),
+                                after.text()))
+                .orElse(Html.NONE);
     }
 
-    /** What is left without the zone or node; empty when none is taken away, or it is not there. */
-    private Optional<Health> after() {
-        if (lost.startsWith("zone/")) {
-            int zone = known.overview().zones().indexOf(lost.substring("zone/".length()));
+    /** What is left after a loss; empty when the cluster has no such zone or node. */
+    private Optional<Health> after(Loss loss) {
+        if (loss.domain() == Loss.Domain.ZONE) {
+            int zone = known.overview().zones().indexOf(loss.name());
             return zone < 0 ? Optional.empty() : Optional.of(database.zones().get(zone));
         }
         return known.overview().nodes().stream()
-                .filter(node -> lost.equals("node/" + node.name()))
+                .filter(node -> node.name().equals(loss.name()))
                 .findFirst()
-                .map(node ->
-                        node.databases().stream()
-                                .filter(hit -> hit.policy().equals(database.policy()))
-                                .findFirst()
-                                .map(Overview.Hit::health)
-                                .orElse(database.now()));
+                .map(this::without);
+    }
+
+    private Health without(Overview.OfNode node) {
+        return node.databases().stream()
+                .filter(hit -> hit.policy().equals(database.policy()))
+                .findFirst()
+                .map(Overview.Hit::health)
+                .orElse(database.now());
     }
 
     private Html zone(String zone, List<Member> members) {
-        boolean isLost = lost.equals("zone/" + zone);
+        boolean isLost = lost.equals(Optional.of(Loss.ofZone(zone)));
         Html lose =
                 zone.isEmpty()
                         ? Html.NONE
                         : Html.of(
                                 "<a class=\"switch\" href=\"{}\">{}</a>",
-                                isLost ? url() + "#members" : losing(url(), "zone", zone),
+                                isLost ? name().url() + "#members" : name().url(Loss.ofZone(zone)),
                                 isLost ? "Bring it back" : "Lose this zone");
         return Html.of(
                 "<section class=\"zone{}\"><h3>{}</h3>{}<ul>{}</ul></section>\n",
@@ -160,10 +152,7 @@ record DatabaseView(OverviewCache.Known known, Database database, String lost) {
     }
 
     private Html member(Member member) {
-        boolean isLost =
-                !member.node().isEmpty()
-                        && (lost.equals("node/" + member.node())
-                                || lost.equals("zone/" + member.zone()));
+        boolean isLost = lost.filter(loss -> loss.takes(member)).isPresent();
         return Html.of(
                 "<li><span class=\"pod\">{}</span> {}{}</li>",
                 member.pod(),
@@ -257,7 +246,7 @@ record DatabaseView(OverviewCache.Known known, Database database, String lost) {
                     waiting.add(
                             known.snapshot()
                                     .questions()
-                                    .why(new PodName(namespace(), member.pod())));
+                                    .why(new PodName(name().namespace(), member.pod())));
                 } catch (Unanswerable _) {
                     // The pod does not exist, or something was not read. The page says both above.
                 }
@@ -268,9 +257,19 @@ record DatabaseView(OverviewCache.Known known, Database database, String lost) {
 
     private static Html why(Why why) {
         return Html.of(
+                "<h2>Where may {} run?</h2>\n<p>{}</p>\n{}",
+                why.pod(),
+                why.allowed(),
+                refusals(why));
+    }
+
+    private static Html refusals(Why why) {
+        List<Why.Refusal> refusals = why.refusals();
+        if (refusals.isEmpty()) {
+            return Html.NONE;
+        }
+        return Html.of(
                 """
-                <h2>Where may {} run?</h2>
-                <p>{}</p>
                 <div class="scroll" tabindex="0" role="region" aria-label="Nodes for {}">
                 <table>
                 <thead><tr><th scope="col">Not on</th><th scope="col">Because</th>\
@@ -281,15 +280,14 @@ record DatabaseView(OverviewCache.Known known, Database database, String lost) {
                 </div>
                 """,
                 why.pod(),
-                why.allowed(),
-                why.pod(),
-                Html.all(
-                        why.refusals().stream()
-                                .map(each ->
-                                        Html.of(
-                                                "<tr><td>{}</td><td>{}</td><td>{}</td></tr>\n",
-                                                each.nodes(),
-                                                each.because(),
-                                                each.code()))));
+                Html.all(refusals.stream().map(DatabaseView::refusal)));
+    }
+
+    private static Html refusal(Why.Refusal refusal) {
+        return Html.of(
+                "<tr><td>{}</td><td>{}</td><td>{}</td></tr>\n",
+                refusal.nodes(),
+                refusal.because(),
+                refusal.code());
     }
 }

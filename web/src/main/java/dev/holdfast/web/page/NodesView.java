@@ -3,31 +3,35 @@ package dev.holdfast.web.page;
 import dev.holdfast.dryrun.drain.DrainCheck;
 import dev.holdfast.dryrun.overview.Overview;
 import dev.holdfast.dryrun.overview.Overview.OfNode;
+import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.reason.Reason;
-import dev.holdfast.web.api.Query;
+import java.util.function.Predicate;
 
-/**
- * The nodes, what their loss does, and whether they may be drained.
- *
- * @param everyPod whether the databases of all namespaces are known
- */
-record NodesView(Overview overview, boolean everyPod) {
+/** The nodes, what their loss does, and whether they may be drained. */
+record NodesView(Overview overview) {
+    /** What is unknown comes first. */
     String answer() {
-        long all = overview.nodes().size();
-        long safe =
-                overview.nodes().stream()
-                        .map(node -> node.drain().answer())
-                        .filter(drain -> drain.allowed() && drain.warnings().isEmpty())
-                        .count();
-        return (everyPod ? "" : "As far as Holdfast sees, ")
-                + "%d of %d nodes are safe to drain, one at a time.".formatted(safe, all);
+        int all = overview.nodes().size();
+        long unknown = count(drain -> drain.verdict() == Result.UNKNOWN);
+        long safe = count(drain -> drain.answer().allowed() && drain.answer().warnings().isEmpty());
+        String known = "%d of %d nodes are safe to drain, one at a time.".formatted(safe, all);
+        if (unknown == 0) {
+            return known;
+        }
+        String doubt =
+                "It is unknown whether %d of %d nodes are safe to drain.".formatted(unknown, all);
+        return safe == 0 ? doubt : doubt + " " + known;
+    }
+
+    private long count(Predicate<DrainCheck> which) {
+        return overview.nodes().stream().map(OfNode::drain).filter(which).count();
     }
 
     Html content() {
         return Html.of(
                 """
                 <h1>{}</h1>
-                {}<div class="scroll" tabindex="0" role="region" aria-label="Nodes">
+                <div class="scroll" tabindex="0" role="region" aria-label="Nodes">
                 <table class="nodes">
                 <thead><tr><th scope="col">Node</th><th scope="col">Zone</th>\
                 <th scope="col">Safe to drain?</th><th scope="col">If it fails</th></tr></thead>
@@ -37,12 +41,6 @@ record NodesView(Overview overview, boolean everyPod) {
                 </div>
                 """,
                 answer(),
-                everyPod
-                        ? Html.NONE
-                        : new Html(
-                                "<p class=\"lead\">Not all namespaces were read. Before you drain a node,"
-                                        + " ask <code>holdfast drain-check NODE</code>: it reads them"
-                                        + " all.</p>\n"),
                 Html.all(overview.nodes().stream().map(this::row)));
     }
 
@@ -54,17 +52,14 @@ record NodesView(Overview overview, boolean everyPod) {
                 Cells.result(node.drain().answer().result()),
                 why(node.drain()),
                 node.databases().isEmpty()
-                        ? Html.of(
-                                "<span class=\"quiet\">{}</span>",
-                                everyPod ? "no database there" : "no database seen there")
+                        ? new Html("<span class=\"quiet\">no known database there</span>")
                         : Html.all(node.databases().stream().map(hit -> hit(node, hit))));
     }
 
     private static Html hit(OfNode node, Overview.Hit hit) {
-        String url = Query.url("/database", "name", hit.policy());
         return Html.of(
                 "<a class=\"hit\" href=\"{}\">{} {}</a>",
-                DatabaseView.losing(url, "node", node.name()),
+                DatabaseName.of(hit.policy()).url(Loss.ofNode(node.name())),
                 hit.policy(),
                 Cells.health(hit.health()));
     }

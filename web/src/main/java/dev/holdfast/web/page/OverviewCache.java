@@ -10,7 +10,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** What the page shows. A cluster is read and judged once for all who look at the same time. */
-public final class OverviewCache {
+final class OverviewCache {
     private final Snapshot.Source source;
     private final Duration fresh;
     private final LongSupplier clock;
@@ -21,7 +21,7 @@ public final class OverviewCache {
      * @param fresh how long an answer is shown before the cluster is read again
      * @param clock nanoseconds from any origin, as {@link System#nanoTime}
      */
-    public OverviewCache(Snapshot.Source source, Duration fresh, LongSupplier clock) {
+    OverviewCache(Snapshot.Source source, Duration fresh, LongSupplier clock) {
         this.source = source;
         this.fresh = fresh;
         this.clock = clock;

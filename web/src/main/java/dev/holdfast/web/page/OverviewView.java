@@ -4,9 +4,9 @@ import dev.holdfast.dryrun.overview.Overview;
 import dev.holdfast.dryrun.overview.Overview.Database;
 import dev.holdfast.dryrun.survive.Health;
 import dev.holdfast.policy.PolicyStatus.Result;
-import dev.holdfast.web.api.Query;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -30,41 +30,13 @@ record OverviewView(Overview overview, String namespace) {
         if (all.isEmpty()) {
             return List.of("No database was found.");
         }
+        boolean hasZones = !overview.zones().isEmpty();
         List<String> answer = new ArrayList<>();
-        count(answer, all, "not work now", "does", "do", Result.FAIL, Database::now);
-        if (overview.zones().isEmpty()) {
-            answer.add("No node has a zone label, so nothing is said about zones.");
-            count(
-                    answer,
-                    all,
-                    "not survive the loss of a node",
-                    "does",
-                    "do",
-                    Result.FAIL,
-                    Database::anyNode);
+        failing(all, Database::now, "work now").ifPresent(answer::add);
+        if (hasZones) {
+            answer.addAll(doubts(all, Database::anyZone, "a zone"));
         } else {
-            count(
-                    answer,
-                    all,
-                    "not survive the loss of a zone",
-                    "does",
-                    "do",
-                    Result.FAIL,
-                    Database::anyZone);
-        }
-        Function<Database, Health> worst =
-                overview.zones().isEmpty() ? Database::anyNode : Database::anyZone;
-        long unknown =
-                all.stream().filter(each -> worst.apply(each).result() == Result.UNKNOWN).count();
-        if (unknown > 0) {
-            answer.add(
-                    "It is unknown whether %d of %d %s %s the loss of a %s."
-                            .formatted(
-                                    unknown,
-                                    all.size(),
-                                    all.size() == 1 ? "database" : "databases",
-                                    unknown == 1 ? "survives" : "survive",
-                                    overview.zones().isEmpty() ? "node" : "zone"));
+            answer.add("No node has a zone label, so nothing is said about zones.");
         }
         if (answer.isEmpty()) {
             String judged = unjudged().isEmpty() ? "" : "judged ";
@@ -74,38 +46,48 @@ record OverviewView(Overview overview, String namespace) {
                             : "All %d %sdatabases survive the loss of any one zone."
                                     .formatted(all.size(), judged));
         }
-        if (!overview.zones().isEmpty()) {
-            count(
-                    answer,
-                    all,
-                    "not survive the loss of a node",
-                    "does",
-                    "do",
-                    Result.FAIL,
-                    Database::anyNode);
+        if (hasZones) {
+            failing(all, Database::anyNode, "survive the loss of a node").ifPresent(answer::add);
+        } else {
+            answer.addAll(doubts(all, Database::anyNode, "a node"));
         }
         return answer;
     }
 
-    private static void count(
-            List<String> answer,
-            List<Database> all,
-            String what,
-            String one,
-            String many,
-            Result result,
-            Function<Database, Health> health) {
-        long count = all.stream().filter(each -> health.apply(each).result() == result).count();
-        if (count > 0) {
-            answer.add(
-                    "%d of %d %s %s %s."
+    /** How many databases do not survive a loss, and for how many that is unknown. */
+    private static List<String> doubts(
+            List<Database> all, Function<Database, Health> after, String lost) {
+        List<String> doubts = new ArrayList<>();
+        failing(all, after, "survive the loss of " + lost).ifPresent(doubts::add);
+        long unknown = count(all, after, Result.UNKNOWN);
+        if (unknown > 0) {
+            doubts.add(
+                    "It is unknown whether %s %s the loss of %s."
                             .formatted(
-                                    count,
-                                    all.size(),
-                                    all.size() == 1 ? "database" : "databases",
-                                    count == 1 ? one : many,
-                                    what));
+                                    share(unknown, all),
+                                    unknown == 1 ? "survives" : "survive",
+                                    lost));
         }
+        return doubts;
+    }
+
+    private static Optional<String> failing(
+            List<Database> all, Function<Database, Health> health, String infinitive) {
+        long failing = count(all, health, Result.FAIL);
+        if (failing == 0) {
+            return Optional.empty();
+        }
+        String verb = failing == 1 ? "does" : "do";
+        return Optional.of("%s %s not %s.".formatted(share(failing, all), verb, infinitive));
+    }
+
+    private static long count(
+            List<Database> all, Function<Database, Health> health, Result result) {
+        return all.stream().filter(each -> health.apply(each).result() == result).count();
+    }
+
+    private static String share(long count, List<Database> all) {
+        return count + " of " + all.size() + (all.size() == 1 ? " database" : " databases");
     }
 
     Html content() {
@@ -150,27 +132,22 @@ record OverviewView(Overview overview, String namespace) {
     }
 
     private Html row(Database database) {
-        String url = Query.url("/database", "name", database.policy());
+        DatabaseName name = DatabaseName.of(database.policy());
+        String url = name.url();
         List<Html> cells = new ArrayList<>();
         for (int i = 0; i < database.zones().size(); i++) {
             cells.add(
-                    cell(
-                            DatabaseView.losing(url, "zone", overview.zones().get(i)),
-                            database.zones().get(i)));
+                    cell(name.url(Loss.ofZone(overview.zones().get(i))), database.zones().get(i)));
         }
-        int slash = database.policy().indexOf('/');
         return Html.of(
                 """
                 <tr><th scope="row"><a href="{}">{}</a><small>{}</small></th>\
                 {}{}{}</tr>
                 """,
                 url,
-                database.policy().substring(slash + 1),
+                name.name(),
                 "%s, %d of %d run"
-                        .formatted(
-                                database.policy().substring(0, slash),
-                                database.running(),
-                                database.members().size()),
+                        .formatted(name.namespace(), database.running(), database.members().size()),
                 cell(url, database.now()),
                 Html.all(cells.stream()),
                 cell(url, database.anyNode()));

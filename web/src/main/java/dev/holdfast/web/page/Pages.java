@@ -1,32 +1,26 @@
 package dev.holdfast.web.page;
 
-import dev.holdfast.serving.Endpoint;
-import dev.holdfast.serving.Endpoint.Runs;
 import dev.holdfast.serving.Reply;
-import dev.holdfast.serving.Request;
+import dev.holdfast.serving.RoutedRequest;
+import dev.holdfast.serving.Routes;
 import dev.holdfast.web.access.Access;
 import dev.holdfast.web.access.Access.Decision;
 import dev.holdfast.web.access.SignIn;
-import dev.holdfast.web.api.AnswerEndpoints;
 import dev.holdfast.web.api.FailureStatus;
-import dev.holdfast.web.api.Query;
 import dev.holdfast.web.snapshot.Snapshot;
-import io.vertx.core.Future;
 import io.vertx.core.http.HttpMethod;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** The page as endpoints. */
+/** The routes of the page. */
 public final class Pages {
     private final Access access;
     private final OverviewCache overviews;
@@ -38,60 +32,33 @@ public final class Pages {
         this.layout = new Layout(access.signIn().isPresent());
     }
 
-    /** The page at {@code /}, with all that it needs. */
-    public static List<Endpoint> of(Access access, OverviewCache overviews) {
-        Pages pages = new Pages(access, overviews);
-        List<Endpoint> all =
-                new ArrayList<>(
-                        List.of(
-                                pages.page("overview", "/", pages::overview),
-                                pages.page("nodes", "/nodes", pages::nodes),
-                                pages.page("database", "/database", pages::database),
-                                file("/page.css", "text/css; charset=utf-8"),
-                                file("/page.js", "text/javascript; charset=utf-8"),
-                                file("/icon.svg", "image/svg+xml")));
+    /**
+     * Adds the page at {@code /}, with all that it needs.
+     *
+     * @param fresh how long an answer is shown before the cluster is read again
+     */
+    public static void addTo(Routes routes, Access access, Snapshot.Source source, Duration fresh) {
+        Pages pages = new Pages(access, new OverviewCache(source, fresh, System::nanoTime));
+        routes.get("/", "overview", pages::overview);
+        routes.get("/nodes", "nodes", pages::nodes);
+        routes.get("/database", "database", pages::database);
+        addFile(routes, "page.css", "text/css; charset=utf-8");
+        addFile(routes, "page.js", "text/javascript; charset=utf-8");
+        addFile(routes, "icon.svg", "image/svg+xml");
         access.signIn()
                 .ifPresent(signIn -> {
-                    all.add(
-                            form(
-                                    "sign-in",
-                                    Runs.ON_VIRTUAL_THREAD,
-                                    request -> pages.signIn(signIn, request)));
-                    all.add(form("sign-out", Runs.ON_EVENT_LOOP, _ -> redirect("/", signIn.end())));
+                    routes.post("/sign-in", "sign-in", request -> pages.signIn(signIn, request));
+                    routes.constant(
+                            HttpMethod.POST, "/sign-out", "sign-out", redirect("/", signIn.end()));
                 });
-        return all;
     }
 
-    private Endpoint page(String name, String path, Function<Request, Reply> function) {
-        return endpoint(name, HttpMethod.GET, path, Runs.ON_VIRTUAL_THREAD, function);
-    }
-
-    private static Endpoint form(String name, Runs runs, Function<Request, Reply> function) {
-        return endpoint(name, HttpMethod.POST, "/" + name, runs, function);
-    }
-
-    private static Endpoint endpoint(
-            String name,
-            HttpMethod method,
-            String path,
-            Runs runs,
-            Function<Request, Reply> function) {
-        return new Endpoint(
-                AnswerEndpoints.SERVICE,
-                name,
-                method,
-                path,
-                runs,
-                request -> Future.succeededFuture(function.apply(request)),
-                Optional.empty());
-    }
-
-    private static Endpoint file(String path, String type) {
-        try (InputStream in = Pages.class.getResourceAsStream(path.substring(1))) {
-            Reply reply =
-                    new Reply(200, type, Objects.requireNonNull(in, path).readAllBytes(), "ok", "")
-                            .with(Layout.SAFE);
-            return endpoint("file", HttpMethod.GET, path, Runs.ON_EVENT_LOOP, _ -> reply);
+    /** From memory: vert.x-web would copy it out of the jar, and the disk may be read-only. */
+    private static void addFile(Routes routes, String name, String type) {
+        try (InputStream in = Pages.class.getResourceAsStream(name)) {
+            byte[] content = Objects.requireNonNull(in, name).readAllBytes();
+            Reply reply = new Reply(200, type, content, "ok", "").with(Layout.SAFE);
+            routes.constant(HttpMethod.GET, "/" + name, "file", reply);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -99,8 +66,8 @@ public final class Pages {
 
     // --- the pages
 
-    private Reply overview(Request request) {
-        String namespace = query(request).get("namespace");
+    private Reply overview(RoutedRequest request) {
+        String namespace = request.parameter("namespace");
         return answered(
                 "/",
                 request,
@@ -115,42 +82,37 @@ public final class Pages {
                 });
     }
 
-    private Reply nodes(Request request) {
+    private Reply nodes(RoutedRequest request) {
         return answered(
                 "/nodes",
                 request,
                 "",
                 known -> {
-                    NodesView view =
-                            new NodesView(
-                                    known.overview(),
-                                    known.snapshot().questions().situation().everyPod());
+                    NodesView view = new NodesView(known.overview());
                     return layout.page(
                             Layout.Tab.NODES, view.answer(), view.content(), about(known));
                 });
     }
 
-    private Reply database(Request request) {
-        Query query = query(request);
-        String name = query.get("name");
+    private Reply database(RoutedRequest request) {
+        String name = request.parameter("name");
         if (name.indexOf('/') <= 0) {
             return noDatabase(name);
         }
+        Optional<Loss> loss = Loss.of(request.parameter("lose"));
         return answered(
                 "/database",
                 request,
-                name.substring(0, name.indexOf('/')),
-                known ->
-                        known.overview()
-                                .database(name)
-                                .map(database ->
-                                        layout.page(
-                                                Layout.Tab.NONE,
-                                                name,
-                                                new DatabaseView(known, database, query.get("lose"))
-                                                        .content(),
-                                                about(known)))
-                                .orElseGet(() -> noDatabase(name)));
+                DatabaseName.of(name).namespace(),
+                known -> database(known, name, loss));
+    }
+
+    private Reply database(OverviewCache.Known known, String name, Optional<Loss> loss) {
+        return known.overview()
+                .database(name)
+                .map(database -> new DatabaseView(known, database, loss).content())
+                .map(content -> layout.page(Layout.Tab.NONE, name, content, about(known)))
+                .orElseGet(() -> noDatabase(name));
     }
 
     private Reply noDatabase(String name) {
@@ -166,23 +128,14 @@ public final class Pages {
         return known.snapshot().about();
     }
 
-    /** An escape that is none asks for nothing. */
-    private static Query query(Request request) {
-        try {
-            return Query.of(request.query());
-        } catch (IllegalArgumentException _) {
-            return new Query(Map.of());
-        }
-    }
-
     // --- who may see them
 
     private Reply answered(
             String path,
-            Request request,
+            RoutedRequest request,
             String namespace,
             Function<OverviewCache.Known, Reply> page) {
-        String to = request.query().isEmpty() ? path : path + "?" + request.query();
+        String to = request.encodedQuery().isEmpty() ? path : path + "?" + request.encodedQuery();
         return decided(
                 access.decide(request, Optional.of(namespace)),
                 to,
@@ -218,21 +171,19 @@ public final class Pages {
                 Html.of("<h1>There is no answer now.</h1>\n<p class=\"lead\">{}.</p>\n", why));
     }
 
-    private Reply signIn(SignIn signIn, Request request) {
+    private Reply signIn(SignIn signIn, RoutedRequest request) {
         if (!Access.isFromOurPage(request)) {
             return FailureStatus.FORBIDDEN.reply("sign in on the page itself");
         }
-        Query form;
-        try {
-            form = Query.of(new String(request.body(), StandardCharsets.UTF_8));
-        } catch (IllegalArgumentException _) {
+        Optional<Map<String, String>> form = request.form();
+        if (form.isEmpty()) {
             return FailureStatus.BAD_REQUEST.reply("this is no form");
         }
-        String to = form.get("to");
+        String to = form.get().getOrDefault("to", "");
         // Two slashes would lead to another site. A header takes no control characters.
         boolean ours = to.matches("/[a-z]*(\\?[!-\\[\\]-~]*)?");
         String next = ours ? to : "/";
-        String token = form.get("token").strip();
+        String token = form.get().getOrDefault("token", "").strip();
         return decided(signIn.check(token), next, () -> redirect(next, signIn.begin(token)));
     }
 

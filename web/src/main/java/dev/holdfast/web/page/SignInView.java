@@ -1,7 +1,5 @@
 package dev.holdfast.web.page;
 
-import java.util.Locale;
-
 /** What people see who may not see the answer, or not yet. */
 final class SignInView {
     private SignInView() {}
@@ -15,7 +13,7 @@ final class SignInView {
         return Html.of(
                 """
                 <h1>Sign in</h1>
-                <p class="lead">Your databases are shown to people who may list their pods. {}.</p>
+                <p class="lead">Your databases are shown to people who may list their pods. You are not signed in: {}.</p>
                 <form class="sign-in" method="post" action="/sign-in">
                 <label for="token">Token of the cluster</label>
                 <input id="token" name="token" type="password" autocomplete="off" spellcheck="false" required>
@@ -28,15 +26,15 @@ final class SignInView {
                 kubectl create token viewer</pre>
                 <p>Or run <code>holdfast page</code> on your own machine. It needs no token, since it reads the cluster as kubectl does.</p>
                 """,
-                capitalized(why),
+                why,
                 to);
     }
 
     /** Says which right is missing. */
     static Html denied(String message, boolean byRights) {
         return Html.of(
-                "<h1>You may not see this.</h1>\n<p class=\"lead\">{}</p>\n{}",
-                capitalized(message),
+                "<h1>You may not see this.</h1>\n<p class=\"lead\">Access is denied: {}</p>\n{}",
+                message,
                 byRights
                         ? new Html(
                                 """
@@ -48,9 +46,5 @@ final class SignInView {
                                 <form method="post" action="/sign-out"><button>Sign in as somebody else</button></form>
                                 """)
                         : Html.NONE);
-    }
-
-    private static String capitalized(String text) {
-        return text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
     }
 }

@@ -2,12 +2,10 @@ package dev.holdfast.web.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.serving.Caller;
-import dev.holdfast.serving.Request;
-import io.vertx.core.MultiMap;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -24,16 +22,11 @@ final class SignInTest {
                     _ -> new Access.Decision.Granted());
 
     private Optional<String> token(String cookie) {
-        return signIn.token(
-                new Request(
-                        new byte[0],
-                        new Caller("127.0.0.1:1", Optional.empty()),
-                        "",
-                        MultiMap.caseInsensitiveMultiMap().add("Cookie", cookie)));
+        return signIn.token(Map.of("theme", "dark", "holdfast", cookie));
     }
 
     private String cookie(String token) {
-        return signIn.begin(token).replaceFirst(";.*", "");
+        return signIn.begin(token).replaceFirst("holdfast=([^;]*);.*", "$1");
     }
 
     @Test
@@ -42,7 +35,7 @@ final class SignInTest {
 
         assertThat(signIn.begin("secret")).endsWith("; HttpOnly; SameSite=Strict; Secure");
         now = START.plus(Duration.ofMinutes(59));
-        assertThat(token("theme=dark; " + cookie)).hasValue("secret");
+        assertThat(token(cookie)).hasValue("secret");
         now = START.plus(Duration.ofHours(1));
         assertThat(token(cookie)).isEmpty();
     }
@@ -57,9 +50,8 @@ final class SignInTest {
                 List.of(
                         cookie.substring(0, middle) + other + cookie.substring(middle + 1),
                         cookie.substring(0, 20),
-                        "holdfast=",
-                        "holdfast=?",
-                        "holdfast")) {
+                        "",
+                        "?")) {
             assertThat(token(wrong)).as(wrong).isEmpty();
         }
     }

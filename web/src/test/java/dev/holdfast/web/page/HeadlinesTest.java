@@ -69,16 +69,6 @@ final class HeadlinesTest {
     }
 
     @Test
-    void nodesAreSafeToDrainOnlyAsFarAsNamespacesWereRead() {
-        Overview nothing = new Overview(List.of(), List.of(), List.of(), List.of());
-
-        assertThat(new NodesView(nothing, false).content().markup())
-                .contains("As far as Holdfast sees, ", "Not all namespaces were read");
-        assertThat(new NodesView(nothing, true).content().markup())
-                .doesNotContain("As far as", "Not all");
-    }
-
-    @Test
     void aNodeWhoseDrainStopsADatabaseForAWhileIsNotCountedAsSafe() {
         EvictionAnswer drained =
                 new EvictionAnswer(
@@ -97,7 +87,7 @@ final class HeadlinesTest {
                         List.of(new Overview.OfNode("a1", "a", List.of(), drain)),
                         List.of());
 
-        assertThat(new NodesView(one, true).content().markup())
+        assertThat(new NodesView(one).content().markup())
                 .contains("0 of 1 nodes are safe to drain", "But db/own is down for a while.");
     }
 }

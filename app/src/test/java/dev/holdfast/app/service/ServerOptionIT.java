@@ -1,0 +1,222 @@
+package dev.holdfast.app.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.app.Run;
+import dev.holdfast.app.exit.ExitCode;
+import dev.holdfast.certs.Authority;
+import dev.holdfast.certs.CertifiedKey;
+import dev.holdfast.certs.Rules;
+import dev.holdfast.certs.Terms;
+import dev.holdfast.certs.Use;
+import dev.holdfast.cluster.document.UnreadableDocumentException;
+import dev.holdfast.serving.Shell;
+import dev.holdfast.serving.TlsMaterial;
+import io.vertx.core.buffer.Buffer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Commands that ask a running Holdfast with {@code --server}. */
+final class ServerOptionIT {
+    private final ReviewingApiServer server = new ReviewingApiServer();
+    private final ServedPage page = new ServedPage(server.access(false), ServedPage.DEMO);
+
+    ServerOptionIT() throws IOException, Shell.OpenFailed, UnreadableDocumentException {}
+
+    @AfterEach
+    void close() {
+        page.close();
+        server.close();
+    }
+
+    /** The command line with the token of a user, asking the server. */
+    private Run command(Path folder, String user, String... arguments) throws IOException {
+        Path token = Files.writeString(folder.resolve(user), user + "\n");
+        List<String> all = new ArrayList<>(List.of(arguments));
+        all.addAll(List.of("--server", page.url("/"), "--token-file", token.toString()));
+        return Run.of(all.toArray(String[]::new));
+    }
+
+    @Test
+    void theCommandLineGetsTheSameAnswerFromTheServer(@TempDir Path folder) throws IOException {
+        Path candidate =
+                Files.writeString(
+                        folder.resolve("candidate.yaml"),
+                        """
+                        apiVersion: holdfast.dev/v1alpha1
+                        kind: DataPlacementPolicy
+                        metadata: {name: postgres}
+                        spec:
+                          selector: {matchLabels: {cnpg.io/cluster: pay}}
+                          roles: [{replication: {factor: 3}, survive: [{lose: {zone: 2}}]}]
+                        """);
+        for (String question :
+                List.of(
+                        "survive",
+                        "survive --exposure -o json",
+                        "why db/pay-3",
+                        "drain-check cassandra/dc1-r1-sts-0 -o yaml",
+                        "plan --lose zone=a",
+                        "plan db/pay --drain a1 -o json",
+                        "plan -n db -f " + candidate,
+                        "plan -f ../manifests/examples/store.yaml --replicas 5 -o yaml")) {
+            String[] words = question.split(" ", -1);
+            List<String> local = new ArrayList<>(List.of(words));
+            local.addAll(List.of("--state", ServedPage.DEMO.toString()));
+
+            Run remote = command(folder, "admin", words);
+
+            assertThat(remote).isEqualTo(Run.of(local.toArray(String[]::new)));
+            assertThat(remote.out()).isNotEmpty();
+        }
+    }
+
+    @Test
+    void theCommandLineSeesNoMoreThanItsTokenMay(@TempDir Path folder) throws IOException {
+        Run all = command(folder, "dba", "survive");
+        Run some = command(folder, "dba", "survive", "-n", "cassandra");
+        Run nobody = command(folder, "nobody", "survive");
+
+        assertThat(all.exitCode()).isEqualTo(ExitCode.DATA);
+        assertThat(all.out()).isEmpty();
+        assertThat(all.err()).contains("answered 403: dba may not list pods in all namespaces");
+        assertThat(some.out()).contains("cassandra/cassandra: ").doesNotContain("db/");
+        assertThat(command(folder, "dba", "why", "db/pay-3").err()).contains("answered 403");
+        assertThat(command(folder, "admin", "survive", "-n", "web").err())
+                .contains("there is no database in namespace web; a running Holdfast knows");
+        assertThat(nobody.err()).contains("answered 401", "--token-file FILE");
+    }
+
+    @Test
+    void aTokenOfAnOptionNeedsNoKubeconfig(@TempDir Path folder) throws IOException {
+        Path broken = Files.writeString(folder.resolve("kubeconfig"), "current-context: gone");
+
+        Run run = command(folder, "admin", "survive", "--kubeconfig", broken.toString());
+
+        assertThat(run.out()).contains("cassandra/cassandra: ");
+    }
+
+    @Test
+    void aPlanForOneDatabaseNeedsTheRightToSeeItsNamespaceOnly(@TempDir Path folder)
+            throws IOException {
+        Path store = folder.resolve("store.yaml");
+        Files.writeString(
+                store,
+                Files.readString(Path.of("../manifests/examples/store.yaml"))
+                        .replace("namespace: db", "namespace: cassandra"));
+
+        Run mine = command(folder, "dba", "plan", "-f", store.toString());
+        Run all = command(folder, "dba", "plan", "--lose", "zone=a");
+
+        assertThat(mine.out()).as(mine.err()).startsWith("Yes: ").contains("cassandra/store-0");
+        assertThat(all.exitCode()).isEqualTo(ExitCode.DATA);
+        assertThat(all.err()).contains("answered 403: dba may not list pods in all namespaces");
+    }
+
+    @Test
+    void aPlanDoesNotTellWhereThePodsOfOtherNamespacesAre(@TempDir Path folder) throws IOException {
+        Path spy = folder.resolve("spy.yaml");
+        Files.writeString(
+                spy,
+                """
+                apiVersion: apps/v1
+                kind: StatefulSet
+                metadata: {name: spy, namespace: cassandra}
+                spec:
+                  replicas: 1
+                  selector: {matchLabels: {app: spy}}
+                  template:
+                    metadata: {labels: {app: spy}}
+                    spec:
+                      containers: [{name: c, image: i}]
+                      affinity:
+                        podAntiAffinity:
+                          requiredDuringSchedulingIgnoredDuringExecution:
+                          - topologyKey: kubernetes.io/hostname
+                            namespaces: [db]
+                            labelSelector: {matchLabels: {app: pay}}
+                """);
+
+        assertThat(command(folder, "dba", "plan", "-f", spy.toString()).err())
+                .contains("answered 403: dba may not list pods in namespace db");
+    }
+
+    @Test
+    void aPlanThatTheServerCannotMakeIsExplained(@TempDir Path folder) throws IOException {
+        Run nobody = command(folder, "admin", "plan", "sts/nobody", "-n", "db");
+        Run policy =
+                command(
+                        folder,
+                        "admin",
+                        "plan",
+                        "--policy",
+                        "p.yaml",
+                        "--now",
+                        "2026-01-01T00:00:00Z");
+        Run stranger = Run.of("plan", "--server", server.url());
+
+        assertThat(nobody.exitCode()).isEqualTo(ExitCode.DATA);
+        assertThat(nobody.err()).contains("answered 422: ", "there is no StatefulSet db/nobody");
+        assertThat(policy.exitCode()).isEqualTo(ExitCode.USAGE);
+        assertThat(policy.err()).contains("by the policies there; leave out --policy, --now");
+        assertThat(stranger.exitCode()).isEqualTo(ExitCode.DATA);
+        assertThat(stranger.err()).contains("is no Holdfast of this version");
+    }
+
+    @Test
+    void aServerWhoseAuthorityNobodyTrustsGetsNoToken(@TempDir Path folder)
+            throws IOException, Shell.OpenFailed, UnreadableDocumentException {
+        Instant now = Instant.now();
+        Rules rules = new Rules(Terms.DEFAULT, List.of("localhost"));
+        Authority authority = rules.created(0, now);
+        CertifiedKey leaf = rules.leaf(Use.SERVER, Optional.empty(), authority, now);
+        TlsMaterial tls =
+                new TlsMaterial(
+                        Buffer.buffer(leaf.certificatePem()),
+                        Buffer.buffer(leaf.keyPem()),
+                        Optional.empty());
+        Path token = Files.writeString(folder.resolve("token"), "admin");
+        Path trusted = Files.writeString(folder.resolve("ca.crt"), authority.bundle());
+        try (ServedPage secure =
+                new ServedPage(server.access(true), ServedPage.DEMO, Optional.of(() -> tls))) {
+            String[] question = {
+                "survive", "--server", secure.url(""), "--token-file", token.toString()
+            };
+            String[] trusting = Arrays.copyOf(question, question.length + 2);
+            trusting[question.length] = "--certificate-authority";
+            trusting[question.length + 1] = trusted.toString();
+
+            Run stranger = Run.of(question);
+
+            assertThat(stranger.exitCode()).isEqualTo(ExitCode.UNAVAILABLE);
+            assertThat(stranger.err()).contains("cannot be asked: ");
+            assertThat(server.asked()).isEmpty();
+            assertThat(Run.of(trusting).out()).contains("cassandra/cassandra: ");
+        }
+    }
+
+    @Test
+    void aTokenIsNotSentInTheClear(@TempDir Path folder) throws IOException {
+        Path token = Files.writeString(folder.resolve("token"), "admin");
+
+        Run run =
+                Run.of(
+                        "survive",
+                        "--server",
+                        "http://holdfast.example",
+                        "--token-file",
+                        token.toString());
+
+        assertThat(run.exitCode()).isEqualTo(ExitCode.USAGE);
+        assertThat(run.err()).contains("must begin with https://");
+    }
+}

@@ -1,0 +1,68 @@
+package dev.holdfast.web.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.cluster.document.UnreadableDocumentException;
+import dev.holdfast.harness.Wire;
+import dev.holdfast.serving.Shell;
+import dev.holdfast.web.ServedPage;
+import dev.holdfast.web.access.LocalAccess;
+import java.io.IOException;
+import java.net.http.HttpResponse;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** {@code survive}, {@code why} and {@code drain-check} by GET. */
+final class AnswerEndpointsIT {
+    private final ServedPage page = new ServedPage(new LocalAccess(), ServedPage.DEMO);
+
+    AnswerEndpointsIT() throws Shell.OpenFailed, UnreadableDocumentException {}
+
+    @AfterEach
+    void close() {
+        page.close();
+    }
+
+    @Test
+    void aTableHasColoursOnlyForWhoeverAsks() throws IOException, InterruptedException {
+        String plain = page.ask("/survive", "").body();
+        String coloured = page.ask("/survive?color=true", "").body();
+
+        assertThat(plain).doesNotContain("\u001b");
+        assertThat(coloured).contains("\u001b[32m", "\u001b[31m");
+        assertThat(coloured.replaceAll("\u001b\\[[0-9]+m", "")).isEqualTo(plain);
+    }
+
+    @Test
+    void jsonHasNoColours() throws IOException, InterruptedException {
+        String path = "/drain-check?pod=db%2Fpay-1";
+
+        assertThat(page.ask(path + "&color=true", "", "Accept", "application/json").body())
+                .startsWith("{")
+                .isEqualTo(page.ask(path, "", "Accept", "application/json").body());
+    }
+
+    @Test
+    void aNoIsAnAnswerWithTheExitCodeOfTheCommand() throws IOException, InterruptedException {
+        HttpResponse<String> answer = page.ask("/drain-check?pod=db%2Fpay-1", "");
+
+        assertThat(answer.statusCode()).isEqualTo(200);
+        assertThat(answer.headers().firstValue(AnswerEndpoints.EXIT_CODE)).contains("1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "/why?pod=%zz, 400, cannot be decoded",
+        "/why?pod=pay-1, 400, NAMESPACE/POD expected",
+        "/why?pod=db/nobody, 404, there is no pod db/nobody"
+    })
+    void aWrongQuestionGetsAStatus(String path, int status, String message) throws IOException {
+        try (Wire wire = new Wire(page.port())) {
+            assertThat(wire.say("GET " + path + " HTTP/1.1\r\nHost: localhost\r\n\r\n").answer())
+                    .startsWith("HTTP/1.1 " + status)
+                    .contains("\"kind\":\"Status\"", message);
+        }
+    }
+}

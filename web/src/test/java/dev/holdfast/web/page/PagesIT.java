@@ -1,0 +1,106 @@
+package dev.holdfast.web.page;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.cluster.document.UnreadableDocumentException;
+import dev.holdfast.serving.Shell;
+import dev.holdfast.web.ServedPage;
+import dev.holdfast.web.access.LocalAccess;
+import java.io.IOException;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What the page sends, without a browser. */
+final class PagesIT {
+    private final ServedPage page = new ServedPage(new LocalAccess(), ServedPage.DEMO);
+
+    PagesIT() throws Shell.OpenFailed, UnreadableDocumentException {}
+
+    @AfterEach
+    void close() {
+        page.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/", "/nodes", "/database", "/page.css", "/page.js", "/icon.svg"})
+    void everythingForBrowsersHasTheSecurityHeaders(String path)
+            throws IOException, InterruptedException {
+        HttpResponse<String> answer = page.ask(path, "");
+
+        assertThat(answer.body()).isNotEmpty();
+        assertThat(Layout.SAFE)
+                .isNotEmpty()
+                .allSatisfy((name, value) ->
+                        assertThat(answer.headers().allValues(name)).containsExactly(value));
+    }
+
+    @Test
+    void aDrainIsUnknownWhereNotAllNamespacesWereRead(@TempDir Path folder)
+            throws IOException,
+                    InterruptedException,
+                    Shell.OpenFailed,
+                    UnreadableDocumentException {
+        for (String file : List.of("nodes.yaml", "postgres.yaml")) {
+            Files.copy(ServedPage.DEMO.resolve(file), folder.resolve(file));
+        }
+
+        try (ServedPage partial = new ServedPage(new LocalAccess(), folder)) {
+            assertThat(partial.ask("/nodes", "").body())
+                    .contains(
+                            "<h1>It is unknown whether ", "pods of other namespaces may be missing")
+                    .doesNotContain("</i>yes<");
+        }
+        assertThat(page.ask("/nodes", "").body())
+                .contains("</i>yes<")
+                .doesNotContain("It is unknown");
+    }
+
+    @Test
+    void aMemberThatNoNodeRefusesGetsNoEmptyTable(@TempDir Path folder)
+            throws IOException,
+                    InterruptedException,
+                    Shell.OpenFailed,
+                    UnreadableDocumentException {
+        Path dump =
+                Files.writeString(
+                        folder.resolve("cluster.yaml"),
+                        """
+                        apiVersion: v1
+                        kind: Node
+                        metadata: {name: a1, labels: {topology.kubernetes.io/zone: a}}
+                        status: {conditions: [{type: Ready, status: "True"}]}
+                        ---
+                        apiVersion: v1
+                        kind: Pod
+                        metadata:
+                          name: store-0
+                          namespace: db
+                          labels: {app.kubernetes.io/name: etcd, app.kubernetes.io/instance: store}
+                        status: {phase: Pending}
+                        """);
+        try (ServedPage other = new ServedPage(new LocalAccess(), dump)) {
+            assertThat(other.ask("/database?name=db%2Fetcd-store", "").body())
+                    .contains("db/store-0 may run on: a1")
+                    .doesNotContain("Not on");
+        }
+        assertThat(page.ask("/database?name=db%2Fpostgres", "").body()).contains("Not on");
+    }
+
+    @Test
+    void aLostNodeTakesItsMembersOnly() throws IOException, InterruptedException {
+        String database = "/database?name=db%2Fpostgres&lose=";
+
+        assertThat(page.ask(database + "node%2Fa1", "").body())
+                .contains("Without node a1")
+                .containsOnlyOnce("</i>lost<");
+        assertThat(page.ask(database + "node%2F", "").body())
+                .doesNotContain("Without", "</i>lost<");
+    }
+}
