@@ -2,7 +2,6 @@ package dev.holdfast.serving;
 
 import io.vertx.core.Context;
 import io.vertx.core.Future;
-import io.vertx.core.MultiMap;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpHeaders;
@@ -120,11 +119,8 @@ final class Call {
     }
 
     private void ask(Endpoint endpoint, byte[] whole, Caller caller) {
-        String query = Objects.requireNonNullElse(request.query(), "");
-        MultiMap headers = request.headers();
-        Duration deadline = deadline(query);
-        Function<Duration, Request> asked =
-                left -> new Request(whole, caller, query, headers, left, gone.future());
+        Duration deadline = deadline(Objects.requireNonNullElse(request.query(), ""));
+        Function<Duration, Request> asked = left -> new Request(whole, caller, left, gone.future());
         Future<Reply> reply =
                 quickAttempt(endpoint, whole, deadline)
                         .orElseGet(() -> start(endpoint, deadline, asked));

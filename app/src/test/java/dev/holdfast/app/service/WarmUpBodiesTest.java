@@ -9,7 +9,6 @@ import dev.holdfast.serving.WarmUp;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.Schedulers;
 import dev.holdfast.view.ViewState;
-import io.vertx.core.MultiMap;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -33,12 +32,7 @@ final class WarmUpBodiesTest {
         for (WarmUp.Rehearsal each : rehearsals) {
             assertThat(each.bodies()).isNotEmpty();
             for (byte[] body : each.bodies()) {
-                Request request =
-                        new Request(
-                                body,
-                                new Caller("us", Optional.empty()),
-                                "",
-                                MultiMap.caseInsensitiveMultiMap());
+                Request request = new Request(body, new Caller("us", Optional.empty()));
                 assertThat(each.endpoint().function().apply(request).result().status())
                         .isEqualTo(200);
             }
