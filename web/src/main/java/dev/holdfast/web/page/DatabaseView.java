@@ -9,6 +9,7 @@ import dev.holdfast.dryrun.overview.Overview.Member;
 import dev.holdfast.dryrun.survive.GoalAnswer;
 import dev.holdfast.dryrun.survive.Health;
 import dev.holdfast.dryrun.survive.Survive;
+import dev.holdfast.dryrun.text.ToDo;
 import dev.holdfast.dryrun.why.Why;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.status.Condition;
@@ -256,11 +257,19 @@ record DatabaseView(OverviewCache.Known known, Database database, Optional<Loss>
     }
 
     private static Html why(Why why) {
-        return Html.of(
-                "<h2>Where may {} run?</h2>\n<p>{}</p>\n{}",
-                why.pod(),
-                why.allowed(),
+        return Html.all(
+                Html.of("<h2>Where may {} run?</h2>\n<p>{}</p>\n", why.pod(), why.allowed()),
+                why.toDo().map(DatabaseView::toDo).orElse(Html.NONE),
                 refusals(why));
+    }
+
+    private static Html toDo(ToDo toDo) {
+        Html text = Html.of("<p class=\"todo\">To do: {}.</p>\n", toDo.text());
+        if (toDo.commands().isEmpty()) {
+            return text;
+        }
+        return Html.of(
+                "{}<pre tabindex=\"0\">{}</pre>\n", text, String.join("\n", toDo.commands()));
     }
 
     private static Html refusals(Why why) {

@@ -62,35 +62,53 @@ final class PagesIT {
                 .doesNotContain("It is unknown");
     }
 
+    /** The page of a database with one pending member, in a cluster of one node. */
+    private static String pendingMember(Path folder, boolean cordoned)
+            throws IOException,
+                    InterruptedException,
+                    Shell.OpenFailed,
+                    UnreadableDocumentException {
+        String cluster =
+                """
+                apiVersion: v1
+                kind: Node
+                metadata: {name: a1, labels: {topology.kubernetes.io/zone: a}}
+                spec: {unschedulable: %s}
+                status: {conditions: [{type: Ready, status: "True"}]}
+                ---
+                apiVersion: v1
+                kind: Pod
+                metadata:
+                  name: store-0
+                  namespace: db
+                  labels: {app.kubernetes.io/name: etcd, app.kubernetes.io/instance: store}
+                status: {phase: Pending}
+                """;
+        Path dump = Files.writeString(folder.resolve("cluster.yaml"), cluster.formatted(cordoned));
+        try (ServedPage other = new ServedPage(new LocalAccess(), dump)) {
+            return other.ask("/database?name=db%2Fetcd-store", "").body();
+        }
+    }
+
     @Test
     void aMemberThatNoNodeRefusesGetsNoEmptyTable(@TempDir Path folder)
             throws IOException,
                     InterruptedException,
                     Shell.OpenFailed,
                     UnreadableDocumentException {
-        Path dump =
-                Files.writeString(
-                        folder.resolve("cluster.yaml"),
-                        """
-                        apiVersion: v1
-                        kind: Node
-                        metadata: {name: a1, labels: {topology.kubernetes.io/zone: a}}
-                        status: {conditions: [{type: Ready, status: "True"}]}
-                        ---
-                        apiVersion: v1
-                        kind: Pod
-                        metadata:
-                          name: store-0
-                          namespace: db
-                          labels: {app.kubernetes.io/name: etcd, app.kubernetes.io/instance: store}
-                        status: {phase: Pending}
-                        """);
-        try (ServedPage other = new ServedPage(new LocalAccess(), dump)) {
-            assertThat(other.ask("/database?name=db%2Fetcd-store", "").body())
-                    .contains("db/store-0 may run on: a1")
-                    .doesNotContain("Not on");
-        }
-        assertThat(page.ask("/database?name=db%2Fpostgres", "").body()).contains("Not on");
+        assertThat(pendingMember(folder, false))
+                .contains("db/store-0 may run on: a1")
+                .doesNotContain("Not on");
+    }
+
+    @Test
+    void withAllNodesCordonedThePageSaysToUncordon(@TempDir Path folder)
+            throws IOException,
+                    InterruptedException,
+                    Shell.OpenFailed,
+                    UnreadableDocumentException {
+        assertThat(pendingMember(folder, true))
+                .contains("db/store-0 may run on no node", "kubectl uncordon a1", "Not on");
     }
 
     @Test
