@@ -7,6 +7,7 @@ import dev.holdfast.dryrun.whatif.WhatIf;
 import dev.holdfast.eviction.Eviction;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.EvictionResult;
+import dev.holdfast.eviction.NodeDrain;
 import dev.holdfast.eviction.StorageDrain;
 import dev.holdfast.eviction.StorageNode;
 import dev.holdfast.policy.PolicyStatus;
@@ -158,15 +159,7 @@ public record DrainCheck(
             boolean places,
             Instant now,
             Lint findings) {
-        EvictionAnswer answer = Eviction.together(databases.view(), pods, now);
-        if (answer.result() != EvictionResult.REFUSED) {
-            EvictionAnswer storage = copies.ofNode(node, pods, now);
-            answer =
-                    storage.result() == EvictionResult.REFUSED
-                                    || (answer.allowed() && !storage.allowed())
-                            ? storage
-                            : answer;
-        }
+        EvictionAnswer answer = NodeDrain.of(databases.view(), copies, node, pods, now);
         List<String> notes = new ArrayList<>();
         notes.add(
                 pods.isEmpty()

@@ -7,6 +7,7 @@ import dev.holdfast.dryrun.plan.PlacementReview.Move;
 import dev.holdfast.dryrun.plan.PlacementReview.Status;
 import dev.holdfast.dryrun.plan.PlacementReview.Verdict;
 import dev.holdfast.dryrun.survive.Health;
+import dev.holdfast.dryrun.text.ToDo;
 import dev.holdfast.policy.PolicyStatus;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -21,10 +22,12 @@ final class Objections {
     private final Set<String> already = new LinkedHashSet<>();
     private final Set<String> unknown = new LinkedHashSet<>();
     private final List<String> outages = new ArrayList<>();
-    private final List<String> next = new ArrayList<>();
-    private final List<String> nextIfUnknown = new ArrayList<>();
+    private final List<ToDo> next = new ArrayList<>();
+    private final List<ToDo> nextIfUnknown = new ArrayList<>();
     private final Set<String> notModelled = new TreeSet<>();
-    private Optional<String> enforce = Optional.empty();
+    private Optional<ToDo> enforce = Optional.empty();
+    private Optional<Verdict> evictions = Optional.empty();
+    private final List<String> notes = new ArrayList<>();
     private final Set<String> assumed = new TreeSet<>();
 
     /**
@@ -34,7 +37,7 @@ final class Objections {
      * @param cause a clause
      * @param help what to do about it
      */
-    void add(boolean certain, String cause, Optional<String> help) {
+    void add(boolean certain, String cause, Optional<ToDo> help) {
         (certain ? against : unknown).add(cause);
         help.ifPresent((certain ? next : nextIfUnknown)::add);
     }
@@ -45,12 +48,32 @@ final class Objections {
      * @param how what makes the answer a yes, if nothing else speaks against it
      */
     void warnsOnly(String how) {
-        enforce = Optional.of(how);
+        enforce = Optional.of(ToDo.of(how));
     }
 
     /** What to do about a no, where nothing better is known. */
-    void help(String what) {
+    void help(ToDo what) {
         next.add(what);
+    }
+
+    /** Whether the evictions of a drain are allowed. */
+    void evictions(Verdict verdict) {
+        evictions = Optional.of(verdict);
+    }
+
+    /** Whether there is a drain, and its evictions are allowed. */
+    boolean evictionsAllowed() {
+        return evictions.equals(Optional.of(Verdict.YES));
+    }
+
+    /** Whether the evictions of a drain are refused. */
+    boolean isRefused() {
+        return evictions.equals(Optional.of(Verdict.NO));
+    }
+
+    /** What a similar question answers. */
+    void note(String sentences) {
+        notes.add(sentences);
     }
 
     /** Something that may exclude nodes and is not looked at. */
@@ -134,6 +157,8 @@ final class Objections {
                 isNo()
                         ? Verdict.NO
                         : unknown.isEmpty() && !probable ? Verdict.YES : Verdict.UNKNOWN;
+        Optional<ToDo> toDo =
+                probable ? enforce : (isNo() ? next : nextIfUnknown).stream().findFirst();
         return new Status(
                 verdict,
                 switch (verdict) {
@@ -148,11 +173,14 @@ final class Objections {
                                             + " it is a yes."
                                     : "Unknown: " + first(unknown) + ".";
                 },
-                probable ? enforce : (isNo() ? next : nextIfUnknown).stream().findFirst(),
+                toDo.map(ToDo::text),
                 members,
                 goals,
                 List.copyOf(notModelled),
-                all);
+                all,
+                toDo.map(ToDo::commands).orElse(List.of()),
+                evictions,
+                notes);
     }
 
     /** The members and goals tell the rest. */

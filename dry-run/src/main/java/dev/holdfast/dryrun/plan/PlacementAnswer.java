@@ -1,20 +1,23 @@
 package dev.holdfast.dryrun.plan;
 
+import dev.holdfast.dryrun.plan.PlacementReview.Conclusion;
 import dev.holdfast.dryrun.plan.PlacementReview.Member;
 import dev.holdfast.dryrun.plan.PlacementReview.Move;
-import dev.holdfast.dryrun.plan.PlacementReview.Conclusion;
 import dev.holdfast.dryrun.plan.PlacementReview.Spec;
+import dev.holdfast.dryrun.plan.PlacementReview.Verdict;
 import dev.holdfast.dryrun.preset.Databases;
 import dev.holdfast.dryrun.preset.EmptyStatefulSets;
 import dev.holdfast.dryrun.situation.Situation;
+import dev.holdfast.dryrun.text.ToDo;
+import dev.holdfast.dryrun.whatif.Kubectl;
 import dev.holdfast.dryrun.whatif.WhatIf;
-import dev.holdfast.eviction.Eviction;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.EvictionResult;
+import dev.holdfast.eviction.NodeDrain;
 import dev.holdfast.eviction.ScaleDown;
-import dev.holdfast.eviction.StorageDrain;
 import dev.holdfast.policy.document.Problem;
 import dev.holdfast.reason.Reason;
+import dev.holdfast.status.Wording;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
@@ -47,7 +50,7 @@ final class PlacementAnswer {
     private final List<Change> applied;
     private final Spec spec;
     private final Databases before;
-    private final Objections findings = new Objections();
+    private final Objections objections = new Objections();
     private final Map<String, Member> members = new LinkedHashMap<>();
 
     PlacementAnswer(Situation situation, List<Change> applied, Spec spec) {
@@ -73,7 +76,7 @@ final class PlacementAnswer {
         ClusterView placed = place(databases, scope, policies);
         ClusterView after = WhatIf.lost(placed, scope.lost());
         replace(databases, after, scope, policies);
-        PlacementStatus status = new PlacementStatus(situation, spec, before, findings, members);
+        PlacementStatus status = new PlacementStatus(situation, spec, before, objections, members);
         return new Conclusion.Answered(status.of(databases, after, scope, policies));
     }
 
@@ -87,7 +90,7 @@ final class PlacementAnswer {
                             .toList();
             if (!leaving.isEmpty()) {
                 leaving.forEach(pod -> members.put(pod.key(), gone(pod)));
-                ClusterView judged = situation.databases(view).view();
+                ClusterView judged = resized(view, statefulSet);
                 refuse(
                         "fewer replicas",
                         ScaleDown.of(
@@ -101,6 +104,37 @@ final class PlacementAnswer {
                             restarted(scaled, statefulSet), statefulSet, statefulSet.replicas());
         }
         return scaled;
+    }
+
+    /**
+     * The cluster in which the members of a scale-down are judged. A preset takes its factor from
+     * the number of members, so it has another afterwards: the old factor says whether they may go
+     * at once, but only the new one says which goals hold.
+     */
+    private ClusterView resized(ClusterView view, StatefulSetState statefulSet) {
+        Databases now = situation.databases(view);
+        Databases then =
+                situation.databases(WhatIf.scaled(view, statefulSet, statefulSet.replicas()));
+        ClusterView judged = now.view();
+        for (PolicyMembers policy : now.view().policies(statefulSet.namespace())) {
+            String key = policy.policy().key();
+            Databases.@Nullable Known smaller = then.known().get(key);
+            Databases.@Nullable Known larger = now.known().get(key);
+            // Stripes keep the width that they were written with.
+            boolean striped = policy.roles().stream().anyMatch(role -> role.role().replication().erasure().isPresent());
+            if (smaller != null && larger != null && !striped && !smaller.document().equals(larger.document())) {
+                judged =
+                        judged.apply(
+                                new Change.PolicyPut(
+                                        WhatIf.withGoals(
+                                                policy.policy(), _ -> List.of(WhatIf.WORKS_NOW))));
+                objections.assume(
+                        "The removed members are also taken out of "
+                                + key
+                                + " itself, so that its quorum counts only those that stay.");
+            }
+        }
+        return judged;
     }
 
     /** A new template makes every pod anew, and it has to find a node by it. */
@@ -122,13 +156,13 @@ final class PlacementAnswer {
 
     private void refuse(String what, EvictionAnswer answer) {
         if (!answer.reasons().isEmpty()) {
-            findings.add(
+            objections.add(
                     answer.result() == EvictionResult.REFUSED,
                     what
                             + " would take too much away: "
                             + String.join(
                                     "; ", answer.reasons().stream().map(Reason::message).toList()),
-                    answer.reasons().getFirst().fixes().stream().findFirst());
+                    answer.reasons().getFirst().remedies().stream().findFirst().map(ToDo::of));
         }
     }
 
@@ -173,20 +207,40 @@ final class PlacementAnswer {
             }
         }
         if (!scope.statefulSets().isEmpty() && pods.stream().noneMatch(scope::has)) {
-            findings.add(
+            objections.add(
                     false,
                     scope.who() + " has no member to judge with 0 replicas",
-                    Optional.of("ask with 1 replica or more"));
+                    Optional.of(ToDo.of("ask with 1 replica or more")));
         } else if (policies.isEmpty() || !open.isEmpty()) {
-            findings.add(
+            objections.add(
                     false,
                     "no policy and no preset says what the data of "
                             + (open.isEmpty() ? scope.who() : String.join(", ", open))
                             + " needs",
                     Optional.of(
-                            "give a policy with the question; holdfast lint says whether its selector matches"));
+                            ToDo.of(
+                                    toCover(
+                                            pods.stream().filter(scope::has).toList(),
+                                            databases))));
         }
         return policies;
+    }
+
+    /** A selector can only be wrong where somebody wrote a policy. */
+    private static String toCover(List<PodState> pods, Databases databases) {
+        List<String> written =
+                pods.stream()
+                        .map(PodState::namespace)
+                        .distinct()
+                        .flatMap(namespace -> databases.view().policies(namespace).stream())
+                        .map(policy -> policy.policy().key())
+                        .filter(key -> !databases.known().containsKey(key))
+                        .sorted()
+                        .toList();
+        return "write a DataPlacementPolicy for it, and give it with the question"
+                + (written.isEmpty()
+                        ? ""
+                        : "; or check the selectors of " + Wording.names(written));
     }
 
     /** With a node for everybody who waits, one after the other. */
@@ -203,6 +257,7 @@ final class PlacementAnswer {
         });
         List<PodState> others = new ArrayList<>();
         List<PodState> leaving = new ArrayList<>();
+        boolean doubted = false;
         for (PodState pod : evicted) {
             if (isMember(view, policies, pod)) {
                 leaving.add(pod);
@@ -212,15 +267,15 @@ final class PlacementAnswer {
             } else {
                 others.add(pod);
                 doubt(databases, scope, pod);
+                doubted |= isUnjudged(databases, pod);
             }
         }
-        if (!leaving.isEmpty()) {
-            refuse("the drain", Eviction.together(view, leaving, situation.now()));
+        if (!scope.drained().isEmpty()) {
+            evict(view, scope, policies, leaving, doubted);
         }
-        drainCopies(view, scope, policies, leaving);
         ours.sort(IN_TURN);
         ClusterView open = WhatIf.drained(view, scope.drained());
-        Placing placing = new Placing(situation, open, scope.drained(), findings);
+        Placing placing = new Placing(situation, open, scope.drained(), objections);
         placing.settle(others);
         for (PodState pod : ours) {
             Member member = placing.member(pod.namespace(), pod.name());
@@ -228,27 +283,42 @@ final class PlacementAnswer {
                 members.put(member.name(), member);
             }
             if (member.change() == Move.NEW && isWaiting(pod)) {
-                findings.add(
+                objections.add(
                         false,
                         "kube-scheduler has not placed " + pod.key() + " yet",
                         Optional.of(
-                                "kubectl describe pod %s -n %s says why"
-                                        .formatted(pod.name(), pod.namespace())));
+                                ToDo.of("read in its events why it waits", Kubectl.describe(pod))));
             }
         }
         tryAnyNode(databases, placing, scope);
         return placing.view();
     }
 
-    /** The copies of volumes go with the drained nodes, one node after the other. */
-    private void drainCopies(
-            ClusterView view, Scope scope, Set<String> policies, List<PodState> leaving) {
-        ClusterView left = view;
-        for (NodeState node : scope.drained()) {
-            StorageDrain copies =
-                    new StorageDrain(left, policy -> policies.contains(policy.policy().key()));
-            refuse("the drain", copies.ofNode(node.name(), leaving, situation.now()));
-            left = copies.withoutCopies(node.name());
+    /**
+     * Asks what {@code drain-check} asks.
+     *
+     * @param doubted whether pods go that may have data and that nothing judges
+     */
+    private void evict(
+            ClusterView view,
+            Scope scope,
+            Set<String> policies,
+            List<PodState> leaving,
+            boolean doubted) {
+        EvictionAnswer answer =
+                NodeDrain.together(
+                        view,
+                        policy -> policies.contains(policy.policy().key()),
+                        scope.drained().stream().map(NodeState::name).toList(),
+                        leaving,
+                        situation.now());
+        refuse("the drain", answer);
+        if (answer.result() == EvictionResult.REFUSED) {
+            objections.evictions(Verdict.NO);
+        } else if (scope.isEverything()) {
+            // With a subject, the other databases of the nodes were not asked.
+            boolean known = !doubted && situation.everyPod() && situation.unread().isEmpty();
+            objections.evictions(answer.allowed() && known ? Verdict.YES : Verdict.UNKNOWN);
         }
     }
 
@@ -271,13 +341,13 @@ final class PlacementAnswer {
         }
         for (Placing.Free one : placing.free()) {
             if (!one.allowed()) {
-                findings.add(
+                objections.add(
                         false,
                         "the policy allows no node that " + one.pod().key() + " can use",
                         Optional.empty());
             }
         }
-        findings.warnsOnly(
+        objections.warnsOnly(
                 databases.known().keySet().containsAll(free.keySet())
                         ? "apply a policy with enforcement: Enforce; holdfast init prints one"
                         : "set enforcement: Enforce in the policy");
@@ -285,12 +355,21 @@ final class PlacementAnswer {
 
     /** A database that nobody knows may suffer. */
     private void doubt(Databases databases, Scope scope, PodState pod) {
-        if (scope.isEverything() && databases.mayBeMember(pod)) {
-            findings.add(
+        if (scope.isEverything() && isUnjudged(databases, pod)) {
+            objections.add(
                     false,
                     "no policy and no preset says what the data of " + pod.key() + " needs",
                     Optional.empty());
         }
+    }
+
+    /** Whether a pod may have data, and no role says of what. */
+    private static boolean isUnjudged(Databases databases, PodState pod) {
+        List<PolicyMembers> own = databases.view().policiesOf(pod);
+        return own.isEmpty()
+                ? databases.mayBeMember(pod)
+                : !pod.claims().isEmpty()
+                        && own.stream().allMatch(policy -> policy.rolesOf(pod).isEmpty());
     }
 
     /** Whether the pod is there already and waits for a node. */

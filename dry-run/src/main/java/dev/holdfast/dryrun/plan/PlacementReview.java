@@ -162,8 +162,21 @@ public record PlacementReview(
             @Doc("What the answer takes for granted.")
                     @Schema.Size(max = 100_000)
                     @Schema.Each("One sentence.")
-                    List<String> assumed) {
+                    List<String> assumed,
+            @Doc("The commands that do what `next` says, in their order.")
+                    @Schema.Size(max = 100)
+                    @Schema.Each("One command for a POSIX shell.")
+                    List<String> commands,
+            @Doc(
+                            "With `drain`: whether the evictions are allowed now, as `drain-check` says. `verdict` also asks about the time after them.")
+                    Optional<Verdict> evictions,
+            @Doc("What a similar question answers, where that differs.")
+                    @Schema.Size(max = 100)
+                    @Schema.Each("Whole sentences.")
+                    List<String> notes) {
         public Status {
+            commands = List.copyOf(commands);
+            notes = List.copyOf(notes);
             members = List.copyOf(members);
             goals = List.copyOf(goals);
             notModelled = List.copyOf(notModelled);

@@ -4,13 +4,19 @@ import static dev.holdfast.policy.PolicyStatus.Result.FAIL;
 
 import dev.holdfast.dryrun.advice.Advice;
 import dev.holdfast.dryrun.advice.Budget;
+import dev.holdfast.dryrun.advice.Step;
+import dev.holdfast.dryrun.advice.Suggestion;
 import dev.holdfast.dryrun.plan.PlacementReview.GoalChange;
 import dev.holdfast.dryrun.plan.PlacementReview.Member;
 import dev.holdfast.dryrun.plan.PlacementReview.Move;
 import dev.holdfast.dryrun.plan.PlacementReview.Spec;
 import dev.holdfast.dryrun.preset.Databases;
 import dev.holdfast.dryrun.situation.Situation;
+import dev.holdfast.dryrun.survive.Health;
 import dev.holdfast.dryrun.survive.Remaining;
+import dev.holdfast.dryrun.text.ToDo;
+import dev.holdfast.dryrun.whatif.WhatIf;
+import dev.holdfast.policy.Domain;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PolicyMembers;
 import java.time.Duration;
@@ -59,17 +65,26 @@ record PlacementStatus(
                                 .filter(goal -> fails(goal) && !goal.before().equals(goal.after()))
                                 .toList();
                 advise(after, broken.isEmpty() ? goals : broken);
+                if (!scope.drained().isEmpty()) {
+                    compareWithLoss(databases, scope, policies, goals);
+                }
             }
         } else {
             Remaining.after(spec.lose(), after, policies)
                     .forEach((policy, health) ->
                             objections.judge(policy, health, spec.lose(), stuck(after, policy)));
+            if (!objections.isNo() && goals.stream().anyMatch(PlacementStatus::fails)) {
+                objections.note(
+                        "The answer says whether the data works after the loss. The column THEN says whether it would survive a further failure; plan --drain needs that for a yes.");
+            }
         }
         if (scope.isEverything() && !situation.everyPod()) {
             objections.add(
                     false,
                     "not all namespaces were read, and the others may have databases",
-                    Optional.of("ask about one StatefulSet, or give the pods of all namespaces"));
+                    Optional.of(
+                            ToDo.of(
+                                    "ask about one StatefulSet, or give the pods of all namespaces")));
         }
         situation.causes().forEach(cause -> objections.add(false, cause, Optional.empty()));
         return objections.status(
@@ -85,6 +100,35 @@ record PlacementStatus(
                                         + ": "
                                         + known.getValue().basis().sentences())
                         .toList());
+    }
+
+    /** Says why the answer is no where {@code drain-check} or {@code plan --lose} says yes. */
+    private void compareWithLoss(
+            Databases databases, Scope scope, Set<String> policies, List<GoalChange> goals) {
+        if (objections.evictionsAllowed()) {
+            objections.note(
+                    "drain-check says yes: it asks only whether the evictions are allowed. plan also asks that every member gets a node, and that every goal holds afterwards.");
+        }
+        List<String> lose =
+                scope.drained().stream().map(node -> Domain.NODE_NAME + "=" + node.name()).toList();
+        boolean survivesLoss =
+                Remaining.after(lose, WhatIf.lost(databases.view(), scope.drained()), policies)
+                        .values()
+                        .stream()
+                        .allMatch(Health.WORKS::equals);
+        if (!survivesLoss || !situation.unread().isEmpty()) {
+            return;
+        }
+        String loss = "The data would work if the drained nodes failed instead (plan --lose). ";
+        if (goals.stream().anyMatch(goal -> fails(goal) && !goal.after().orElseThrow().works())) {
+            objections.note(
+                    loss
+                            + "A failed member stays in its zone. An evicted one that waits for a node belongs to no zone, unless a label or its volume names one.");
+        } else if (!objections.evictionsAllowed()) {
+            objections.note(
+                    loss
+                            + "A drain must keep more: the rules for evictions, a node for every member, and every goal afterwards.");
+        }
     }
 
     /** The members of a policy that a failover cannot count on. */
@@ -117,11 +161,21 @@ record PlacementStatus(
                                         && fails(goal))) {
                     Advice.of(after, policy, role, situation.now(), budget)
                             .best()
-                            .ifPresent(best -> objections.help(best.text()));
+                            .ifPresent(best -> objections.help(toDo(best)));
                     return;
                 }
             }
         }
+    }
+
+    /** Without commands: it is advice for the cluster after the change, which is not there yet. */
+    private ToDo toDo(Suggestion best) {
+        boolean undoes =
+                best.steps().stream()
+                        .anyMatch(step ->
+                                step.action() == Step.Action.Uncordon
+                                        && spec.drain().contains(step.subject()));
+        return ToDo.of((undoes ? "after the drain, " : "") + best.text());
     }
 
     private static boolean fails(GoalChange goal) {

@@ -10,6 +10,7 @@ import dev.holdfast.dryrun.plan.PlacementReview.Member;
 import dev.holdfast.dryrun.plan.PlacementReview.Status;
 import dev.holdfast.dryrun.text.Lines;
 import dev.holdfast.dryrun.text.Lines.Cell;
+import dev.holdfast.dryrun.text.ToDo;
 import dev.holdfast.policy.PolicyStatus.Result;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +26,8 @@ public final class PlacementText {
     public static Lines of(Status status) {
         Lines lines = new Lines();
         lines.verdict(status.summary(), status.verdict().result());
-        status.next().ifPresent(next -> lines.add("", "To do: " + next));
+        status.next().ifPresent(next -> new ToDo(next, status.commands()).addTo(lines));
+        status.notes().forEach(note -> lines.add("", "Note: " + note));
         if (!status.members().isEmpty()) {
             lines.gap()
                     .table(

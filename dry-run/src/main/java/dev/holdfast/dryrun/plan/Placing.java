@@ -7,6 +7,8 @@ import dev.holdfast.dryrun.plan.PlacementReview.Move;
 import dev.holdfast.dryrun.plan.PlacementReview.Refusal;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.dryrun.text.NodeNames;
+import dev.holdfast.dryrun.text.ToDo;
+import dev.holdfast.dryrun.whatif.Kubectl;
 import dev.holdfast.dryrun.whatif.NodeRoom;
 import dev.holdfast.dryrun.whatif.Obstacle;
 import dev.holdfast.dryrun.whatif.PodPlaces;
@@ -160,11 +162,31 @@ final class Placing {
                 reason.map(one -> "not on " + NodeNames.of(one.nodes()) + ": " + one.message())
                         .orElse("there is no other node");
         boolean open = isOpen(pod, places);
-        objections.add(
-                !open,
-                pod.key() + (open ? " may have no node; " : " has no node; ") + because,
-                reason.flatMap(one -> one.fixes().stream().findFirst()));
         List<String> later = places.afterWait();
+        Optional<String> home = before(pod).filter(leaving::contains);
+        if (home.isPresent() && !open && !objections.isRefused()) {
+            objections.add(
+                    true,
+                    "%s%s stays down until %s is back%s; %s"
+                            .formatted(
+                                    objections.evictionsAllowed()
+                                            ? "the evictions are allowed, but "
+                                            : "",
+                                    pod.key(),
+                                    home.get(),
+                                    later.isEmpty() ? "" : " or maxWait is over",
+                                    because),
+                    Optional.of(
+                            ToDo.of(
+                                    "if %s may be down for that long, drain; afterwards uncordon %s"
+                                            .formatted(pod.name(), home.get()),
+                                    Kubectl.uncordon(home.get()))));
+        } else {
+            objections.add(
+                    !open,
+                    pod.key() + (open ? " may have no node; " : " has no node; ") + because,
+                    places.toDo(leaving));
+        }
         return new Member(
                 pod.key(),
                 Move.NONE,

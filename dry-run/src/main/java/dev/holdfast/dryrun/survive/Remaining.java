@@ -2,11 +2,10 @@ package dev.holdfast.dryrun.survive;
 
 import dev.holdfast.dryrun.advice.Advice;
 import dev.holdfast.dryrun.preset.EmptyStatefulSets;
+import dev.holdfast.dryrun.whatif.WhatIf;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.policy.Goal;
-import dev.holdfast.policy.Goal.After;
-import dev.holdfast.policy.PolicySpec;
 import dev.holdfast.policy.Replication;
 import dev.holdfast.policy.Role;
 import dev.holdfast.status.Survival;
@@ -116,39 +115,13 @@ public enum Remaining {
     }
 
     private static DataPlacementPolicy asking(DataPlacementPolicy policy) {
-        PolicySpec spec = policy.spec();
-        return new DataPlacementPolicy(
-                policy.namespace(),
-                policy.name(),
-                policy.generation(),
-                new PolicySpec(
-                        spec.enforcement(),
-                        spec.maxWait(),
-                        spec.selector(),
-                        spec.domains(),
-                        spec.roles().stream().map(Remaining::asking).toList(),
-                        spec.expose(),
-                        spec.operators()));
-    }
-
-    private static Role asking(Role role) {
-        return new Role(
-                role.name(),
-                role.selector(),
-                role.members(),
-                role.initializers(),
-                role.replication(),
-                role.quorum(),
-                List.of(
-                        new Goal(Map.of(), List.of(), Optional.of(After.Now)),
-                        after(role, Domain.ZONE.name()),
-                        after(role, Domain.NODE_NAME)),
-                role.spread(),
-                role.volume(),
-                role.dataLocality(),
-                role.disruption(),
-                role.overrides(),
-                role.converge());
+        return WhatIf.withGoals(
+                policy,
+                role ->
+                        List.of(
+                                WhatIf.WORKS_NOW,
+                                after(role, Domain.ZONE.name()),
+                                after(role, Domain.NODE_NAME)));
     }
 
     private static Goal after(Role role, String domain) {

@@ -5,7 +5,6 @@ import dev.holdfast.dryrun.advice.Budget;
 import dev.holdfast.dryrun.lint.Lint;
 import dev.holdfast.dryrun.preset.Basis;
 import dev.holdfast.dryrun.preset.Databases;
-import dev.holdfast.policy.Domain;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.policy.Replication;
 import dev.holdfast.status.HeldMembers;
@@ -15,13 +14,11 @@ import dev.holdfast.status.Survival.RoleReport;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
-import dev.holdfast.view.Topology;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ForkJoinTask;
-import java.util.stream.IntStream;
 
 /**
  * Which failures the data of every policy survives.
@@ -50,7 +47,6 @@ public record Survive(List<OfRole> roles, HeldMembers held, List<String> unknown
      * @param title the policy, and the role where the policy has several
      * @param down names of its members that do not run, or do not exist
      * @param parked those of them that somebody parked
-     * @param domainsDown for example {@code zone a}: it has members, and none of its nodes is Ready
      * @param chosen whether the database chooses who holds the data, so that a failure may strike
      *     only some of it
      * @param preset which preset judges it, and by what; empty where a policy does
@@ -60,32 +56,12 @@ public record Survive(List<OfRole> roles, HeldMembers held, List<String> unknown
             RoleReport report,
             List<String> down,
             List<String> parked,
-            List<String> domainsDown,
             boolean chosen,
             Advice.OfRole advice,
             Optional<Assumed> preset) {
         public OfRole {
             down = List.copyOf(down);
             parked = List.copyOf(parked);
-            domainsDown = List.copyOf(domainsDown);
-        }
-
-        /** Why members are down, where the table does not tell; in whole sentences. */
-        public List<String> remarks() {
-            List<String> remarks = new ArrayList<>();
-            if (!domainsDown.isEmpty()) {
-                remarks.add(
-                        "No node of "
-                                + String.join(" or ", domainsDown)
-                                + " is Ready. The table is about a further failure.");
-            }
-            if (!parked.isEmpty()) {
-                remarks.add(
-                        String.join(", ", parked)
-                                + (parked.size() == 1 ? " is" : " are")
-                                + " parked.");
-            }
-            return remarks;
         }
 
         /** The answers for its goals, in their order. */
@@ -113,8 +89,7 @@ public record Survive(List<OfRole> roles, HeldMembers held, List<String> unknown
                             goals,
                             report.conditions(),
                             report.exposure());
-            return new OfRole(
-                    title, less, down, parked, domainsDown, chosen, advice.knowingLess(), preset);
+            return new OfRole(title, less, down, parked, chosen, advice.knowingLess(), preset);
         }
     }
 
@@ -222,36 +197,9 @@ public record Survive(List<OfRole> roles, HeldMembers held, List<String> unknown
                         .map(PodState::name)
                         .sorted()
                         .toList(),
-                domainsDown(view, policy, index),
                 replication.sharing() == Replication.By.Any
                         && report.members() > replication.factor(),
                 advice,
                 preset);
-    }
-
-    private static List<String> domainsDown(ClusterView view, PolicyMembers policy, int role) {
-        Domain outermost = policy.policy().spec().domains().getFirst();
-        if (view.allReady() || outermost.name().equals(Domain.NODE_NAME)) {
-            return List.of();
-        }
-        return policy.roles().get(role).all().values().stream()
-                .flatMap(pod ->
-                        pod
-                                .node()
-                                .map(name -> view.node(name))
-                                .filter(node -> !node.ready())
-                                .map(node -> Topology.valueOf(outermost, node))
-                                .stream())
-                .distinct()
-                .filter(value ->
-                        IntStream.range(0, view.nodeBound())
-                                .mapToObj(id -> view.node(id))
-                                .noneMatch(node ->
-                                        node != null
-                                                && node.ready()
-                                                && value.equals(Topology.valueOf(outermost, node))))
-                .sorted()
-                .map(value -> outermost.name() + " " + value)
-                .toList();
     }
 }

@@ -10,6 +10,7 @@ import dev.holdfast.status.Condition;
 import dev.holdfast.status.Exposure;
 import dev.holdfast.status.HeldMembers;
 import dev.holdfast.status.Survival.RoleReport;
+import dev.holdfast.status.Wording;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -42,7 +43,13 @@ public final class SurviveText {
             for (Condition condition : role.report().conditions()) {
                 lines.add("  ", "Note: " + condition.text());
             }
-            role.remarks().forEach(remark -> lines.add("  ", "Note: " + remark));
+            if (!role.parked().isEmpty()) {
+                lines.add(
+                        "  ",
+                        "Note: "
+                                + Wording.names(role.parked())
+                                + (role.parked().size() == 1 ? " is parked." : " are parked."));
+            }
             if (details.contains(Detail.EXPOSURE)) {
                 exposure(role.report().exposure(), lines);
             }

@@ -1,5 +1,6 @@
 package dev.holdfast.dryrun.text;
 
+import dev.holdfast.reason.Remedy;
 import java.util.List;
 
 /**
@@ -16,6 +17,11 @@ public record ToDo(String text, List<String> commands) {
     /** With these commands, or none. */
     public static ToDo of(String text, String... commands) {
         return new ToDo(text, List.of(commands));
+    }
+
+    /** What a remedy says. */
+    public static ToDo of(Remedy remedy) {
+        return new ToDo(remedy.action(), remedy.command().stream().toList());
     }
 
     /** Adds the clause, and then each command on a line of its own. */

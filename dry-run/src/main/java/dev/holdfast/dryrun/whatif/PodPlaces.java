@@ -184,8 +184,12 @@ public final class PodPlaces {
                         .orElse("");
     }
 
-    /** The least that gives the pod a node; empty if it has one. */
-    public Optional<ToDo> toDo() {
+    /**
+     * The least that gives the pod a node; empty if it has one.
+     *
+     * @param given names of nodes that are to stay as they are
+     */
+    public Optional<ToDo> toDo(Set<String> given) {
         if (nodes.stream().anyMatch(OfNode::allowed)) {
             return Optional.empty();
         }
@@ -193,7 +197,7 @@ public final class PodPlaces {
             return Optional.of(ToDo.of("unpark " + pod.name(), Unparking.of(view, pod).command()));
         }
         return nodes.stream()
-                .filter(OfNode::allowedByPolicy)
+                .filter(one -> one.allowedByPolicy && !given.contains(one.node.name()))
                 .min(Comparator.comparing((OfNode one) -> hardest(one).kind()))
                 .map(this::remove)
                 .or(this::byPolicy)
@@ -233,7 +237,7 @@ public final class PodPlaces {
         return nodes.stream()
                 .filter(one -> one.obstacle.isEmpty())
                 .flatMap(one -> reasons(one).stream())
-                .flatMap(reason -> reason.fixes().stream())
+                .flatMap(reason -> reason.remedies().stream())
                 .findFirst()
                 .map(ToDo::of);
     }

@@ -3,6 +3,9 @@ package dev.holdfast.dryrun.whatif;
 import dev.holdfast.eviction.ScaleDown;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.Domain;
+import dev.holdfast.policy.Goal;
+import dev.holdfast.policy.PolicySpec;
+import dev.holdfast.policy.Role;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClaimState;
@@ -21,11 +24,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** What may happen to a cluster. Each change gives a new view and leaves the old one as it is. */
 public final class WhatIf {
+    /** The goal that data can be read and written with nothing more lost or restarted. */
+    public static final Goal WORKS_NOW = new Goal(Map.of(), List.of(), Optional.of(Goal.After.Now));
+
     /** Kinds whose pods a drain leaves where they are, and which no other node needs. */
     private static final Set<String> STAYING = Set.of("DaemonSet", "Node");
 
@@ -221,5 +228,42 @@ public final class WhatIf {
                         claim.volume(),
                         Optional.of(byDefault.getFirst().name()),
                         false);
+    }
+
+    /** A policy whose roles have other goals. */
+    public static DataPlacementPolicy withGoals(
+            DataPlacementPolicy policy, Function<Role, List<Goal>> goals) {
+        PolicySpec spec = policy.spec();
+        return new DataPlacementPolicy(
+                policy.namespace(),
+                policy.name(),
+                policy.generation(),
+                new PolicySpec(
+                        spec.enforcement(),
+                        spec.maxWait(),
+                        spec.selector(),
+                        spec.domains(),
+                        spec.roles().stream()
+                                .map(role -> withGoals(role, goals.apply(role)))
+                                .toList(),
+                        spec.expose(),
+                        spec.operators()));
+    }
+
+    private static Role withGoals(Role role, List<Goal> goals) {
+        return new Role(
+                role.name(),
+                role.selector(),
+                role.members(),
+                role.initializers(),
+                role.replication(),
+                role.quorum(),
+                goals,
+                role.spread(),
+                role.volume(),
+                role.dataLocality(),
+                role.disruption(),
+                role.overrides(),
+                role.converge());
     }
 }

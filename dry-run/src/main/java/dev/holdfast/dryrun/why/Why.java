@@ -115,7 +115,7 @@ public record Why(
                 pod.isParked(),
                 nodes,
                 refusals(places),
-                places.toDo(),
+                places.toDo(Set.of()),
                 pod.isParked() ? List.of() : pod.needs().notModelled(),
                 VolumeCopies.of(view, pod),
                 databases.assumed(pod),

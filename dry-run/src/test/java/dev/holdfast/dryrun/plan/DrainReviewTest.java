@@ -2,6 +2,10 @@ package dev.holdfast.dryrun.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.dryrun.Examples;
+import dev.holdfast.dryrun.plan.PlacementReview.Spec;
+import dev.holdfast.dryrun.plan.PlacementReview.Status;
+import dev.holdfast.dryrun.plan.PlacementReview.Verdict;
 import dev.holdfast.policy.Amount;
 import dev.holdfast.view.Change;
 import java.util.List;
@@ -31,5 +35,62 @@ final class DrainReviewTest extends Planned {
 
         assertThat(drain("c1"))
                 .startsWith("No: `lose 1 zone` of db/db fails already: without zone a");
+    }
+
+    private Status ofAll(List<String> drain, List<String> lose) {
+        return answer(
+                new Spec(
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        drain,
+                        lose));
+    }
+
+    @Test
+    void aMemberWithALocalVolumeMayBeEvictedAndStaysDown() {
+        cluster.db("db-0@a1", "db-1@b1", "db-2@c1").local("db-0", "a1");
+
+        Status status = ofAll(List.of("a1"), List.of());
+
+        assertThat(status.verdict()).isEqualTo(Verdict.NO);
+        assertThat(status.evictions()).hasValue(Verdict.YES);
+        assertThat(status.summary())
+                .startsWith(
+                        "No: the evictions are allowed, but db/db-0 stays down until a1 is back;");
+        assertThat(PlacementText.of(status).text().lines()).contains("  kubectl uncordon a1");
+    }
+
+    @Test
+    void evictionsThatAreRefusedAreNotCalledAllowed() {
+        cluster.db("db-0@a1", "db-1@b1", "db-2").local("db-0", "a1");
+
+        Status status = ofAll(List.of("a1"), List.of());
+
+        assertThat(status.evictions()).hasValue(Verdict.NO);
+        assertThat(status.summary()).startsWith("No: the drain would take too much away");
+        assertThat(status.notes()).isEmpty();
+    }
+
+    @Test
+    void theLossAndTheDrainOfAZoneSayWhyTheyDiffer() {
+        String[] nodes = {"a1", "a2", "a3", "b1", "b2", "b3", "c1", "c2", "c3"};
+        cluster =
+                Examples.withRole(
+                                "replication: {by: Any, factor: 3, rack: {domain: zone}}, survive: [{lose: {zone: 1}}]")
+                        .nodes(nodes)
+                        .change(Planned::large, nodes);
+        for (int i = 0; i < nodes.length; i++) {
+            cluster.db("db-" + i + "@" + nodes[i]);
+        }
+
+        Status lost = ofAll(List.of(), List.of("zone=a"));
+        Status drained = ofAll(List.of("a1", "a2", "a3"), List.of());
+
+        assertThat(lost.verdict()).isEqualTo(Verdict.YES);
+        assertThat(lost.notes()).singleElement().asString().contains("plan --drain needs that");
+        assertThat(drained.verdict()).isEqualTo(Verdict.NO);
+        assertThat(drained.notes().getLast()).contains("plan --lose", "belongs to no zone");
     }
 }

@@ -9,6 +9,7 @@ import dev.holdfast.dryrun.plan.PlacementReview.Conclusion;
 import dev.holdfast.dryrun.plan.PlacementReview.Spec;
 import dev.holdfast.dryrun.plan.PlacementReview.Status;
 import dev.holdfast.dryrun.plan.PlacementReview.Verdict;
+import dev.holdfast.dryrun.preset.Presets;
 import dev.holdfast.dryrun.preset.Resources;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.policy.document.Problem;
@@ -23,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class PlacementReviewTest extends Planned {
@@ -159,6 +161,54 @@ final class PlacementReviewTest extends Planned {
         cluster.put(new Change.PolicyGone("db", "db"));
 
         assertThat(answer(NOTHING, set(3, ONE_CPU)).verdict()).isEqualTo(Verdict.UNKNOWN);
+    }
+
+    @Test
+    void noSelectorIsBlamedWhereThereIsNoPolicy() {
+        assertThat(
+                        answer(NOTHING, set("log", Map.of("app", "log"), 3, ONE_CPU))
+                                .next()
+                                .orElseThrow())
+                .endsWith("check the selectors of db/db");
+
+        cluster.put(new Change.PolicyGone("db", "db"));
+        assertThat(answer(NOTHING, set(3, ONE_CPU)).next().orElseThrow())
+                .doesNotContain("selector");
+    }
+
+    @Test
+    void aPresetJudgesTheMembersThatStayByTheirOwnNumber() {
+        Map<String, String> labels =
+                Map.of(
+                        "app.kubernetes.io/name",
+                        "percona-server-mongodb",
+                        "app.kubernetes.io/instance",
+                        "docs",
+                        "app.kubernetes.io/component",
+                        "mongod",
+                        "app.kubernetes.io/replset",
+                        "rs0");
+        cluster =
+                new SmallCluster("db")
+                        .nodes("a1", "a2", "b1", "b2", "c1")
+                        .db("db-0@a1", "db-1@b1", "db-2@c1", "db-3@a2", "db-4@b2")
+                        .owner("db", 5, labels);
+        for (int i = 0; i < 5; i++) {
+            cluster.change("db-" + i, pod -> pod.labels = labels);
+        }
+        Situation situation =
+                new Situation(
+                        cluster.view(), Presets.builtIn(), Resources.NONE, NOW, true, List.of());
+
+        assertThat(
+                        IntStream.of(3, 2, 0)
+                                .mapToObj(replicas ->
+                                        PlacementReview.answer(
+                                                situation,
+                                                List.of(),
+                                                spec(Optional.of(replicas), List.of(), List.of())))
+                                .map(answer -> ((Conclusion.Answered) answer).status().verdict()))
+                .containsExactly(Verdict.YES, Verdict.NO, Verdict.NO);
     }
 
     @Test

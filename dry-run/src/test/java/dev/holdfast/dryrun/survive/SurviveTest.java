@@ -80,15 +80,6 @@ final class SurviveTest {
     }
 
     @Test
-    void aZoneThatIsDownIsNamedBesideTheZoneThatMustNotFail() {
-        SmallCluster cluster =
-                twoInOneZone().db("db-1@c1").change(node -> node.notReady(1), "a1", "a2");
-
-        assertThat(SurviveText.of(survive(cluster), Set.of()).text())
-                .contains("Note: No node of zone a is Ready.");
-    }
-
-    @Test
     void noLineIsWiderThanATerminal() {
         assertThat(
                         SurviveText.of(survive(twoInOneZone()), EnumSet.allOf(Survive.Detail.class))
