@@ -75,15 +75,15 @@ record OperatorResources(Map<ObjectId, Map<?, ?>> found, Set<ApiResource> failed
     }
 
     @Override
-    public Answer find(Preset.Resource kind, String namespace, String name) {
+    public Lookup find(Preset.Resource kind, String namespace, String name) {
         @Nullable Map<?, ?> object =
                 kind.key().isPresent()
                         ? only(kind, namespace, ValuePath.of(kind.key().get()), name)
                         : found.get(new ObjectId(kind.group(), kind.kind(), namespace, name));
         if (object != null) {
-            return new Answer.Found(path -> ValuePath.of(path).text(object));
+            return new Lookup.Found(path -> ValuePath.of(path).text(object));
         }
-        return failed.contains(kind(kind)) ? new Answer.Unlisted() : new Answer.Missing();
+        return failed.contains(kind(kind)) ? new Lookup.Unlisted() : new Lookup.Missing();
     }
 
     /** The one that has this value at its key; where there are several, none speaks for all. */

@@ -2,7 +2,7 @@ package dev.holdfast.dryrun.preset;
 
 import dev.holdfast.dryrun.preset.Preset.PresetRole;
 import dev.holdfast.dryrun.preset.Preset.Resource;
-import dev.holdfast.dryrun.preset.Resources.Answer;
+import dev.holdfast.dryrun.preset.Resources.Lookup;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,10 +21,10 @@ final class RoleReader {
     RoleReader(Preset preset, Resources resources, String namespace, Map<String, String> labels) {
         this.preset = preset;
         String name = preset.resource().map(its -> Preset.filled(its.name(), labels)).orElse("");
-        Answer answer =
+        Lookup answer =
                 preset.resource()
                         .map(its -> resources.find(its, namespace, name))
-                        .orElseGet(Answer.Missing::new);
+                        .orElseGet(Lookup.Missing::new);
         this.resource =
                 preset.resource().map(Resource::kind).orElse("")
                         + (preset.resource().flatMap(Resource::key).isPresent() ? " of " : " ")
@@ -32,12 +32,12 @@ final class RoleReader {
                         + "/"
                         + name;
         this.values =
-                answer instanceof Answer.Found(var found) ? Optional.of(found) : Optional.empty();
+                answer instanceof Lookup.Found(var found) ? Optional.of(found) : Optional.empty();
         this.unread =
                 switch (answer) {
-                    case Answer.Found _ -> "";
-                    case Answer.Missing _ -> resource + " has the real settings, and was not read.";
-                    case Answer.Unlisted _ ->
+                    case Lookup.Found _ -> "";
+                    case Lookup.Missing _ -> resource + " has the real settings, and was not read.";
+                    case Lookup.Unlisted _ ->
                             preset.resource()
                                     .map(its ->
                                             "You could not list %s.%s, which have the real settings."

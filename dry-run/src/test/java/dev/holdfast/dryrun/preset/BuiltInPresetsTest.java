@@ -1,0 +1,102 @@
+package dev.holdfast.dryrun.preset;
+
+import static dev.holdfast.dryrun.preset.PresetExamples.YAML;
+import static dev.holdfast.dryrun.preset.PresetExamples.cluster;
+import static dev.holdfast.dryrun.preset.PresetExamples.example;
+import static dev.holdfast.dryrun.preset.PresetExamples.examples;
+import static dev.holdfast.dryrun.preset.PresetExamples.having;
+import static dev.holdfast.dryrun.preset.PresetExamples.policies;
+import static dev.holdfast.dryrun.preset.PresetExamples.results;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.dryrun.lint.Lint;
+import dev.holdfast.dryrun.preset.PresetExamples.Example;
+import dev.holdfast.policy.document.Committed;
+import dev.holdfast.policy.document.Decoded;
+import dev.holdfast.policy.document.PolicyDecoder;
+import dev.holdfast.reason.Severity;
+import dev.holdfast.view.Change;
+import dev.holdfast.view.ClusterView;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.core.type.TypeReference;
+
+/**
+ * Each preset that comes with Holdfast knows its database, and prints a policy that is accepted.
+ */
+final class BuiltInPresetsTest {
+    @ParameterizedTest
+    @MethodSource("dev.holdfast.dryrun.preset.PresetExamples#examples")
+    void aDatabaseIsKnownByItsLabelsAndJudged(Example example) {
+        Databases databases = Databases.of(cluster(example), Presets.builtIn(), Resources.NONE);
+
+        assertThat(databases.known().values())
+                .extracting(known -> known.preset().name())
+                .containsExactly(example.preset());
+        assertThat(results(databases.view(), policies(databases.view()).getFirst()))
+                .isEqualTo(new TreeMap<>(example.survives()));
+    }
+
+    @ParameterizedTest
+    @MethodSource("dev.holdfast.dryrun.preset.PresetExamples#examples")
+    void thePrintedPolicyIsAcceptedWhereTheDatabaseRuns(Example example) {
+        ClusterView view = cluster(example);
+        String printed = Init.text(Databases.of(view, Presets.builtIn(), Resources.NONE));
+
+        assertThat(printed.lines()).allMatch(line -> line.length() <= 100);
+        Map<String, Object> document = YAML.readValue(printed, new TypeReference<>() {});
+        assertThat(PolicyDecoder.decode(document))
+                .isInstanceOfSatisfying(
+                        Decoded.Ok.class,
+                        ok -> {
+                            ClusterView applied = view.apply(new Change.PolicyPut(ok.policy()));
+                            assertThat(Lint.of(applied).count(Severity.Refused))
+                                    .as(printed + Lint.of(applied).lines().text())
+                                    .isZero();
+                            assertThat(
+                                            Databases.of(applied, Presets.builtIn(), Resources.NONE)
+                                                    .known())
+                                    .isEmpty();
+                        });
+    }
+
+    /** The policy on a page is what {@code init} prints for the example. */
+    @ParameterizedTest
+    @CsvSource({
+        "cassandra, cassandra",
+        "postgresql, postgres",
+        "kafka, kafka",
+        "elasticsearch, elasticsearch",
+        "mongodb, mongodb",
+        "minio, minio",
+        "etcd, etcd"
+    })
+    void thePagesShowThePoliciesOfThePresets(String page, String preset) throws IOException {
+        Example example = example(preset);
+        Resources resources =
+                example.resource() == null ? Resources.NONE : having(example.resource());
+        String policy = Init.text(Databases.of(cluster(example), Presets.builtIn(), resources));
+        String file = "docs/how-to/databases/" + page + ".md";
+        String text = Files.readString(Committed.path(file));
+
+        Committed.mustBe(
+                file,
+                text.replaceFirst(
+                        "(?s)```yaml\n.*?```",
+                        Matcher.quoteReplacement("```yaml\n" + policy + "```")));
+    }
+
+    @Test
+    void everyPresetHasAnExample() throws IOException {
+        assertThat(examples())
+                .extracting(Example::preset)
+                .hasSameElementsAs(Presets.builtIn().stream().map(Preset::name).toList());
+    }
+}

@@ -1,0 +1,174 @@
+package dev.holdfast.dryrun.preset;
+
+import static dev.holdfast.dryrun.preset.PresetExamples.cluster;
+import static dev.holdfast.dryrun.preset.PresetExamples.example;
+import static dev.holdfast.dryrun.preset.PresetExamples.having;
+import static dev.holdfast.dryrun.preset.PresetExamples.nodes;
+import static dev.holdfast.dryrun.preset.PresetExamples.policies;
+import static dev.holdfast.dryrun.preset.PresetExamples.results;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.dryrun.preset.PresetExamples.Example;
+import dev.holdfast.dryrun.preset.Resources.Lookup;
+import dev.holdfast.testkit.SmallCluster;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PolicyMembers;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What a preset reads from an operator's resource, and what it assumes without it. */
+final class OperatorResourceTest {
+    @ParameterizedTest
+    @CsvSource({
+        "opensearch.org, cluster_manager, a2, 1, FAIL",
+        "opensearch.org, master, a2 b2 c2, 2, HOLD",
+        "opster.io, master, a2, 1, FAIL",
+        "opster.io, cluster_manager, a2 b2 c2, 2, HOLD"
+    })
+    void dedicatedManagersOfOpenSearchHoldNoData(
+            String prefix, String role, String dataOn, int factor, String result) {
+        String name = prefix + "/opensearch-cluster";
+        String pool = prefix + "/opensearch-nodepool";
+        SmallCluster cluster = nodes();
+        for (String node : List.of("a1", "b1", "c1")) {
+            cluster.pod("m-" + node, node, Map.of(name, "lg", pool, "m", "opensearch.role", role));
+        }
+        for (String node : dataOn.split(" ", -1)) {
+            cluster.pod("d-" + node, node, Map.of(name, "lg", pool, "d"));
+        }
+        Resources resources = having(Map.of("spec.nodePools[roles=" + role + "].component", "m"));
+
+        ClusterView view = Databases.of(cluster.view(), Presets.builtIn(), resources).view();
+
+        PolicyMembers policy = policies(view).getFirst();
+        assertThat(results(view, policy)).containsEntry("data", List.of(result, result));
+        assertThat(policy.roles().get(1).role().replication().factor()).isEqualTo(factor);
+    }
+
+    private static Databases kafka(Resources resources) throws IOException {
+        return Databases.of(cluster(example("kafka")), Presets.builtIn(), resources);
+    }
+
+    private static List<String> brokers(Databases databases) {
+        return requireNonNull(
+                results(databases.view(), policies(databases.view()).getFirst()).get("brokers"));
+    }
+
+    private static Basis basis(Databases databases) {
+        return requireNonNull(databases.known().get("db/kafka-bus")).basis("brokers");
+    }
+
+    @Test
+    void whatTheResourceSaysTakesThePlaceOfAssumptions() throws IOException {
+        Databases databases =
+                kafka(
+                        having(
+                                Map.of(
+                                        "spec.kafka.config['default.replication.factor']", "3",
+                                        "spec.kafka.rack.topologyKey",
+                                                "topology.kubernetes.io/zone")));
+
+        assertThat(brokers(kafka(Resources.NONE))).containsExactly("FAIL", "HOLD");
+        assertThat(brokers(databases)).containsExactly("HOLD", "HOLD");
+        assertThat(basis(databases).text())
+                .isEqualTo(
+                        "Read from Kafka db/bus: replication factor 3, min.insync.replicas 1,"
+                                + " copies spread over the zones."
+                                + " Assumed: All topics have the cluster's defaults; kubectl get"
+                                + " kafkatopics shows others."
+                                + " All partitions were created or reassigned since"
+                                + " spec.kafka.rack was set.");
+    }
+
+    @Test
+    void aValueThatThePresetDoesNotKnowIsSaidAndChangesNothing() throws IOException {
+        Databases databases =
+                kafka(
+                        having(
+                                Map.of(
+                                        "spec.kafka.config['default.replication.factor']", "${RF}",
+                                        "spec.kafka.config['min.insync.replicas']", "2",
+                                        "spec.kafka.rack.topologyKey", "kubernetes.io/hostname")));
+
+        assertThat(brokers(databases)).containsExactly("FAIL", "HOLD");
+        assertThat(basis(databases).read())
+                .isEqualTo("Read from Kafka db/bus: min.insync.replicas 2.");
+        assertThat(basis(databases).assumed())
+                .contains(
+                        "3 copies of each partition. Kafka db/bus has"
+                                + " spec.kafka.config['default.replication.factor']: ${RF}, which"
+                                + " the preset does not know.",
+                        "spec.kafka.rack.topologyKey: kubernetes.io/hostname, which");
+    }
+
+    @Test
+    void aValueCannotWriteIntoThePrintedPolicy() throws IOException {
+        Resources resources =
+                having(
+                        Map.of(
+                                "spec.kafka.config['min.insync.replicas']",
+                                "2\nmetadata: {name: other}\u001b[2J"));
+
+        assertThat(Init.text(kafka(resources)).lines())
+                .noneMatch(line -> line.startsWith("metadata: {name: other}"))
+                .noneMatch(line -> line.contains("\u001b"));
+    }
+
+    @Test
+    void whoeverMayNotListTheResourceHearsWhichRightWouldHelp() throws IOException {
+        Databases databases = kafka((_, _, _) -> new Lookup.Unlisted());
+
+        assertThat(basis(databases).assumed())
+                .endsWith(
+                        "You could not list kafkas.kafka.strimzi.io, which have the real settings.");
+        assertThat(requireNonNull(databases.known().get("db/kafka-bus")).basis("controllers"))
+                .isEqualTo(
+                        new Basis(
+                                "",
+                                "A majority of the controllers elects the leader. A node whose pod is gone is known by its claim."));
+    }
+
+    @Test
+    void aResourceThatNobodyReadIsNamed() throws IOException {
+        assertThat(basis(kafka(Resources.NONE)).assumed())
+                .contains("3 copies of each partition.")
+                .endsWith("Kafka db/bus has the real settings, and was not read.");
+    }
+
+    /** Tenants write these files, and whoever asks about all databases waits for the answer. */
+    @ParameterizedTest
+    @ValueSource(strings = {"\n", "\nlocation-labels = ["})
+    @Timeout(value = 20, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void aConfigurationFileIsReadInLinearTime(String line) throws IOException {
+        Example example = example("tidb-v1");
+
+        Databases databases =
+                Databases.of(
+                        cluster(example),
+                        Presets.builtIn(),
+                        having(Map.of("spec.pd.config", line.repeat(200_000))));
+
+        assertThat(databases.known()).hasSize(1);
+    }
+
+    @Test
+    void settingsThatContradictEachOtherHoldNothingAndAreNamedInThePolicy() throws IOException {
+        Databases databases =
+                kafka(
+                        having(
+                                Map.of(
+                                        "spec.kafka.config['default.replication.factor']", "2",
+                                        "spec.kafka.config['min.insync.replicas']", "3")));
+
+        assertThat(brokers(databases)).containsExactly("FAIL", "FAIL");
+        assertThat(Init.text(databases))
+                .contains("# Change this first: quorum.write asks for 3 units of a replica group");
+    }
+}

@@ -1,0 +1,104 @@
+package dev.holdfast.dryrun.preset;
+
+import static dev.holdfast.dryrun.preset.PresetExamples.nodes;
+import static dev.holdfast.dryrun.preset.PresetExamples.policies;
+import static dev.holdfast.dryrun.preset.PresetExamples.results;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Presets from an administrator's files, and their mistakes. */
+final class OwnPresetTest {
+    @Test
+    void anAdministratorsPresetComesFirst(@TempDir Path folder) throws IOException {
+        Path file =
+                Files.writeString(
+                        folder.resolve("own.yaml"),
+                        """
+                        name: own
+                        database: Our own
+                        each: [app]
+                        roles:
+                        - assumed: One copy is enough.
+                          role: {name: all, replication: {factor: <members>}, quorum: {read: One, write: One}}
+                        """);
+
+        Databases databases =
+                Databases.of(
+                        nodes().db("db-0@a1", "db-1@b1").view(),
+                        Presets.with(List.of(file)),
+                        Resources.NONE);
+
+        assertThat(databases.known()).containsOnlyKeys("db/own-db");
+        assertThat(results(databases.view(), policies(databases.view()).getFirst()))
+                .isEqualTo(Map.of("all", List.of("HOLD")));
+    }
+
+    @Test
+    void aReadingThatMakesNoPolicyIsRefusedWithTheField(@TempDir Path folder) throws IOException {
+        Path file =
+                Files.writeString(
+                        folder.resolve("own.yaml"),
+                        """
+                        name: own
+                        database: Our own
+                        each: [app]
+                        resource: {group: acme.example, kind: Own, plural: owns, name: <app>}
+                        roles:
+                        - role: {replication: {factor: 3}}
+                          read:
+                          - {assumed: 3 copies., from: [{path: spec.copies, says: <value> copies, role: {replication: {factors: <value>}}}]}
+                        """);
+
+        assertThatThrownBy(() -> Presets.with(List.of(file)))
+                .isInstanceOf(InvalidPresetException.class)
+                .hasMessageContaining("spec.roles[0].replication.factors");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "selector: {matchLabels: {component: }} | component has an empty value",
+                "selector: &a {x: *a} | x is nested too deeply, or contains itself",
+                "roles: [{asumed: x, role: {}}] | roles[0].asumed: unknown field; did you mean assumed?",
+                "roles: [{role: {}, read: [{from: [{path: a, find: (}]}]}] | roles[0].read[0].from[0].find: Unclosed group"
+            })
+    void aMistakeInAPresetIsNamed(String text, String message, @TempDir Path folder)
+            throws IOException {
+        Path file =
+                Files.writeString(
+                        folder.resolve("own.yaml"), "name: a\ndatabase: A\neach: [app]\n" + text);
+
+        assertThatThrownBy(() -> Presets.with(List.of(file)))
+                .isInstanceOf(InvalidPresetException.class)
+                .hasMessageContaining(message);
+    }
+
+    @Test
+    void aPresetThatMakesNoPolicyIsRefusedWithTheField(@TempDir Path folder) throws IOException {
+        Path file =
+                Files.writeString(
+                        folder.resolve("own.yaml"),
+                        """
+                        name: own
+                        database: Our own
+                        each: [app]
+                        roles: [{assumed: x, role: {replication: {factors: 3}}}]
+                        """);
+
+        assertThatThrownBy(() -> Presets.with(List.of(file)))
+                .isInstanceOf(InvalidPresetException.class)
+                .hasMessageContaining("own.yaml")
+                .hasMessageContaining("spec.roles[0].replication.factors");
+    }
+}

@@ -1,0 +1,103 @@
+package dev.holdfast.dryrun.preset;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.holdfast.dryrun.preset.Resources.Lookup;
+import dev.holdfast.status.Survival;
+import dev.holdfast.status.Survival.RoleReport;
+import dev.holdfast.testkit.SmallCluster;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PolicyMembers;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.dataformat.yaml.YAMLMapper;
+
+/** The databases of {@code databases.yaml} as clusters, and what their goals come to. */
+final class PresetExamples {
+
+    static final YAMLMapper YAML = new YAMLMapper();
+    static final Map<String, String> CASSANDRA =
+            Map.of(
+                    "cassandra.datastax.com/cluster", "shop",
+                    "cassandra.datastax.com/datacenter", "dc1");
+
+    private PresetExamples() {}
+
+    /**
+     * A database as its operator labels it, and what it survives.
+     *
+     * @param resource what its resource has on the page about it, by paths
+     */
+    record Example(
+            String preset,
+            List<Pods> pods,
+            Map<String, List<String>> survives,
+            Map<String, String> resource) {
+        @Override
+        public String toString() {
+            return preset;
+        }
+    }
+
+    /** Pods with the same labels. */
+    record Pods(String on, Map<String, String> labels, int volumes, Optional<String> prefix) {}
+
+    static List<Example> examples() throws IOException {
+        try (InputStream in = PresetExamples.class.getResourceAsStream("databases.yaml")) {
+            return YAML.readValue(requireNonNull(in), new TypeReference<List<Example>>() {});
+        }
+    }
+
+    static Example example(String preset) throws IOException {
+        return examples().stream()
+                .filter(example -> example.preset().equals(preset))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    static SmallCluster nodes() {
+        return new SmallCluster("db").nodes("a1", "a2", "a3", "b1", "b2", "b3", "c1", "c2", "c3");
+    }
+
+    static ClusterView cluster(Example example) {
+        SmallCluster cluster = nodes();
+        for (int group = 0; group < example.pods().size(); group++) {
+            Pods pods = example.pods().get(group);
+            String[] on = pods.on().split(" ", -1);
+            for (int i = 0; i < on.length; i++) {
+                String name = pods.prefix().orElse("set" + group) + "-" + i;
+                cluster.pod(name, on[i], pods.labels());
+                for (int volume = 0; volume < pods.volumes(); volume++) {
+                    cluster.local(name, on[i]);
+                }
+            }
+        }
+        return cluster.view();
+    }
+
+    static Map<String, List<String>> results(ClusterView view, PolicyMembers policy) {
+        Map<String, List<String>> results = new TreeMap<>();
+        for (RoleReport role : Survival.of(view, policy)) {
+            results.put(
+                    role.name(), role.goals().stream().map(goal -> goal.result().name()).toList());
+        }
+        return results;
+    }
+
+    static List<PolicyMembers> policies(ClusterView view) {
+        List<PolicyMembers> policies = new ArrayList<>();
+        view.forEachPolicy(policies::add);
+        return policies;
+    }
+
+    /** The resource of every database has these values at these paths. */
+    static Resources having(Map<String, String> values) {
+        return (_, _, _) -> new Lookup.Found(path -> values.getOrDefault(path, ""));
+    }
+}
