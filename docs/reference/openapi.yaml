@@ -330,6 +330,31 @@ components:
                 description: One sentence.
                 type: string
                 maxLength: 2048
+            commands:
+              description: "The commands that do what `next` says, in their order."
+              type: array
+              maxItems: 100
+              x-kubernetes-list-type: atomic
+              items:
+                description: One command for a POSIX shell.
+                type: string
+                maxLength: 2048
+            evictions:
+              description: "With `drain`: whether the evictions are allowed now, as `drain-check` says. `verdict` also asks about the time after them."
+              type: string
+              enum:
+              - "yes"
+              - "no"
+              - unknown
+            notes:
+              description: "What a similar question answers, where that differs."
+              type: array
+              maxItems: 100
+              x-kubernetes-list-type: atomic
+              items:
+                description: Whole sentences.
+                type: string
+                maxLength: 2048
     Status:
       type: object
       description: "meta/v1 Status of Kubernetes. `message` says what is wrong, `details.causes` where."

@@ -121,8 +121,13 @@ final class PlacementAnswer {
             Databases.@Nullable Known smaller = then.known().get(key);
             Databases.@Nullable Known larger = now.known().get(key);
             // Stripes keep the width that they were written with.
-            boolean striped = policy.roles().stream().anyMatch(role -> role.role().replication().erasure().isPresent());
-            if (smaller != null && larger != null && !striped && !smaller.document().equals(larger.document())) {
+            boolean striped =
+                    policy.roles().stream()
+                            .anyMatch(role -> role.role().replication().erasure().isPresent());
+            if (smaller != null
+                    && larger != null
+                    && !striped
+                    && !smaller.document().equals(larger.document())) {
                 judged =
                         judged.apply(
                                 new Change.PolicyPut(
