@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.holdfast.controller.Coverage;
+import dev.holdfast.controller.LeaderTask;
 import dev.holdfast.controller.LeaderTask.Changed;
 import dev.holdfast.controller.Scene;
 import dev.holdfast.controller.webhook.HookSettings.Address;
@@ -123,6 +124,23 @@ final class WebhookConfigurationsIT {
         configurations.lead(view);
         seconds.addAndGet(WebhookConfigurations.AGAIN.toSeconds());
         configurations.lead(view);
+    }
+
+    @Test
+    void bundleIsTrustedOnceItWasReadBackAndOnlyWhileThisInstanceLeads() {
+        ClusterView view = Scene.empty("Enforce", "Off");
+        TrustedBundle trusted = new TrustedBundle();
+        LeaderTask readBack = trusted.readBackFrom(configurations);
+
+        readBack.lead(view);
+        assertThat(trusted.get()).isEmpty();
+
+        lead(view);
+        readBack.lead(view);
+        assertThat(trusted.get()).contains("PEM");
+
+        readBack.follow(view);
+        assertThat(trusted.get()).isEmpty();
     }
 
     @Test
