@@ -203,6 +203,13 @@ class StopTest {
     }
 
     @Test
+    void aStopIsUnknownAndNotRefusedWhileItsOperatorsResourceWasNotRead() {
+        ownerKind = Optional.of("PerconaServerMongoDB");
+
+        assertThat(scale(0, Caller.PERSON).result()).isEqualTo(EvictionResult.UNKNOWN);
+    }
+
+    @Test
     void anotherStatefulSetCountsWhileItsMemberRestarts() {
         secondStatefulSet();
 

@@ -1,0 +1,62 @@
+package dev.holdfast.admission;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+
+/** The spread constraints that members get. */
+final class PodHookSpreadTest extends PodReviews {
+    @Test
+    void onlyAnEnforcedRequiredSpreadIsHard() {
+        String role = "replication: {factor: 3}, spread: [{domain: zone, max: 2}]";
+        String warned = "{selector: {matchLabels: {app: db}}, roles: [{%s}]}".formatted(role);
+
+        JsonNode hard = db0(enforced(role)).at("/spec/topologySpreadConstraints/0");
+        JsonNode soft =
+                db0(nodes().policy("p", warned).view()).at("/spec/topologySpreadConstraints/0");
+
+        assertThat(hard.path("whenUnsatisfiable").asString()).isEqualTo("DoNotSchedule");
+        assertThat(hard.path("maxSkew").asInt()).isEqualTo(2);
+        assertThat(hard.path("minDomains").asInt()).isEqualTo(1_000_000);
+        assertThat(soft.path("whenUnsatisfiable").asString()).isEqualTo("ScheduleAnyway");
+        assertThat(soft.has("minDomains")).isFalse();
+    }
+
+    @Test
+    void aDomainWithinAnotherIsNeverHard() {
+        // Rack 1 of zone a and rack 1 of zone b have the same label.
+        String spec =
+                """
+                {enforcement: Enforce, selector: {matchLabels: {app: db}},
+                 domains: [{name: zone, key: topology.kubernetes.io/zone}, {name: rack, key: example.org/rack}],
+                 roles: [{replication: {factor: 3}, spread: [{domain: rack}, {domain: node}]}]}
+                """;
+
+        JsonNode constraints =
+                db0(nodes().policy("p", spec).view()).at("/spec/topologySpreadConstraints");
+
+        assertThat(constraints.findValuesAsString("topologyKey"))
+                .containsExactly("example.org/rack", "kubernetes.io/hostname");
+        assertThat(constraints.findValuesAsString("whenUnsatisfiable"))
+                .containsExactly("ScheduleAnyway", "DoNotSchedule");
+    }
+
+    @Test
+    void membersThatHoldTheSameDataCountTogether() {
+        String labels =
+                "selector: {matchExpressions: [{key: app, operator: Exists}]}, replication: {by: Labels, labels: [shard], factor: 3}";
+        String pattern = "replication: {by: Pattern, pattern: '(\\d)-\\d', factor: 3}";
+
+        JsonNode selector =
+                Reviewed.pod(enforced(labels), Reviewed.db0("metadata: {labels: {shard: s1}}"))
+                        .at("/spec/topologySpreadConstraints/0/labelSelector");
+
+        assertThat(selector)
+                .isEqualTo(
+                        yaml(
+                                "{matchLabels: {holdfast.dev/policy: p, shard: s1}, matchExpressions: [{key: app, operator: Exists}]}"));
+        assertThat(db0(enforced(labels)).at("/spec").has("topologySpreadConstraints")).isFalse();
+        assertThat(db0(enforced(pattern)).at("/spec").has("topologySpreadConstraints")).isFalse();
+    }
+}
