@@ -6,6 +6,7 @@ import dev.holdfast.placement.Placement;
 import dev.holdfast.placement.PlacementDecision;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.reason.Reason;
+import dev.holdfast.replica.Nodes;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
@@ -221,8 +222,7 @@ public final class PodPlaces {
         Obstacle obstacle = hardest(one);
         String fix =
                 obstacle.kind() == Kind.PodAntiAffinity
-                        ? "move %s, which keeps %s from %s, or add a node that is apart from it"
-                                .formatted(obstacle.subject(), pod.name(), node)
+                        ? apart(obstacle.subject(), node)
                         : obstacle.fix(node);
         if (one.node.schedulable()) {
             return ToDo.of(fix);
@@ -230,6 +230,14 @@ public final class PodPlaces {
         return ToDo.of(
                 obstacle.kind() == Kind.Cordoned ? fix : fix + "; and uncordon " + node,
                 Kubectl.uncordon(node));
+    }
+
+    /** A new node is of no use to a pod whose volumes tie it to the old ones. */
+    private String apart(String other, String node) {
+        return "move %s, which keeps %s from %s".formatted(other, pod.name(), node)
+                + (Nodes.volumeAffinities(view, pod).isEmpty()
+                        ? ", or add a node that is apart from it"
+                        : "");
     }
 
     /** What the policy says of a node that Kubernetes would take. */
