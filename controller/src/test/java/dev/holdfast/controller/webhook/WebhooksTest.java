@@ -22,7 +22,7 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
 
 final class WebhooksTest {
     private static final YAMLMapper YAML = new YAMLMapper();
-    private static final HookSettings SETTINGS =
+    static final HookSettings SETTINGS =
             new HookSettings(
                     "holdfast",
                     new Address.OfService("holdfast", 443),
@@ -31,7 +31,7 @@ final class WebhooksTest {
                     List.of(new StorageProfile.Pods("longhorn-system", "instance-manager-")),
                     Set.of());
 
-    private static final HookAccess ACCESS = new HookAccess("PEM", "/key");
+    static final HookAccess ACCESS = new HookAccess("PEM", "/key");
 
     static DataPlacementPolicy policy(String namespace, String name, String spec) {
         Map<?, ?> document =

@@ -1,0 +1,41 @@
+package dev.holdfast.controller.webhook;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.policy.DataPlacementPolicy;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Every entry that the API server gets, so that no change goes unseen. {@code
+ * -Dholdfast.regenerate=true} writes the file anew.
+ */
+final class GoldenWebhooksTest {
+    private static final Path GOLDEN = Path.of("src/test/resources/webhooks.yaml");
+
+    @Test
+    void entriesOfAPolicyThatWarnsAndOfOneThatEnforcesAreAsRecorded() throws IOException {
+        List<DataPlacementPolicy> policies =
+                List.of(
+                        WebhooksTest.policy(
+                                "shop",
+                                "pg",
+                                "enforcement: Enforce, selector: {matchLabels: {app: pg}}"),
+                        WebhooksTest.policy("logs", "es", "selector: {matchLabels: {app: es}}"));
+        Webhooks webhooks = new Webhooks(WebhooksTest.SETTINGS, WebhooksTest.ACCESS, policies);
+        List<Object> entries = new ArrayList<>(webhooks.validating());
+        webhooks.mutating("system:serviceaccount:holdfast:holdfast")
+                .forEach(part -> entries.addAll(part.entries()));
+        String seen = new KubernetesSerialization().asYaml(entries);
+
+        if (Boolean.getBoolean("holdfast.regenerate")) {
+            Files.writeString(GOLDEN, seen);
+        }
+        assertThat(GOLDEN).hasContent(seen);
+    }
+}

@@ -1,0 +1,565 @@
+---
+- admissionReviewVersions:
+  - "v1"
+  clientConfig:
+    caBundle: "UEVN"
+    service:
+      name: "holdfast"
+      namespace: "holdfast"
+      path: "/key/admission/policies"
+      port: 443
+  failurePolicy: "Ignore"
+  matchPolicy: "Equivalent"
+  name: "policies.holdfast.dev"
+  namespaceSelector: {}
+  objectSelector: {}
+  rules:
+  - apiGroups:
+    - "holdfast.dev"
+    apiVersions:
+    - "v1alpha1"
+    operations:
+    - "CREATE"
+    - "UPDATE"
+    resources:
+    - "dataplacementpolicies"
+    scope: "*"
+  sideEffects: "None"
+  timeoutSeconds: 5
+- admissionReviewVersions:
+  - "v1"
+  clientConfig:
+    caBundle: "UEVN"
+    service:
+      name: "holdfast"
+      namespace: "holdfast"
+      path: "/key/admission/evictions"
+      port: 443
+  failurePolicy: "Fail"
+  matchPolicy: "Equivalent"
+  name: "evictions.holdfast.dev"
+  namespaceSelector:
+    matchExpressions:
+    - key: "kubernetes.io/metadata.name"
+      operator: "In"
+      values:
+      - "shop"
+  objectSelector: {}
+  rules:
+  - apiGroups:
+    - ""
+    apiVersions:
+    - "v1"
+    operations:
+    - "CREATE"
+    resources:
+    - "pods/eviction"
+    scope: "*"
+  sideEffects: "NoneOnDryRun"
+  timeoutSeconds: 30
+- admissionReviewVersions:
+  - "v1"
+  clientConfig:
+    caBundle: "UEVN"
+    service:
+      name: "holdfast"
+      namespace: "holdfast"
+      path: "/key/admission/restarts"
+      port: 443
+  failurePolicy: "Fail"
+  matchConditions:
+  - expression: "request.userInfo.username == 'system:serviceaccount:kube-system:statefulset-controller'\
+      \ || request.userInfo.username == 'system:kube-controller-manager' && !has(request.options.preconditions)\
+      \ && has(request.name) && request.name != '' && has(oldObject.metadata.ownerReferences)\
+      \ && oldObject.metadata.ownerReferences.exists(o, o.apiVersion == 'apps/v1'\
+      \ && o.kind == 'StatefulSet') && !(has(oldObject.status.conditions) && oldObject.status.conditions.exists(c,\
+      \ c.type == 'DisruptionTarget' && c.status == 'True'))"
+    name: "by-the-statefulset-controller"
+  - expression: "!has(oldObject.metadata.deletionTimestamp) && has(oldObject.status.conditions)\
+      \ && oldObject.status.conditions.exists(c, c.type == 'Ready' && c.status ==\
+      \ 'True')"
+    name: "of-a-pod-that-serves"
+  matchPolicy: "Equivalent"
+  name: "restarts.holdfast.dev"
+  namespaceSelector:
+    matchExpressions:
+    - key: "kubernetes.io/metadata.name"
+      operator: "In"
+      values:
+      - "shop"
+  objectSelector:
+    matchExpressions:
+    - key: "holdfast.dev/policy"
+      operator: "Exists"
+  rules:
+  - apiGroups:
+    - ""
+    apiVersions:
+    - "v1"
+    operations:
+    - "DELETE"
+    resources:
+    - "pods"
+    scope: "*"
+  sideEffects: "NoneOnDryRun"
+  timeoutSeconds: 5
+- admissionReviewVersions:
+  - "v1"
+  clientConfig:
+    caBundle: "UEVN"
+    service:
+      name: "holdfast"
+      namespace: "holdfast"
+      path: "/key/admission/scales"
+      port: 443
+  failurePolicy: "Fail"
+  matchConditions:
+  - expression: "(has(object.spec.replicas) ? object.spec.replicas : 0) < (has(oldObject.spec.replicas)\
+      \ ? oldObject.spec.replicas : 0)"
+    name: "fewer-replicas"
+  matchPolicy: "Equivalent"
+  name: "scale.holdfast.dev"
+  namespaceSelector:
+    matchExpressions:
+    - key: "kubernetes.io/metadata.name"
+      operator: "In"
+      values:
+      - "shop"
+  objectSelector: {}
+  rules:
+  - apiGroups:
+    - "apps"
+    apiVersions:
+    - "v1"
+    operations:
+    - "UPDATE"
+    resources:
+    - "statefulsets/scale"
+    scope: "*"
+  sideEffects: "NoneOnDryRun"
+  timeoutSeconds: 5
+- admissionReviewVersions:
+  - "v1"
+  clientConfig:
+    caBundle: "UEVN"
+    service:
+      name: "holdfast"
+      namespace: "holdfast"
+      path: "/key/admission/statefulsets"
+      port: 443
+  failurePolicy: "Fail"
+  matchConditions:
+  - expression: "(has(oldObject.spec.replicas) ? oldObject.spec.replicas : 0) > 0\
+      \ && ((has(object.spec.ordinals) && has(object.spec.ordinals.start) ? object.spec.ordinals.start\
+      \ : 0) > (has(oldObject.spec.ordinals) && has(oldObject.spec.ordinals.start)\
+      \ ? oldObject.spec.ordinals.start : 0) || (has(object.spec.ordinals) && has(object.spec.ordinals.start)\
+      \ ? object.spec.ordinals.start : 0) + (has(object.spec.replicas) ? object.spec.replicas\
+      \ : 0) < (has(oldObject.spec.ordinals) && has(oldObject.spec.ordinals.start)\
+      \ ? oldObject.spec.ordinals.start : 0) + (has(oldObject.spec.replicas) ? oldObject.spec.replicas\
+      \ : 0))"
+    name: "loses-ordinals"
+  matchPolicy: "Equivalent"
+  name: "statefulsets.holdfast.dev"
+  namespaceSelector:
+    matchExpressions:
+    - key: "kubernetes.io/metadata.name"
+      operator: "In"
+      values:
+      - "shop"
+  objectSelector: {}
+  rules:
+  - apiGroups:
+    - "apps"
+    apiVersions:
+    - "v1"
+    operations:
+    - "UPDATE"
+    resources:
+    - "statefulsets"
+    scope: "*"
+  sideEffects: "NoneOnDryRun"
+  timeoutSeconds: 5
+- admissionReviewVersions:
+  - "v1"
+  clientConfig:
+    caBundle: "UEVN"
+    service:
+      name: "holdfast"
+      namespace: "holdfast"
+      path: "/key/admission/parking"
+      port: 443
+  failurePolicy: "Fail"
+  matchConditions:
+  - expression: "has(object.metadata.annotations) && 'holdfast.dev/parked' in object.metadata.annotations"
+    name: "parks"
+  - expression: "!(has(oldObject.metadata.annotations) && 'holdfast.dev/parked' in\
+      \ oldObject.metadata.annotations) || oldObject.metadata.annotations['holdfast.dev/parked']\
+      \ != object.metadata.annotations['holdfast.dev/parked']"
+    name: "others"
+  matchPolicy: "Equivalent"
+  name: "parking.holdfast.dev"
+  namespaceSelector:
+    matchExpressions:
+    - key: "kubernetes.io/metadata.name"
+      operator: "In"
+      values:
+      - "shop"
+  objectSelector: {}
+  rules:
+  - apiGroups:
+    - "apps"
+    apiVersions:
+    - "v1"
+    operations:
+    - "UPDATE"
+    resources:
+    - "statefulsets"
+    scope: "*"
+  sideEffects: "NoneOnDryRun"
+  timeoutSeconds: 5
+- admissionReviewVersions:
+  - "v1"
+  clientConfig:
+    caBundle: "UEVN"
+    service:
+      name: "holdfast"
+      namespace: "holdfast"
+      path: "/key/admission/evictions"
+      port: 443
+  failurePolicy: "Fail"
+  matchConditions:
+  - expression: "request.namespace == 'longhorn-system' && request.name.startsWith('instance-manager-')"
+    name: "serves-copies"
+  matchPolicy: "Equivalent"
+  name: "storage-evictions.holdfast.dev"
+  namespaceSelector:
+    matchExpressions:
+    - key: "kubernetes.io/metadata.name"
+      operator: "In"
+      values:
+      - "longhorn-system"
+  objectSelector: {}
+  rules:
+  - apiGroups:
+    - ""
+    apiVersions:
+    - "v1"
+    operations:
+    - "CREATE"
+    resources:
+    - "pods/eviction"
+    scope: "*"
+  sideEffects: "NoneOnDryRun"
+  timeoutSeconds: 30
+- admissionReviewVersions:
+  - "v1"
+  clientConfig:
+    caBundle: "UEVN"
+    service:
+      name: "holdfast"
+      namespace: "holdfast"
+      path: "/key/admission/evictions"
+      port: 443
+  failurePolicy: "Ignore"
+  matchPolicy: "Equivalent"
+  name: "evictions-warned.holdfast.dev"
+  namespaceSelector:
+    matchExpressions:
+    - key: "kubernetes.io/metadata.name"
+      operator: "In"
+      values:
+      - "logs"
+  objectSelector: {}
+  rules:
+  - apiGroups:
+    - ""
+    apiVersions:
+    - "v1"
+    operations:
+    - "CREATE"
+    resources:
+    - "pods/eviction"
+    scope: "*"
+  sideEffects: "NoneOnDryRun"
+  timeoutSeconds: 30
+- admissionReviewVersions:
+  - "v1"
+  clientConfig:
+    caBundle: "UEVN"
+    service:
+      name: "holdfast"
+      namespace: "holdfast"
+      path: "/key/admission/bindings"
+      port: 443
+  failurePolicy: "Fail"
+  matchConditions:
+  - expression: "request.userInfo.username == 'system:serviceaccount:holdfast:holdfast'"
+    name: "by-holdfast"
+  matchPolicy: "Equivalent"
+  name: "bindings.holdfast.dev"
+  namespaceSelector:
+    matchExpressions:
+    - key: "kubernetes.io/metadata.name"
+      operator: "In"
+      values:
+      - "shop"
+  objectSelector: {}
+  reinvocationPolicy: "Never"
+  rules:
+  - apiGroups:
+    - ""
+    apiVersions:
+    - "v1"
+    operations:
+    - "CREATE"
+    resources:
+    - "pods/binding"
+    scope: "*"
+  sideEffects: "NoneOnDryRun"
+  timeoutSeconds: 5
+- admissionReviewVersions:
+  - "v1"
+  clientConfig:
+    caBundle: "UEVN"
+    service:
+      name: "holdfast"
+      namespace: "holdfast"
+      path: "/key/admission/bindings"
+      port: 443
+  failurePolicy: "Ignore"
+  matchConditions:
+  - expression: "request.userInfo.username != 'system:serviceaccount:holdfast:holdfast'"
+    name: "by-others"
+  matchPolicy: "Equivalent"
+  name: "bindings-by-others.holdfast.dev"
+  namespaceSelector:
+    matchExpressions:
+    - key: "kubernetes.io/metadata.name"
+      operator: "In"
+      values:
+      - "shop"
+  objectSelector: {}
+  reinvocationPolicy: "Never"
+  rules:
+  - apiGroups:
+    - ""
+    apiVersions:
+    - "v1"
+    operations:
+    - "CREATE"
+    resources:
+    - "pods/binding"
+    scope: "*"
+  sideEffects: "NoneOnDryRun"
+  timeoutSeconds: 1
+- admissionReviewVersions:
+  - "v1"
+  clientConfig:
+    caBundle: "UEVN"
+    service:
+      name: "holdfast"
+      namespace: "holdfast"
+      path: "/key/admission/claims"
+      port: 443
+  failurePolicy: "Fail"
+  matchConditions:
+  - expression: "has(object.metadata.annotations) && 'volume.kubernetes.io/selected-node'\
+      \ in object.metadata.annotations && !(has(oldObject.metadata.annotations) &&\
+      \ 'volume.kubernetes.io/selected-node' in oldObject.metadata.annotations)"
+    name: "chooses-a-node"
+  - expression: "request.userInfo.username == 'system:serviceaccount:holdfast:holdfast'"
+    name: "by-holdfast"
+  matchPolicy: "Equivalent"
+  name: "claims.holdfast.dev"
+  namespaceSelector:
+    matchExpressions:
+    - key: "kubernetes.io/metadata.name"
+      operator: "In"
+      values:
+      - "shop"
+  objectSelector: {}
+  reinvocationPolicy: "Never"
+  rules:
+  - apiGroups:
+    - ""
+    apiVersions:
+    - "v1"
+    operations:
+    - "UPDATE"
+    resources:
+    - "persistentvolumeclaims"
+    scope: "*"
+  sideEffects: "NoneOnDryRun"
+  timeoutSeconds: 5
+- admissionReviewVersions:
+  - "v1"
+  clientConfig:
+    caBundle: "UEVN"
+    service:
+      name: "holdfast"
+      namespace: "holdfast"
+      path: "/key/admission/claims"
+      port: 443
+  failurePolicy: "Ignore"
+  matchConditions:
+  - expression: "has(object.metadata.annotations) && 'volume.kubernetes.io/selected-node'\
+      \ in object.metadata.annotations && !(has(oldObject.metadata.annotations) &&\
+      \ 'volume.kubernetes.io/selected-node' in oldObject.metadata.annotations)"
+    name: "chooses-a-node"
+  - expression: "request.userInfo.username != 'system:serviceaccount:holdfast:holdfast'"
+    name: "by-others"
+  - expression: "[has(object.metadata.labels) ? object.metadata.labels : {}].exists(l,\
+      \ request.namespace == 'shop' && 'app' in l && l['app'] in ['pg'])"
+    name: "of-a-member"
+  matchPolicy: "Equivalent"
+  name: "claims-by-others.holdfast.dev"
+  namespaceSelector:
+    matchExpressions:
+    - key: "kubernetes.io/metadata.name"
+      operator: "In"
+      values:
+      - "shop"
+  objectSelector: {}
+  reinvocationPolicy: "Never"
+  rules:
+  - apiGroups:
+    - ""
+    apiVersions:
+    - "v1"
+    operations:
+    - "UPDATE"
+    resources:
+    - "persistentvolumeclaims"
+    scope: "*"
+  sideEffects: "NoneOnDryRun"
+  timeoutSeconds: 1
+- admissionReviewVersions:
+  - "v1"
+  clientConfig:
+    caBundle: "UEVN"
+    service:
+      name: "holdfast"
+      namespace: "holdfast"
+      path: "/key/admission/volumes"
+      port: 443
+  failurePolicy: "Fail"
+  matchConditions:
+  - expression: "has(object.spec.claimRef) && (!has(oldObject.spec.claimRef) || !has(oldObject.spec.claimRef.uid)\
+      \ && has(object.spec.claimRef.uid))"
+    name: "chooses-a-volume"
+  - expression: "has(object.spec.claimRef) && has(object.spec.claimRef.namespace)\
+      \ && object.spec.claimRef.namespace in ['shop']"
+    name: "for-an-enforced-namespace"
+  - expression: "request.userInfo.username == 'system:serviceaccount:holdfast:holdfast'"
+    name: "by-holdfast"
+  matchPolicy: "Equivalent"
+  name: "volumes.holdfast.dev"
+  namespaceSelector: {}
+  objectSelector: {}
+  reinvocationPolicy: "Never"
+  rules:
+  - apiGroups:
+    - ""
+    apiVersions:
+    - "v1"
+    operations:
+    - "UPDATE"
+    resources:
+    - "persistentvolumes"
+    scope: "*"
+  sideEffects: "NoneOnDryRun"
+  timeoutSeconds: 5
+- admissionReviewVersions:
+  - "v1"
+  clientConfig:
+    caBundle: "UEVN"
+    service:
+      name: "holdfast"
+      namespace: "holdfast"
+      path: "/key/admission/probe"
+      port: 443
+  failurePolicy: "Fail"
+  matchPolicy: "Equivalent"
+  name: "probe.holdfast.dev"
+  namespaceSelector:
+    matchLabels:
+      kubernetes.io/metadata.name: "holdfast"
+  objectSelector:
+    matchExpressions:
+    - key: "holdfast.dev/probe"
+      operator: "Exists"
+  reinvocationPolicy: "Never"
+  rules:
+  - apiGroups:
+    - "holdfast.dev"
+    apiVersions:
+    - "v1alpha1"
+    operations:
+    - "CREATE"
+    resources:
+    - "placementledgers"
+    scope: "*"
+  sideEffects: "None"
+  timeoutSeconds: 5
+- admissionReviewVersions:
+  - "v1"
+  clientConfig:
+    caBundle: "UEVN"
+    service:
+      name: "holdfast"
+      namespace: "holdfast"
+      path: "/key/admission/pods"
+      port: 443
+  failurePolicy: "Fail"
+  matchPolicy: "Equivalent"
+  name: "pg.shop.pods.holdfast.dev"
+  namespaceSelector:
+    matchLabels:
+      kubernetes.io/metadata.name: "shop"
+  objectSelector:
+    matchLabels:
+      app: "pg"
+  reinvocationPolicy: "IfNeeded"
+  rules:
+  - apiGroups:
+    - ""
+    apiVersions:
+    - "v1"
+    operations:
+    - "CREATE"
+    resources:
+    - "pods"
+    scope: "*"
+  sideEffects: "None"
+  timeoutSeconds: 5
+- admissionReviewVersions:
+  - "v1"
+  clientConfig:
+    caBundle: "UEVN"
+    service:
+      name: "holdfast"
+      namespace: "holdfast"
+      path: "/key/admission/pods"
+      port: 443
+  failurePolicy: "Ignore"
+  matchPolicy: "Equivalent"
+  name: "es.logs.pods.holdfast.dev"
+  namespaceSelector:
+    matchLabels:
+      kubernetes.io/metadata.name: "logs"
+  objectSelector:
+    matchLabels:
+      app: "es"
+  reinvocationPolicy: "IfNeeded"
+  rules:
+  - apiGroups:
+    - ""
+    apiVersions:
+    - "v1"
+    operations:
+    - "CREATE"
+    resources:
+    - "pods"
+    scope: "*"
+  sideEffects: "None"
+  timeoutSeconds: 5
