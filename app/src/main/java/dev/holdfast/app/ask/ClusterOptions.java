@@ -195,9 +195,17 @@ final class ClusterOptions {
         cluster.databases().view().forEachPolicy(found::add);
         if (found.isEmpty()) {
             List<String> unknown = cluster.databases().unknown();
+            // Of a running cluster only that namespace was read.
+            String where =
+                    place.or(this::namespace)
+                            .filter(name -> !name.isEmpty() && isLive(more))
+                            .map(name -> " in namespace " + name)
+                            .orElse("");
             throw new CommandFailed(
                     ExitCode.DATA,
-                    "no DataPlacementPolicy was found, and no database that a preset knows"
+                    "no DataPlacementPolicy was found"
+                            + where
+                            + ", and no database that a preset knows"
                             + (unknown.isEmpty()
                                     ? ""
                                     : "; these may be databases: " + String.join(", ", unknown))

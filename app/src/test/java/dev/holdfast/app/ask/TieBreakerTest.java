@@ -47,7 +47,6 @@ items:
             "{apiVersion: holdfast.dev/v1alpha1, kind: StorageAnswer, source: linstor, request: %s, answer: [%s]}";
 
     @TempDir private Path folder;
-    private String volume = "";
 
     @ParameterizedTest(name = "copies on {0}, no disk on {1}, {2}: {3}")
     @CsvSource(
@@ -68,8 +67,11 @@ items:
                     """)
     void aTieBreakerHasAVoteAndNoData(String copies, String diskless, String goal, String result)
             throws IOException {
-        write(copies, diskless, goal);
+        write(copies, diskless, goal, "");
+        assertSurvives(result);
+    }
 
+    private void assertSurvives(String result) {
         Run run = Run.of("survive", folder.toString(), "-o", "json");
 
         assertThat(JsonMapper.shared().readTree(run.out()).findValuesAsString("result"))
@@ -77,25 +79,30 @@ items:
                 .containsOnly(result);
     }
 
-    @Test
-    void aTieBreakerIsNoCopyWhereThePolicyCountsCopies() throws IOException {
-        volume = "usable: All";
-        aTieBreakerHasAVoteAndNoData("a1 b1", "c1", "{lose: {node: 1}}", "fail");
-        volume = "usable: Any";
-        aTieBreakerHasAVoteAndNoData("a1 b1", "a2", "{lose: {zone: 1}}", "hold");
-        aTieBreakerHasAVoteAndNoData("a1 a2", "b1", "{lose: {zone: 1}}", "fail");
+    @ParameterizedTest(name = "usable: {0}, copies on {1}, no disk on {2}, one {3}: {4}")
+    @CsvSource({
+        "All, a1 b1, c1, node, fail",
+        "Any, a1 b1, a2, zone, hold",
+        "Any, a1 a2, b1, zone, fail"
+    })
+    void aTieBreakerIsNoCopyWhereThePolicyCountsCopies(
+            String usable, String copies, String diskless, String domain, String result)
+            throws IOException {
+        write(copies, diskless, "{lose: {" + domain + ": 1}}", "usable: " + usable);
+        assertSurvives(result);
     }
 
     @Test
     void theNodeOfATieBreakerIsNeededWhileACopyIsDown() throws IOException {
-        write("a1 b1", "c1", "{lose: {node: 1}}");
+        write("a1 b1", "c1", "{lose: {node: 1}}", "");
         assertThat(Run.of("drain-check", "c1", "--state", folder.toString()).exitCode()).isZero();
 
-        write("a1 c3", "c1", "{lose: {node: 1}}");
+        write("a1 c3", "c1", "{lose: {node: 1}}", "");
         assertThat(Run.of("drain-check", "c1", "--state", folder.toString()).exitCode()).isOne();
     }
 
-    private void write(String copies, String diskless, String goal) throws IOException {
+    private void write(String copies, String diskless, String goal, String volume)
+            throws IOException {
         String all = "a1 a2 b1 c1 c2 c3";
         String nodes =
                 names(all)

@@ -1,12 +1,16 @@
 package dev.holdfast.dryrun.text;
 
 import dev.holdfast.policy.PolicyStatus.Result;
+import dev.holdfast.policy.document.Printable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/** Lines for people, 80 columns wide where the words allow it. */
+/**
+ * Lines for people, 80 columns wide where the words allow it. Control characters are escaped,
+ * because names come from files.
+ */
 public final class Lines {
     private static final int WIDTH = 80;
     private static final String RESET = "\u001b[0m";
@@ -19,6 +23,10 @@ public final class Lines {
 
     /** A cell of a table. One with a result is a verdict, and gets its colour. */
     public record Cell(String text, Optional<Result> result) {
+        public Cell {
+            text = Printable.escape(text);
+        }
+
         /** A cell that is no verdict. */
         public static Cell of(String text) {
             return new Cell(text, Optional.empty());
@@ -36,7 +44,7 @@ public final class Lines {
     /** Adds a paragraph, or an item of a list; the lines after the first are indented under it. */
     public Lines add(String indent, String text) {
         String under = " ".repeat(indent.length() + (indent.endsWith("- ") ? 0 : 2));
-        List<String> wrapped = wrapped(text, WIDTH - under.length());
+        List<String> wrapped = wrapped(Printable.escape(text), WIDTH - under.length());
         for (int i = 0; i < wrapped.size(); i++) {
             lines.add((i == 0 ? indent : under) + wrapped.get(i));
         }
@@ -61,7 +69,7 @@ public final class Lines {
 
     /** Adds a paragraph whose lines all have the same indent. */
     public Lines paragraph(String indent, String text) {
-        wrapped(text, WIDTH - indent.length())
+        wrapped(Printable.escape(text), WIDTH - indent.length())
                 .forEach(line -> lines.add((indent + line).stripTrailing()));
         return this;
     }
@@ -73,7 +81,7 @@ public final class Lines {
 
     /** The same with another indent. */
     public Lines command(String indent, String text) {
-        lines.add(indent + text);
+        lines.add(indent + Printable.escape(text));
         return this;
     }
 
