@@ -51,6 +51,12 @@
       <artifactId>jackson-dataformat-yaml</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- A test holds the status and the guard to the answers that people get. -->
+    <dependency>
+      <groupId>dev.holdfast</groupId>
+      <artifactId>holdfast-dry-run</artifactId>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>dev.holdfast</groupId>
       <artifactId>holdfast-test-harness</artifactId>

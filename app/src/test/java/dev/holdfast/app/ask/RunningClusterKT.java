@@ -179,6 +179,13 @@ final class RunningClusterKT {
     }
 
     @Test
+    void aNamespaceWithoutDatabasesIsNamed() {
+        Run why = ask(cluster.kubeconfig(), "why", "kube-public/store-0");
+
+        assertThat(why.err()).contains("no DataPlacementPolicy was found in namespace kube-public");
+    }
+
+    @Test
     void whatTheUserMayNotListMakesNothingHold() {
         etcd();
         Path little = user("little-" + namespace, "nodes,pods");

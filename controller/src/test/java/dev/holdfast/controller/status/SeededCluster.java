@@ -1,0 +1,114 @@
+package dev.holdfast.controller.status;
+
+import static dev.holdfast.testkit.Answers.NOW;
+
+import dev.holdfast.dryrun.Questions;
+import dev.holdfast.dryrun.preset.Resources;
+import dev.holdfast.dryrun.situation.Situation;
+import dev.holdfast.policy.Amount;
+import dev.holdfast.testkit.SmallCluster;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.NodeAffinity;
+import dev.holdfast.view.NodeState;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.VolumeState;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+
+/** One database {@code ns/p} on two or three zones, with random members, volumes and troubles. */
+final class SeededCluster {
+    static final String POLICY = "ns/p";
+
+    private final Random random;
+    private final SmallCluster cluster = new SmallCluster();
+    private final List<String> nodes = new ArrayList<>();
+    private final List<String> members;
+
+    SeededCluster(long seed) {
+        // The first numbers of neighbouring seeds are alike.
+        random = new Random(new Random(seed).nextLong());
+        for (String zone : List.of("a", "b", "c").subList(0, random.nextInt(5) == 0 ? 2 : 3)) {
+            IntStream.rangeClosed(1, 1 + random.nextInt(3)).forEach(i -> nodes.add(zone + i));
+        }
+        cluster.nodes(nodes.toArray(String[]::new));
+        int count = oneOf(List.of(2, 3, 3, 3, 4, 5));
+        members = IntStream.range(0, count).mapToObj(i -> "db-" + i).toList();
+        String replication =
+                oneOf(
+                        List.of(
+                                "factor: " + count,
+                                "factor: %d, by: Any".formatted(Math.min(3, count))));
+        cluster.owner("db", count, SmallCluster.DB)
+                .enforce(
+                        "replication: {%s}, survive: [{lose: {zone: 1}}, {lose: {node: 1}}]"
+                                .formatted(replication));
+        int storage = random.nextInt(4);
+        members.forEach(member -> add(member, storage));
+        trouble();
+    }
+
+    private void add(String member, int storage) {
+        String node = oneOf(nodes);
+        cluster.db(member + "@" + node);
+        switch (storage) {
+            case 0 -> cluster.zonal(member, zone(node));
+            case 1 -> cluster.local(member, node);
+            case 2 -> {
+                List<String> copies = new ArrayList<>(nodes);
+                Collections.shuffle(copies, random);
+                cluster.replicated(
+                        member,
+                        Amount.Word.Any,
+                        copies.subList(0, 1 + random.nextInt(2)).toArray(String[]::new));
+            }
+            default -> {
+                if (random.nextInt(8) == 0) {
+                    cluster.volume(
+                            member,
+                            NodeAffinity.ANYWHERE,
+                            new VolumeState.Copies.Unknown("nobody lists them"));
+                }
+            }
+        }
+    }
+
+    private void trouble() {
+        switch (random.nextInt(6)) {
+            case 0 -> cluster.change(oneOf(members), pod -> pod.ready = false);
+            case 1 ->
+                    cluster.change(node -> node.notReady(NOW.getEpochSecond() - 60), oneOf(nodes));
+            case 2 -> cluster.change(NodeState::cordoned, oneOf(nodes));
+            default -> {}
+        }
+    }
+
+    private <T> T oneOf(List<T> choices) {
+        return choices.get(random.nextInt(choices.size()));
+    }
+
+    static String zone(String node) {
+        return node.substring(0, 1);
+    }
+
+    List<String> nodes() {
+        return nodes;
+    }
+
+    List<PodState> members() {
+        return members.stream().map(cluster::pod).toList();
+    }
+
+    ClusterView view() {
+        return cluster.view();
+    }
+
+    /** What people would ask, when this could not be read. */
+    Questions questions(Situation.Unread... unread) {
+        return new Questions(
+                new Situation(view(), List.of(), Resources.NONE, NOW, true, List.of(unread)),
+                () -> 0);
+    }
+}
