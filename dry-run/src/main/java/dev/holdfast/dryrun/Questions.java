@@ -31,7 +31,7 @@ public final class Questions {
     private static final Duration FOR_ADVICE = Duration.ofSeconds(2);
 
     private static final String OTHER_NAMESPACES =
-            "pods of other namespaces may be missing: the state has none of kube-system; read it with kubectl get -A";
+            "pods of other namespaces may be missing: the state has none of kube-system; make a dump with kubectl get -A, or run holdfast drain-check on the cluster itself";
 
     private final Situation situation;
     private final LongSupplier clock;

@@ -163,7 +163,8 @@ public record Why(
         return lines;
     }
 
-    private List<String> remarks() {
+    /** What to know besides, in whole sentences. */
+    public List<String> remarks() {
         List<String> remarks = new ArrayList<>();
         runsOn.ifPresent(node ->
                 remarks.add(

@@ -3,6 +3,7 @@ package dev.holdfast.web.page;
 import dev.holdfast.dryrun.PodName;
 import dev.holdfast.dryrun.Unanswerable;
 import dev.holdfast.dryrun.advice.GoalAdvice;
+import dev.holdfast.dryrun.advice.Suggestion;
 import dev.holdfast.dryrun.overview.Overview;
 import dev.holdfast.dryrun.overview.Overview.Database;
 import dev.holdfast.dryrun.overview.Overview.Member;
@@ -13,6 +14,7 @@ import dev.holdfast.dryrun.text.ToDo;
 import dev.holdfast.dryrun.why.Why;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.status.Condition;
+import dev.holdfast.status.HeldMembers;
 import dev.holdfast.status.Remark;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,8 +46,39 @@ record DatabaseView(OverviewCache.Known known, Database database, Optional<Loss>
                         name().name(),
                         now()),
                 Html.all(survive.roles().stream().map(role -> role(role, survive.roles().size()))),
+                fencing(survive.held()),
                 members(),
                 waiting());
+    }
+
+    private static Html fencing(HeldMembers held) {
+        if (held.nodes().isEmpty()) {
+            return Html.NONE;
+        }
+        Html problem = Html.of("<h2>Nodes that do not answer</h2>\n<p>{}</p>\n", held.problem());
+        if (held.commands().isEmpty()) {
+            return problem;
+        }
+        return Html.all(
+                problem,
+                Html.of("<p class=\"todo\">{}</p>\n", HeldMembers.WARNING),
+                commands(held.commands()),
+                notes(List.of(held.effect())));
+    }
+
+    private static Html commands(List<String> commands) {
+        return commands.isEmpty()
+                ? Html.NONE
+                : Html.of("<pre tabindex=\"0\">{}</pre>\n", String.join("\n", commands));
+    }
+
+    private static Html notes(List<String> notes) {
+        return Html.all(notes.stream().map(note -> Html.of("<p class=\"note\">{}</p>\n", note)));
+    }
+
+    /** What to know about a suggestion comes before its commands. */
+    private static Html how(Suggestion suggestion) {
+        return Html.all(notes(suggestion.cautions()), commands(suggestion.commands()));
     }
 
     private String now() {
@@ -177,7 +210,7 @@ record DatabaseView(OverviewCache.Known known, Database database, Optional<Loss>
                 {}</tbody>
                 </table>
                 </div>
-                {}{}{}\
+                {}{}{}{}\
                 """,
                 roles == 1 ? "What it survives" : "What its " + role.report().name() + " survive",
                 role.preset()
@@ -189,13 +222,11 @@ record DatabaseView(OverviewCache.Known known, Database database, Optional<Loss>
                         .orElse(Html.NONE),
                 "Failures that " + role.title() + " is to survive",
                 Html.all(role.answers().stream().map(DatabaseView::answer)),
-                Html.all(
-                        role.report().conditions().stream()
-                                .map(Condition::text)
-                                .map(text -> Html.of("<p class=\"note\">{}</p>\n", text))),
+                notes(role.report().conditions().stream().map(Condition::text).toList()),
                 role.fix()
                         .map(fix -> Html.of("<p class=\"todo\">{}.</p>\n", fix))
                         .orElse(Html.NONE),
+                role.advice().best().map(DatabaseView::how).orElse(Html.NONE),
                 advice(role));
     }
 
@@ -220,21 +251,16 @@ record DatabaseView(OverviewCache.Known known, Database database, Optional<Loss>
         return Html.of(
                 "<h3>To survive \u201c{}\u201d, do one of these</h3>\n<ul>{}{}</ul>\n",
                 goal.goal().text(),
-                Html.all(
-                        goal.suggestions().stream()
-                                .map(each ->
-                                        Html.of(
-                                                "<li>{}{}</li>\n",
-                                                each.text(),
-                                                each.givesUp().isEmpty()
-                                                        ? ""
-                                                        : ". But: "
-                                                                + String.join(
-                                                                        "; ", each.givesUp())))),
+                Html.all(goal.suggestions().stream().map(DatabaseView::suggestion)),
                 Html.all(
                         goal.notes().stream()
                                 .map(Remark::text)
                                 .map(note -> Html.of("<li class=\"quiet\">{}</li>\n", note))));
+    }
+
+    private static Html suggestion(Suggestion one) {
+        String but = one.givesUp().isEmpty() ? "" : ". But: " + String.join("; ", one.givesUp());
+        return Html.of("<li>{}{}{}</li>\n", one.text(), but, how(one));
     }
 
     // --- members without a node
@@ -260,16 +286,14 @@ record DatabaseView(OverviewCache.Known known, Database database, Optional<Loss>
         return Html.all(
                 Html.of("<h2>Where may {} run?</h2>\n<p>{}</p>\n", why.pod(), why.allowed()),
                 why.toDo().map(DatabaseView::toDo).orElse(Html.NONE),
-                refusals(why));
+                refusals(why),
+                notes(why.remarks()));
     }
 
     private static Html toDo(ToDo toDo) {
-        Html text = Html.of("<p class=\"todo\">To do: {}.</p>\n", toDo.text());
-        if (toDo.commands().isEmpty()) {
-            return text;
-        }
-        return Html.of(
-                "{}<pre tabindex=\"0\">{}</pre>\n", text, String.join("\n", toDo.commands()));
+        return Html.all(
+                Html.of("<p class=\"todo\">To do: {}.</p>\n", toDo.text()),
+                commands(toDo.commands()));
     }
 
     private static Html refusals(Why why) {

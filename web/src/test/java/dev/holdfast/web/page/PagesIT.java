@@ -112,6 +112,35 @@ final class PagesIT {
     }
 
     @Test
+    void aNodeThatDoesNotAnswerIsShownWithTheWarningBeforeTheCommand(@TempDir Path folder)
+            throws IOException,
+                    InterruptedException,
+                    Shell.OpenFailed,
+                    UnreadableDocumentException {
+        String node =
+                "{apiVersion: v1, kind: Node, metadata: {name: %s, labels: {topology.kubernetes.io/zone: %1$s}}, status: {conditions: [{type: Ready, status: '%s'}]}}\n---\n";
+        String pod =
+                "{apiVersion: v1, kind: Pod, metadata: {name: store-%s, namespace: db, labels: {app.kubernetes.io/name: etcd, app.kubernetes.io/instance: store}, ownerReferences: [{kind: StatefulSet, name: store, controller: true}]}, spec: {nodeName: %s}, status: {conditions: [{type: Ready, status: 'True'}]}}\n---\n";
+        String cluster =
+                "---\n"
+                        + node.formatted("a", "Unknown")
+                        + node.formatted("b", "True")
+                        + node.formatted("c", "True")
+                        + pod.formatted(0, "a")
+                        + pod.formatted(1, "b")
+                        + pod.formatted(2, "c");
+
+        try (ServedPage other =
+                new ServedPage(
+                        new LocalAccess(),
+                        Files.writeString(folder.resolve("cluster.yaml"), cluster))) {
+            assertThat(other.ask("/database?name=db%2Fetcd-store", "").body())
+                    .containsSubsequence(
+                            "Nodes that do not answer", "Only do this if", "kubectl taint node a ");
+        }
+    }
+
+    @Test
     void aLostNodeTakesItsMembersOnly() throws IOException, InterruptedException {
         String database = "/database?name=db%2Fpostgres&lose=";
 
