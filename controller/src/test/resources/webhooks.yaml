@@ -289,6 +289,44 @@
     service:
       name: "holdfast"
       namespace: "holdfast"
+      path: "/key/admission/parking"
+      port: 443
+  failurePolicy: "Ignore"
+  matchConditions:
+  - expression: "has(object.metadata.annotations) && 'holdfast.dev/parked' in object.metadata.annotations"
+    name: "parks"
+  - expression: "!(has(oldObject.metadata.annotations) && 'holdfast.dev/parked' in\
+      \ oldObject.metadata.annotations) || oldObject.metadata.annotations['holdfast.dev/parked']\
+      \ != object.metadata.annotations['holdfast.dev/parked']"
+    name: "others"
+  matchPolicy: "Equivalent"
+  name: "parking-warned.holdfast.dev"
+  namespaceSelector:
+    matchExpressions:
+    - key: "kubernetes.io/metadata.name"
+      operator: "In"
+      values:
+      - "logs"
+  objectSelector: {}
+  rules:
+  - apiGroups:
+    - "apps"
+    apiVersions:
+    - "v1"
+    operations:
+    - "UPDATE"
+    resources:
+    - "statefulsets"
+    scope: "*"
+  sideEffects: "NoneOnDryRun"
+  timeoutSeconds: 5
+- admissionReviewVersions:
+  - "v1"
+  clientConfig:
+    caBundle: "UEVN"
+    service:
+      name: "holdfast"
+      namespace: "holdfast"
       path: "/key/admission/bindings"
       port: 443
   failurePolicy: "Fail"

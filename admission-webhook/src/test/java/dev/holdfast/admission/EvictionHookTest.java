@@ -201,6 +201,14 @@ final class EvictionHookTest {
     }
 
     @Test
+    void aNamespaceWithoutAnEnforcedPolicyRefusesNoParking() {
+        SmallCluster cluster =
+                new SmallCluster().nodes("a1").db("db-0@a1").owner("db", 1, SmallCluster.DB);
+
+        assertThat(allowed(new Memory(cluster).park("0", "OrderedReady"))).isTrue();
+    }
+
+    @Test
     void whoParksWithoutAPolicyHearsThatNothingHappens() {
         SmallCluster cluster =
                 new SmallCluster().nodes("a1").db("db-0@a1").owner("db", 1, SmallCluster.DB);

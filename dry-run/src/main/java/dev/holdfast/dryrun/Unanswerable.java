@@ -1,5 +1,7 @@
 package dev.holdfast.dryrun;
 
+import dev.holdfast.policy.document.Printable;
+
 /** A question that has no answer. The message says why, and what to do. */
 public final class Unanswerable extends Exception {
     private static final long serialVersionUID = 1L;
@@ -17,7 +19,7 @@ public final class Unanswerable extends Exception {
     private final Cause reason;
 
     Unanswerable(Cause reason, String message) {
-        super(message);
+        super(Printable.escape(message));
         this.reason = reason;
     }
 

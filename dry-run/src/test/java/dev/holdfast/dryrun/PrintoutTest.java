@@ -2,6 +2,7 @@ package dev.holdfast.dryrun;
 
 import static dev.holdfast.testkit.Answers.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.dryrun.preset.Resources;
 import dev.holdfast.dryrun.situation.Situation;
@@ -52,6 +53,14 @@ final class PrintoutTest {
         assertThat(coloured(answer))
                 .containsExactly("yellow: Whether c1 may be drained is unknown:");
         assertThat(answer.exitCode()).isEqualTo(2);
+    }
+
+    @Test
+    void aNameThatIsNotFoundIsQuotedWithoutItsControlCharacters() {
+        assertThatThrownBy(() -> questions(true).drain("x\u001b[31m\nforged"))
+                .message()
+                .contains("forged")
+                .doesNotContain("\u001b", "\n");
     }
 
     @Test

@@ -197,9 +197,9 @@ public final class Guard {
         List<String> warnings = new ArrayList<>(request.warnings(view));
         Optional<Reason> problem = request.problem();
         if (problem.isPresent()) {
-            return request.isOnlyWarned(view)
-                    ? new Verdict.Warned(List.of(Reason.withFixes(List.of(problem.get()))))
-                    : new Verdict.Refused(List.of(problem.get()));
+            return request.mayBeRefused(view)
+                    ? new Verdict.Refused(List.of(problem.get()))
+                    : new Verdict.Warned(List.of(Reason.withFixes(List.of(problem.get()))));
         }
         ClusterView then = view;
         List<String> allowed = new ArrayList<>();

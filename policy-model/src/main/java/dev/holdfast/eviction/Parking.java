@@ -63,8 +63,15 @@ public final class Parking {
                     .toList();
         }
 
-        /** Whether policies cover the StatefulSet, and none of them may refuse anything. */
-        public boolean isOnlyWarned(ClusterView view) {
+        /** Whether a {@link #problem} is a refusal. Where all policies warn, nothing is refused. */
+        public boolean mayBeRefused(ClusterView view) {
+            return !isOnlyWarned(view)
+                    && (!view.pending(namespace).isEmpty()
+                            || view.policies(namespace).stream()
+                                    .anyMatch(PolicyMembers::isEnforced));
+        }
+
+        private boolean isOnlyWarned(ClusterView view) {
             List<PolicyMembers> policies = policies(view);
             return !policies.isEmpty() && policies.stream().noneMatch(PolicyMembers::isEnforced);
         }

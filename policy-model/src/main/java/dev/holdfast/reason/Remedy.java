@@ -76,11 +76,7 @@ public sealed interface Remedy {
         @Override
         public Optional<String> command() {
             String list = ordinals.stream().map(String::valueOf).collect(Collectors.joining(","));
-            String annotation = WellKnown.PARKED + (list.isEmpty() ? "-" : "=" + list);
-            return Optional.of(
-                    kubectl(namespace, "annotate", "statefulset", statefulSet)
-                            + " --overwrite "
-                            + annotation);
+            return Optional.of(Kubectl.park(namespace, statefulSet, list));
         }
     }
 
@@ -93,7 +89,7 @@ public sealed interface Remedy {
 
         @Override
         public Optional<String> command() {
-            return Optional.of(scale(namespace, statefulSet, replicas));
+            return Optional.of(Kubectl.scale(namespace, statefulSet, replicas));
         }
     }
 
@@ -116,7 +112,7 @@ public sealed interface Remedy {
 
         @Override
         public Optional<String> command() {
-            return Optional.of(scale(namespace, statefulSet, replicas));
+            return Optional.of(Kubectl.scale(namespace, statefulSet, replicas));
         }
     }
 
@@ -171,7 +167,7 @@ public sealed interface Remedy {
 
         @Override
         public Optional<String> command() {
-            return Optional.of(ShellCommand.of("kubectl", "uncordon", node));
+            return Optional.of(Kubectl.uncordon(node));
         }
     }
 
@@ -248,7 +244,7 @@ public sealed interface Remedy {
 
         @Override
         public Optional<String> command() {
-            return Optional.of(kubectl(namespace, "get", "pvc", claim));
+            return Optional.of(Kubectl.of(namespace, "get", "pvc", claim));
         }
     }
 
@@ -276,7 +272,7 @@ public sealed interface Remedy {
         public Optional<String> command() {
             String[] labels = keys.stream().map(key -> key + "=VALUE").toArray(String[]::new);
             return Optional.of(
-                    kubectl(namespace, "label", "pod", pod) + " " + ShellCommand.of(labels));
+                    Kubectl.of(namespace, "label", "pod", pod) + " " + ShellCommand.of(labels));
         }
     }
 
@@ -292,7 +288,7 @@ public sealed interface Remedy {
             String patch =
                     "{\"spec\":{\"persistentVolumeClaimRetentionPolicy\":{\"whenScaled\":\"Retain\"}}}";
             return Optional.of(
-                    kubectl(namespace, "patch", "statefulset", statefulSet)
+                    Kubectl.of(namespace, "patch", "statefulset", statefulSet)
                             + " -p "
                             + ShellCommand.of(patch));
         }
@@ -308,7 +304,7 @@ public sealed interface Remedy {
         @Override
         public Optional<String> command() {
             return Optional.of(
-                    kubectl(namespace, "annotate", "pod", pod)
+                    Kubectl.of(namespace, "annotate", "pod", pod)
                             + " --overwrite %s=$(date -u -d '+1 hour' +%%FT%%TZ) %s=REASON"
                                     .formatted(WellKnown.MAY_GO_UNTIL, WellKnown.MAY_GO_BECAUSE));
         }
@@ -323,7 +319,7 @@ public sealed interface Remedy {
 
         @Override
         public Optional<String> command() {
-            return Optional.of(kubectl(namespace, "get", "pdb", budget) + " --watch");
+            return Optional.of(Kubectl.of(namespace, "get", "pdb", budget) + " --watch");
         }
     }
 
@@ -336,7 +332,7 @@ public sealed interface Remedy {
 
         @Override
         public Optional<String> command() {
-            return Optional.of(kubectl(namespace, "edit", "pdb", budget));
+            return Optional.of(Kubectl.of(namespace, "edit", "pdb", budget));
         }
     }
 
@@ -349,7 +345,7 @@ public sealed interface Remedy {
 
         @Override
         public Optional<String> command() {
-            return Optional.of(kubectl(namespace, "delete", "pdb", budget));
+            return Optional.of(Kubectl.of(namespace, "delete", "pdb", budget));
         }
     }
 
@@ -366,18 +362,10 @@ public sealed interface Remedy {
                     "[{\"op\":\"add\",\"path\":\"/spec/roles/%d/%s\",\"value\":%s}]"
                             .formatted(index, field, value);
             return stored.map(name ->
-                    kubectl(namespace, "patch", "dpp", name)
+                    Kubectl.of(namespace, "patch", "dpp", name)
                             + " --type=json -p "
                             + ShellCommand.of(patch));
         }
-    }
-
-    private static String scale(String namespace, String statefulSet, int replicas) {
-        return kubectl(namespace, "scale", "statefulset", statefulSet) + " --replicas=" + replicas;
-    }
-
-    private static String kubectl(String namespace, String verb, String resource, String name) {
-        return ShellCommand.of("kubectl", verb, resource, name, "-n", namespace);
     }
 
     private static String subject(List<String> names, String one, String several) {

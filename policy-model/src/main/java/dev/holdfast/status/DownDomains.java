@@ -1,7 +1,9 @@
 package dev.holdfast.status;
 
 import dev.holdfast.policy.DomainValue;
+import dev.holdfast.replica.Nodes;
 import dev.holdfast.replica.RoleContext;
+import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.NodeClasses;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.Topology;
@@ -20,6 +22,9 @@ final class DownDomains {
 
     /** For each labelled domain, the values that have nodes and no Ready one. */
     private final List<BitSet> down = new ArrayList<>();
+
+    /** The values of the outermost domain that have a Ready node. */
+    private final BitSet up = new BitSet();
 
     private DownDomains(RoleContext context) {
         this.context = context;
@@ -41,7 +46,7 @@ final class DownDomains {
 
     private BitSet withoutReadyNode(NodeClasses classes, int domain) {
         BitSet values = new BitSet();
-        BitSet ready = new BitSet();
+        BitSet ready = domain == 0 ? up : new BitSet();
         for (int nodeClass = 0; nodeClass < classes.count(); nodeClass++) {
             if (classes.nodes(nodeClass).length > 0 && classes.cell(nodeClass) >= 0) {
                 int value = topology.valueOfCell(domain, classes.cell(nodeClass));
@@ -54,20 +59,44 @@ final class DownDomains {
 
     private List<DomainValue> find(Collection<PodState> missing) {
         Set<DomainValue> found = new TreeSet<>(Comparator.comparing(DomainValue::id));
-        boolean withoutNode = !missing.isEmpty();
+        List<PodState> waiting = new ArrayList<>(missing);
+        BitSet occupied = new BitSet();
         for (PodState pod : context.members().all().values()) {
             int node = pod.node().map(context.view()::nodeId).orElse(-1);
             if (node < 0) {
-                withoutNode = true;
+                waiting.add(pod);
             } else if (!context.isAlive(node)) {
                 found.add(around(node, pod.node().orElseThrow()));
+            } else if (!down.isEmpty() && topology.value(0, node) >= 0) {
+                occupied.set(topology.value(0, node));
             }
         }
-        // Kubernetes deletes the pods of a fenced zone, and the new ones wait for it.
-        if (withoutNode && !down.isEmpty()) {
-            down.getFirst().stream().forEach(value -> found.add(named(0, value)));
+        if (!down.isEmpty()) {
+            waiting.forEach(pod ->
+                    awaited(pod, occupied).stream().forEach(zone -> found.add(named(0, zone))));
         }
         return List.copyOf(found);
+    }
+
+    /**
+     * The zones that a member without a node waits for: Kubernetes deletes the pods of a fenced
+     * zone. A volume ties it to its own. Without one it waits only if all other zones have a
+     * member.
+     */
+    private BitSet awaited(PodState pod, BitSet occupied) {
+        BitSet zones = new BitSet();
+        List<NodeAffinity> volumes = Nodes.volumeAffinities(context.view(), pod);
+        if (volumes.isEmpty()) {
+            return up.stream().allMatch(occupied::get) ? down.getFirst() : zones;
+        }
+        for (int node : context.view().matching(volumes.getFirst())) {
+            int zone = topology.value(0, node);
+            if (zone < 0 || !down.getFirst().get(zone)) {
+                return new BitSet();
+            }
+            zones.set(zone);
+        }
+        return zones;
     }
 
     private DomainValue around(int node, String name) {

@@ -40,7 +40,10 @@ enum HeldMember {
         if (!Nodes.keepsDataAtHome(context, pod)) {
             return Stranded;
         }
-        if (!othersHaveData || pod.needs().notModelled().contains(PodNeeds.HOST_DATA)) {
+        // Nothing replaces a pod without an owner.
+        if (!othersHaveData
+                || pod.owner().isEmpty()
+                || pod.needs().notModelled().contains(PodNeeds.HOST_DATA)) {
             return DataOnlyThere;
         }
         return hasOtherNode(view, pod) ? StartsEmpty : Stranded;
@@ -77,12 +80,7 @@ enum HeldMember {
                         node != null
                                 && node.ready()
                                 && node.schedulable()
-                                && pod.constraints()
-                                        .tolerates(
-                                                node.taints().stream()
-                                                        .filter(taint ->
-                                                                !taint.effect()
-                                                                        .equals("PreferNoSchedule"))
-                                                        .toList()));
+                                && pod.constraints().toleratesTaintsOf(node)
+                                && Nodes.attaches(view, pod, node));
     }
 }

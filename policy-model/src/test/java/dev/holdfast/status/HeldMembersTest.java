@@ -6,6 +6,7 @@ import dev.holdfast.policy.Goal.Operation;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Change;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Which members wait for a node that does not answer, and what its taint would bring back. */
@@ -45,6 +46,14 @@ class HeldMembersTest {
                         "Then ns/db-0, ns/db-1 may start on another node, and all data of ns/p can"
                                 + " be read and written again. Before you use the node again,"
                                 + " remove the taint.");
+    }
+
+    @Test
+    void aPodThatNothingReplacesGetsNoCommand() {
+        cluster.change("db-0", pod -> pod.owner = Optional.empty());
+        silence("a1");
+
+        assertThat(held().commands()).isEmpty();
     }
 
     @Test

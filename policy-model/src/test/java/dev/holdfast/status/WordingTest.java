@@ -69,6 +69,14 @@ final class WordingTest {
     }
 
     @Test
+    void aZoneIsNotNamedForAPendingMemberThatHasAnotherOne() {
+        SmallCluster cluster = cluster(ZONE).nodes("d1").db("db-0@a1", "db-1@b1", "db-2");
+
+        assertThat(because(without(cluster, "d1"))).startsWith("without zone a");
+        assertThat(because(without(cluster, "c1", "c2"))).contains("zone c");
+    }
+
+    @Test
     void aZoneThatNoMemberNeedsIsNotNamed() {
         assertThat(because(without(cluster(ZONE).db("db-0@b1", "db-1@b2", "db-2@c1"), "a1", "a2")))
                 .isEqualTo("without zone b, the data cannot be read or written");

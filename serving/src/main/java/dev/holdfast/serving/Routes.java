@@ -97,6 +97,17 @@ public final class Routes {
 
     Router router(Vertx vertx, Calls calls) {
         Router router = Router.router(vertx);
+        List<String> paths = routes.stream().map(Route::path).toList();
+        // The router would also take /survive/ and //survive, which a proxy's rule for the path
+        // misses.
+        router.route()
+                .handler(context -> {
+                    if (paths.contains(context.request().path())) {
+                        context.next();
+                    } else {
+                        calls.notFound(context.request(), paths);
+                    }
+                });
         for (Route route : routes) {
             CallMetrics meters = calls.meters(service, route.verb);
             router.route(route.method, route.path)
@@ -108,7 +119,6 @@ public final class Routes {
                     .handler(context ->
                             calls.wrongMethod(context.request(), route.path, route.method, meters));
         }
-        List<String> paths = routes.stream().map(Route::path).toList();
         router.errorHandler(404, context -> calls.notFound(context.request(), paths));
         router.errorHandler(400, context -> calls.refuseStranger(context.request(), MALFORMED));
         return router;

@@ -107,7 +107,7 @@ final class RoutesIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"/nothing", "/file/more", "*"})
+    @ValueSource(strings = {"/nothing", "/file/more", "/file/", "//file", "/%zz", "*"})
     void anUnknownPathIsAnsweredWithTheKnownOnes(String path) throws IOException {
         assertThat(answer(get(path)))
                 .startsWith("HTTP/1.1 404")
@@ -130,10 +130,9 @@ final class RoutesIT {
                 "GET /file HTTP/1.1",
                 "GET /file HTTP/1.1\r\nHost: a b",
                 "GET /file HTTP/1.1\r\nHost: a%",
-                "GET /file HTTP/1.1\r\nHost: a:99999999999",
-                "GET /%zz HTTP/1.1\r\nHost: x"
+                "GET /file HTTP/1.1\r\nHost: a:99999999999"
             })
-    void aMalformedHostOrPathIsRefusedAndCounted(String head) throws IOException {
+    void aMalformedHostIsRefusedAndCounted(String head) throws IOException {
         assertThat(answer(head + "\r\n\r\n")).startsWith("HTTP/1.1 400");
         assertThat(badRequests("none", "not_http")).isOne();
     }

@@ -51,14 +51,10 @@ record Crowd(Domain domain, String place) {
     }
 
     private static boolean takes(NodeState node, PodState pod) {
-        List<NodeState.Taint> hard =
-                node.taints().stream()
-                        .filter(taint -> !taint.effect().equals("PreferNoSchedule"))
-                        .toList();
         return node.ready()
                 && node.schedulable()
                 && pod.constraints().affinity().matches(node)
-                && pod.constraints().tolerates(hard);
+                && pod.constraints().toleratesTaintsOf(node);
     }
 
     @Override

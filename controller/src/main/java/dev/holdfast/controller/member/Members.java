@@ -2,8 +2,7 @@ package dev.holdfast.controller.member;
 
 import dev.holdfast.controller.Agenda;
 import dev.holdfast.controller.LeaderTask;
-import dev.holdfast.eviction.Eviction;
-import dev.holdfast.eviction.EvictionAnswer;
+import dev.holdfast.eviction.Parking;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.view.ClusterView;
@@ -213,9 +212,7 @@ public final class Members implements LeaderTask {
      */
     private boolean mayJoin(List<PodState> going, ClusterView view, PodState pod) {
         going.add(pod);
-        EvictionAnswer answer = Eviction.together(view, going, clock.instant());
-        // A warning says what is down until they run again, which they are not to.
-        boolean may = answer.allowed() && answer.warnings().isEmpty();
+        boolean may = Parking.of(view, going, clock.instant()).allowed();
         if (!may) {
             going.removeLast();
         }

@@ -53,7 +53,7 @@ record DisruptionEntries(Entries entries) {
             operatorsRestarts(policies).ifPresent(all::add);
             all.add(enforcing(scales(), enforced));
             all.add(enforcing(statefulSets(), enforced));
-            all.add(enforcing(parking(), enforced));
+            all.add(enforcing(parking("parking"), enforced));
             if (!entries.settings().storage().isEmpty()) {
                 all.add(storage());
             }
@@ -62,6 +62,10 @@ record DisruptionEntries(Entries entries) {
         if (!warned.isEmpty()) {
             all.add(
                     evictions("evictions-warned")
+                            .withNamespaceSelector(Selectors.namespaces(warned))
+                            .build());
+            all.add(
+                    parking("parking-warned")
                             .withNamespaceSelector(Selectors.namespaces(warned))
                             .build());
         }
@@ -199,12 +203,12 @@ record DisruptionEntries(Entries entries) {
     }
 
     /** Only when a StatefulSet's annotation says that other members are to stay away. */
-    private ValidatingWebhookBuilder parking() {
+    private ValidatingWebhookBuilder parking(String name) {
         String value = ".metadata.annotations[" + Cel.text(WellKnown.PARKED) + "]";
         String others =
                 "!(%1$s) || oldObject%2$s != object%2$s"
                         .formatted(Cel.annotated("oldObject", WellKnown.PARKED), value);
-        return updates("parking", "parking", "statefulsets")
+        return updates(name, "parking", "statefulsets")
                 .withMatchConditions(
                         condition("parks", Cel.annotated("object", WellKnown.PARKED)),
                         condition("others", others));

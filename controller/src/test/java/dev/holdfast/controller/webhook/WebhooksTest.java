@@ -305,7 +305,8 @@ final class WebhooksTest {
                         tuple("statefulsets.holdfast.dev", "Fail", 5, in("shop")),
                         tuple("parking.holdfast.dev", "Fail", 5, in("shop")),
                         tuple("storage-evictions.holdfast.dev", "Fail", 30, in("longhorn-system")),
-                        tuple("evictions-warned.holdfast.dev", "Ignore", 30, in("test")));
+                        tuple("evictions-warned.holdfast.dev", "Ignore", 30, in("test")),
+                        tuple("parking-warned.holdfast.dev", "Ignore", 5, in("test")));
         assertThat(disruptions(List.of())).isEmpty();
     }
 

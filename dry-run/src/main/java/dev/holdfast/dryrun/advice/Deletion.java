@@ -1,9 +1,9 @@
 package dev.holdfast.dryrun.advice;
 
-import dev.holdfast.dryrun.whatif.Kubectl;
 import dev.holdfast.dryrun.whatif.PodPlaces;
 import dev.holdfast.eviction.Eviction;
 import dev.holdfast.eviction.EvictionAnswer;
+import dev.holdfast.reason.Kubectl;
 import dev.holdfast.replica.Nodes;
 import dev.holdfast.replica.RoleContext;
 import dev.holdfast.view.ClusterView;
@@ -28,7 +28,7 @@ final class Deletion {
         if (against.isPresent()) {
             return move.but(against.get());
         }
-        Step step = move.by(Kubectl.delete(pod));
+        Step step = move.by(Kubectl.delete(pod.namespace(), pod.name()));
         return Nodes.keepsDataAtHome(
                         RoleContext.now(before.view(), before.policy(), before.roleIndex()), pod)
                 ? step.but(pod.name() + " starts empty, and the other members must fill it.")

@@ -2,11 +2,11 @@ package dev.holdfast.dryrun.advice;
 
 import dev.holdfast.dryrun.advice.Step.Action;
 import dev.holdfast.dryrun.advice.Trial.Option;
-import dev.holdfast.dryrun.whatif.Kubectl;
 import dev.holdfast.dryrun.whatif.PodPlaces;
 import dev.holdfast.dryrun.whatif.Unparking;
 import dev.holdfast.dryrun.whatif.WhatIf;
 import dev.holdfast.policy.DomainValue;
+import dev.holdfast.reason.Kubectl;
 import dev.holdfast.status.Survival.GoalReport;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClaimState;

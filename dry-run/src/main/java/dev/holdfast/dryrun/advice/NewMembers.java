@@ -2,12 +2,12 @@ package dev.holdfast.dryrun.advice;
 
 import dev.holdfast.dryrun.advice.Step.Action;
 import dev.holdfast.dryrun.advice.Trial.Option;
-import dev.holdfast.dryrun.whatif.Kubectl;
 import dev.holdfast.dryrun.whatif.WhatIf;
 import dev.holdfast.policy.Amount;
 import dev.holdfast.policy.Goal;
 import dev.holdfast.policy.Replication;
 import dev.holdfast.policy.Role;
+import dev.holdfast.reason.Kubectl;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
@@ -77,7 +77,7 @@ final class NewMembers {
                         step.but(
                                 "Raise the number of members in the %s that owns StatefulSet %s."
                                         .formatted(kind, owner.name())))
-                .orElseGet(() -> step.by(Kubectl.scale(owner, replicas)));
+                .orElseGet(() -> step.by(Kubectl.scale(owner.namespace(), owner.name(), replicas)));
     }
 
     /** With a larger factor, where every member of a full group holds all its data. */

@@ -9,13 +9,13 @@ import dev.holdfast.dryrun.preset.Databases;
 import dev.holdfast.dryrun.preset.EmptyStatefulSets;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.dryrun.text.ToDo;
-import dev.holdfast.dryrun.whatif.Kubectl;
 import dev.holdfast.dryrun.whatif.WhatIf;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.EvictionResult;
 import dev.holdfast.eviction.NodeDrain;
 import dev.holdfast.eviction.ScaleDown;
 import dev.holdfast.policy.document.Problem;
+import dev.holdfast.reason.Kubectl;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.Change;
@@ -52,6 +52,8 @@ final class PlacementAnswer {
     private final Databases before;
     private final Objections objections = new Objections();
     private final Map<String, Member> members = new LinkedHashMap<>();
+
+    private boolean stopAllowed;
 
     PlacementAnswer(Situation situation, List<Change> applied, Spec spec) {
         this.situation = situation;
@@ -91,13 +93,14 @@ final class PlacementAnswer {
             if (!leaving.isEmpty()) {
                 leaving.forEach(pod -> members.put(pod.key(), gone(pod)));
                 ClusterView judged = resized(view, statefulSet);
-                refuse(
-                        "fewer replicas",
+                EvictionAnswer answer =
                         ScaleDown.of(
                                 judged,
                                 ScaleDown.Request.of(statefulSet),
                                 leaving,
-                                situation.now()));
+                                situation.now());
+                refuse("fewer replicas", answer);
+                stopAllowed |= statefulSet.replicas() == 0 && answer.allowed();
             }
             scaled =
                     WhatIf.scaled(
@@ -214,7 +217,9 @@ final class PlacementAnswer {
         if (!scope.statefulSets().isEmpty() && pods.stream().noneMatch(scope::has)) {
             objections.add(
                     false,
-                    scope.who() + " has no member to judge with 0 replicas",
+                    (stopAllowed ? "the stop is allowed, but " : "")
+                            + scope.who()
+                            + " has no member to judge with 0 replicas",
                     Optional.of(ToDo.of("ask with 1 replica or more")));
         } else if (policies.isEmpty() || !open.isEmpty()) {
             objections.add(
@@ -292,7 +297,10 @@ final class PlacementAnswer {
                         false,
                         "kube-scheduler has not placed " + pod.key() + " yet",
                         Optional.of(
-                                ToDo.of("read in its events why it waits", Kubectl.describe(pod))));
+                                ToDo.of(
+                                        "read in its events why it waits",
+                                        Kubectl.of(
+                                                pod.namespace(), "describe", "pod", pod.name()))));
             }
         }
         tryAnyNode(databases, placing, scope);

@@ -5,6 +5,7 @@ import dev.holdfast.dryrun.whatif.Obstacle.Kind;
 import dev.holdfast.placement.Placement;
 import dev.holdfast.placement.PlacementDecision;
 import dev.holdfast.policy.Domain;
+import dev.holdfast.reason.Kubectl;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.replica.Nodes;
 import dev.holdfast.view.Change;

@@ -1,6 +1,7 @@
 package dev.holdfast.dryrun.whatif;
 
 import dev.holdfast.policy.Role;
+import dev.holdfast.reason.Kubectl;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
@@ -28,12 +29,11 @@ public record Unparking(PodState pod, String command, List<Change> changes) {
         String name = pod.owner().map(PodState.Owner::name).orElse("");
         @Nullable StatefulSetState owner = view.owner(pod.namespace(), name);
         if (owner == null && pod.ordinal().isPresent()) {
-            return new Unparking(
-                    pod, Kubectl.park(pod.namespace(), name, Optional.empty()), List.of(put));
+            return new Unparking(pod, Kubectl.park(pod.namespace(), name, ""), List.of(put));
         }
         if (owner == null || !StatefulSetState.parks(view, pod)) {
             // The gate is left over, and a new pod does not get it.
-            return new Unparking(pod, Kubectl.delete(pod), List.of(put));
+            return new Unparking(pod, Kubectl.delete(pod.namespace(), pod.name()), List.of(put));
         }
         Optional<Role.Members> rest =
                 without(owner.parked().orElseThrow(), pod.ordinal().orElseThrow());
@@ -50,7 +50,7 @@ public record Unparking(PodState pod, String command, List<Change> changes) {
                         owner.ownerKind());
         return new Unparking(
                 pod,
-                Kubectl.park(pod.namespace(), name, rest),
+                Kubectl.park(pod.namespace(), name, rest.map(Role.Members::ordinals).orElse("")),
                 List.of(new Change.StatefulSetPut(after), put));
     }
 

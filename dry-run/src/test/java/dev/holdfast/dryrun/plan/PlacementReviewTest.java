@@ -151,6 +151,15 @@ final class PlacementReviewTest extends Planned {
     }
 
     @Test
+    void aStopThatTheGuardAllowsIsSaidToBeAllowed() {
+        cluster.db("db-0@a1", "db-1@b1", "db-2@c1").put(set(3, ONE_CPU));
+        cluster.zonal("db-0", "a").zonal("db-1", "b").zonal("db-2", "c");
+
+        assertThat(answer(NOTHING, set(0, ONE_CPU)).summary())
+                .startsWith("Unknown: the stop is allowed, but db/db has no member");
+    }
+
+    @Test
     void noReplicasAreNotTakenForNoPolicy() {
         assertThat(answer(NOTHING, set(0, ONE_CPU)).summary())
                 .isEqualTo("Unknown: db/db has no member to judge with 0 replicas.");

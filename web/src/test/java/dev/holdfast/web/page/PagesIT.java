@@ -118,14 +118,17 @@ final class PagesIT {
                     Shell.OpenFailed,
                     UnreadableDocumentException {
         String node =
-                "{apiVersion: v1, kind: Node, metadata: {name: %s, labels: {topology.kubernetes.io/zone: %1$s}}, status: {conditions: [{type: Ready, status: '%s'}]}}\n---\n";
+                "{apiVersion: v1, kind: Node, metadata: {name: %s, labels: {topology.kubernetes.io/zone: %1$s}}, spec: {taints: [%s]}, status: {conditions: [{type: Ready, status: '%s'}]}}\n---\n";
         String pod =
                 "{apiVersion: v1, kind: Pod, metadata: {name: store-%s, namespace: db, labels: {app.kubernetes.io/name: etcd, app.kubernetes.io/instance: store}, ownerReferences: [{kind: StatefulSet, name: store, controller: true}]}, spec: {nodeName: %s}, status: {conditions: [{type: Ready, status: 'True'}]}}\n---\n";
         String cluster =
                 "---\n"
-                        + node.formatted("a", "Unknown")
-                        + node.formatted("b", "True")
-                        + node.formatted("c", "True")
+                        + node.formatted(
+                                "a",
+                                "{key: node.kubernetes.io/unreachable, effect: NoExecute}",
+                                "Unknown")
+                        + node.formatted("b", "", "True")
+                        + node.formatted("c", "", "True")
                         + pod.formatted(0, "a")
                         + pod.formatted(1, "b")
                         + pod.formatted(2, "c");

@@ -1,0 +1,40 @@
+package dev.holdfast.reason;
+
+import dev.holdfast.policy.WellKnown;
+
+/** The commands that refusals and advice name, ready for a shell. */
+public final class Kubectl {
+    private Kubectl() {}
+
+    /** A verb on one object of a namespace. */
+    public static String of(String namespace, String verb, String resource, String name) {
+        return ShellCommand.of("kubectl", verb, resource, name, "-n", namespace);
+    }
+
+    /** Lets a node take pods. */
+    public static String uncordon(String node) {
+        return ShellCommand.of("kubectl", "uncordon", node);
+    }
+
+    /** Deletes a pod, so that its owner makes a new one. No guard is asked. */
+    public static String delete(String namespace, String pod) {
+        return of(namespace, "delete", "pod", pod);
+    }
+
+    /** Gives a StatefulSet so many replicas. */
+    public static String scale(String namespace, String statefulSet, int replicas) {
+        return of(namespace, "scale", "statefulset", statefulSet) + " --replicas=" + replicas;
+    }
+
+    /**
+     * Parks some members of a StatefulSet and no others.
+     *
+     * @param ordinals for example {@code 0,3-4}; empty to park none
+     */
+    public static String park(String namespace, String statefulSet, String ordinals) {
+        String annotation = WellKnown.PARKED + (ordinals.isEmpty() ? "-" : "=" + ordinals);
+        return of(namespace, "annotate", "statefulset", statefulSet)
+                + " "
+                + ShellCommand.of("--overwrite", annotation);
+    }
+}
