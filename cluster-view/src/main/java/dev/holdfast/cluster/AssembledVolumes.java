@@ -134,9 +134,11 @@ final class AssembledVolumes {
             String driver = volume.driver().isEmpty() ? "unknown" : volume.driver();
             return CopyStates.fromAffinity(
                     volume,
-                    "driver "
-                            + driver
-                            + " has no copy source, and the volume has no node affinity");
+                    new VolumeState.Copies.Unknown(
+                            "driver "
+                                    + driver
+                                    + " has no copy source, and the volume has no node affinity",
+                            false));
         }
         return source.copies(
                 volume, name -> nodes == null ? name : nodes.nodeName(source.profile(), name));

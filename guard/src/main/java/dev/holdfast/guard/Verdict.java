@@ -63,7 +63,7 @@ public sealed interface Verdict {
         }
         return exemption
                 .get()
-                .problem(pod, now)
+                .problem(now)
                 .<Verdict>map(problem ->
                         new Refused(Stream.concat(reasons.stream(), Stream.of(problem)).toList()))
                 .orElseGet(() -> new Exempted(exemption.get().reason(), reasons));

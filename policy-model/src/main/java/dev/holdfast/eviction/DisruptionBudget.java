@@ -28,8 +28,7 @@ public record DisruptionBudget(
         List<DisruptionBudget> budgets =
                 all.stream().filter(budget -> budget.selector.matches(pod.labels())).toList();
         if (budgets.size() > 1) {
-            return refusal(
-                    budgets, new Remedy.DeleteBudget(pod.namespace(), budgets.getLast().name));
+            return refusal(budgets, new Remedy.KeepOneBudget(pod.namespace()));
         }
         return budgets.stream()
                 .filter(budget -> !budget.current || budget.allowed <= 0)

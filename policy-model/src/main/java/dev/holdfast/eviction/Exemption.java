@@ -3,11 +3,8 @@ package dev.holdfast.eviction;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ReasonCode;
-import dev.holdfast.reason.Remedy;
-import dev.holdfast.view.PodState;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -38,9 +35,9 @@ public record Exemption(Optional<Instant> until, String reason) {
     }
 
     /** Why it does not hold; empty when it does. */
-    public Optional<Reason> problem(PodState pod, Instant now) {
-        List<Remedy> again = List.of(new Remedy.Exempt(pod.namespace(), pod.name()));
-        return fault(now).map(fault -> Reason.of(ReasonCode.EXEMPTION_INVALID, fault, again));
+    public Optional<Reason> problem(Instant now) {
+        // The reasons of the refusal offer a new one, where that loses no data.
+        return fault(now).map(fault -> Reason.of(ReasonCode.EXEMPTION_INVALID, fault));
     }
 
     private Optional<String> fault(Instant now) {

@@ -52,7 +52,7 @@ final class NeededCopies {
             if (volume == null || first.volume().opaque()) {
                 continue;
             }
-            if (volume.copies() instanceof VolumeState.Copies.Unknown(String cause)) {
+            if (volume.copies() instanceof VolumeState.Copies.Unknown(String cause, var _)) {
                 unread.putIfAbsent(pod.key(), new Unread(policy, pod, cause));
             } else if (volume.copies() instanceof Listed listed) {
                 for (VolumeState.Copy copy : listed.copies()) {

@@ -6,6 +6,7 @@ import dev.holdfast.view.PolicyMembers;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Whether a node may be drained. {@code drain-check} and {@code plan --drain} both ask here. */
 public final class NodeDrain {
@@ -40,10 +41,24 @@ public final class NodeDrain {
         ClusterView left = view;
         for (String node : nodes) {
             StorageDrain copies = new StorageDrain(left, asked);
-            answer = worse(answer, of(left, copies, node, evicted, now));
+            answer = both(answer, of(left, copies, node, evicted, now));
             left = copies.withoutCopies(node);
         }
         return answer;
+    }
+
+    /** Each node that is in the way is named. */
+    private static EvictionAnswer both(EvictionAnswer first, EvictionAnswer second) {
+        return first.result() == second.result()
+                ? new EvictionAnswer(
+                        first.result(),
+                        union(first.reasons(), second.reasons()),
+                        union(first.warnings(), second.warnings()))
+                : worse(first, second);
+    }
+
+    private static <T> List<T> union(List<T> first, List<T> second) {
+        return Stream.concat(first.stream(), second.stream()).distinct().toList();
     }
 
     /** The first of equals. */

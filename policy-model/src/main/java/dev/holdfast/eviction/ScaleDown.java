@@ -143,11 +143,24 @@ public final class ScaleDown {
     private static Optional<Remedy> instead(
             ClusterView view, StatefulSetState statefulSet, int replicas, Instant now) {
         List<PodState> last = leaving(view, statefulSet, replicas);
-        return !last.isEmpty() && judge(view, statefulSet, replicas, last, now).allowed()
-                ? Optional.of(
-                        new Remedy.ScaleInstead(
-                                statefulSet.namespace(), statefulSet.name(), replicas))
-                : Optional.empty();
+        if (last.isEmpty()
+                || !judge(
+                                view,
+                                statefulSet,
+                                replicas,
+                                withOthersLeaving(view, statefulSet, last),
+                                now)
+                        .allowed()) {
+            return Optional.empty();
+        }
+        // An operator moves the data first, and undoes what kubectl scale does.
+        return Optional.of(
+                statefulSet.ownerKind().isPresent()
+                        ? new Remedy.InWords(
+                                "have the operator take one replica from StatefulSet %s instead"
+                                        .formatted(statefulSet.name()))
+                        : new Remedy.ScaleInstead(
+                                statefulSet.namespace(), statefulSet.name(), replicas));
     }
 
     /** Without the ordinals that a new {@code ordinals.start} adds: those hold no data yet. */

@@ -110,7 +110,10 @@ final class Stop {
         if (after.deletesClaims()) {
             refuse(
                     "Kubernetes would delete the claims",
-                    new Remedy.RetainClaims(after.namespace(), after.name()));
+                    after.ownerKind().isPresent()
+                            ? new Remedy.InWords(
+                                    "have the operator of " + owner() + " retain the claims")
+                            : new Remedy.RetainClaims(after.namespace(), after.name()));
         }
         Optional<Operator> known = Operator.of(after);
         if (known.isEmpty()) {

@@ -115,13 +115,23 @@ final class UnknownRemedies {
         }
         for (DataVolume data : volumes) {
             @Nullable VolumeState volume = data.volume();
+            if (volume == null && data.unknownCause() != null) {
+                return Optional.of(new Remedy.ReadClaim(pod.namespace(), data.mount().claim()));
+            }
+            // A system that keeps copies on nodes must never be declared to outlive them.
+            if (volume != null
+                    && volume.copies() instanceof VolumeState.Copies.Unknown unknown
+                    && unknown.silent()) {
+                return Optional.of(
+                        new Remedy.InWords(
+                                "let Holdfast read the storage system of volume %s: add its objects to the dump, or check its source"
+                                        .formatted(volume.name())));
+            }
             if (data.unknownCause() != null) {
                 return Optional.of(
-                        volume == null
-                                ? new Remedy.ReadClaim(pod.namespace(), data.mount().claim())
-                                : new Remedy.DescribeStorage(
-                                        role(policy, roles.getFirst()),
-                                        !role.volume().equals(Volume.DEFAULT)));
+                        new Remedy.DescribeStorage(
+                                role(policy, roles.getFirst()),
+                                !role.volume().equals(Volume.DEFAULT)));
             }
             if (volume != null && hasCopyOfUnknownState(volume)) {
                 return Optional.of(new Remedy.WaitForCopies(List.of(pod.name())));

@@ -107,7 +107,9 @@ public sealed interface Remedy {
     record ScaleInstead(String namespace, String statefulSet, int replicas) implements Remedy {
         @Override
         public String action() {
-            return "take one replica from StatefulSet " + statefulSet + " instead";
+            return "take one replica from StatefulSet "
+                    + statefulSet
+                    + " instead, after its data was moved to others";
         }
 
         @Override
@@ -337,15 +339,15 @@ public sealed interface Remedy {
     }
 
     /** Several PodDisruptionBudgets select one pod. */
-    record DeleteBudget(String namespace, String budget) implements Remedy {
+    record KeepOneBudget(String namespace) implements Remedy {
         @Override
         public String action() {
-            return "Kubernetes evicts no pod that has several budgets, so keep one, for example";
+            return "Kubernetes evicts no pod that has several budgets, so let only one select it";
         }
 
         @Override
         public Optional<String> command() {
-            return Optional.of(Kubectl.of(namespace, "delete", "pdb", budget));
+            return Optional.of(ShellCommand.of("kubectl", "get", "pdb", "-n", namespace));
         }
     }
 

@@ -107,7 +107,7 @@ public record DataVolume(
             return "volume " + claim.volume().get() + " is not in the data that was read";
         }
         return switch (volume.copies()) {
-            case VolumeState.Copies.Unknown(String cause) ->
+            case VolumeState.Copies.Unknown(String cause, var _) ->
                     "copies of volume " + volume.name() + ": " + cause;
             case VolumeState.Copies.FromAffinity() when volume.affinity().isEmpty() ->
                     "nothing says where volume " + volume.name() + " is stored";

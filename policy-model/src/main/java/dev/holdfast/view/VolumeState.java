@@ -69,8 +69,18 @@ public record VolumeState(String name, NodeAffinity affinity, Copies copies, Str
             }
         }
 
-        /** Nobody can tell. */
-        record Unknown(String cause) implements Copies {}
+        /**
+         * Nobody can tell.
+         *
+         * @param silent whether its storage system is known to keep copies on nodes, and does not
+         *     say on which. Otherwise nothing is known of the system.
+         */
+        record Unknown(String cause, boolean silent) implements Copies {
+            /** Of a storage system that is silent. */
+            public Unknown(String cause) {
+                this(cause, true);
+            }
+        }
     }
 
     /** One copy on one node. */

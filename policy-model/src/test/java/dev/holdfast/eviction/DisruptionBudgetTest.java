@@ -39,7 +39,7 @@ class DisruptionBudgetTest {
     @Test
     void twoBudgetsRefuseAlthoughBothHaveRoom() {
         assertThat(remedies(budget("one", 1, true), budget("two", 1, true)))
-                .containsExactly(new Remedy.DeleteBudget("ns", "two"));
+                .containsExactly(new Remedy.KeepOneBudget("ns"));
     }
 
     @Test

@@ -307,9 +307,20 @@ class RemediesTest {
     }
 
     @Test
+    void volumesOfASystemThatIsSilentAreNeverToldToBeAlwaysThere() {
+        database(THREE, 3);
+        cluster.volume("db-1", NodeAffinity.ANYWHERE, new VolumeState.Copies.Unknown("no answer"));
+
+        assertThat(remedy(drain("a1")).text())
+                .contains("read the storage system")
+                .doesNotContain("copies");
+    }
+
+    @Test
     void volumesOnNetworkStorageAreToldToSayThatTheyAreAlwaysThere() {
         database(THREE, 3);
-        cluster.volume("db-1", NodeAffinity.ANYWHERE, new VolumeState.Copies.Unknown("no source"));
+        cluster.volume(
+                "db-1", NodeAffinity.ANYWHERE, new VolumeState.Copies.Unknown("no source", false));
         assertThat(remedy(drain("a1"))).isEqualTo(new Remedy.DescribeStorage(ROLE, false));
         assertThat(remedy(drain("a1")).text()).contains("volume.copies: 0");
 

@@ -1,8 +1,8 @@
 package dev.holdfast.app.fuzz;
 
-import dev.holdfast.admission.HookAnswer;
 import dev.holdfast.admission.GuardCalls;
 import dev.holdfast.admission.GuardHooks;
+import dev.holdfast.admission.HookAnswer;
 import dev.holdfast.admission.PodHook;
 import dev.holdfast.admission.PolicyHook;
 import dev.holdfast.admission.WorkloadHooks;

@@ -156,7 +156,8 @@ public final class CopyIndex {
      */
     public Copies copies(PersistentVolume volume, UnaryOperator<String> nodeName) {
         if (profile.copies().isEmpty()) {
-            return CopyStates.fromAffinity(volume, profile.name() + " lists no copies of data");
+            return CopyStates.fromAffinity(
+                    volume, new Copies.Unknown(profile.name() + " lists no copies of data", false));
         }
         if (trust instanceof Trust.Lost(String cause)) {
             return unheard(volume, profile.name() + ": " + cause);
@@ -211,7 +212,7 @@ public final class CopyIndex {
     private Copies unheard(PersistentVolume volume, String cause) {
         return profile.copies().filter(rules -> !rules.isNamedBy(volume.affinity())).isPresent()
                 ? new Copies.Unknown(cause)
-                : CopyStates.fromAffinity(volume, cause);
+                : CopyStates.fromAffinity(volume, new Copies.Unknown(cause));
     }
 
     private String source() {

@@ -23,9 +23,9 @@ public final class CopyStates {
 
     private CopyStates() {}
 
-    /** The affinity speaks, or with none of it nobody does, for this cause. */
-    public static Copies fromAffinity(PersistentVolume volume, String cause) {
-        return volume.affinity().isEmpty() ? new Copies.Unknown(cause) : new Copies.FromAffinity();
+    /** The affinity speaks, or with none of it nobody does. */
+    public static Copies fromAffinity(PersistentVolume volume, Copies.Unknown otherwise) {
+        return volume.affinity().isEmpty() ? otherwise : new Copies.FromAffinity();
     }
 
     static boolean isTieBreaker(Copy copy) {

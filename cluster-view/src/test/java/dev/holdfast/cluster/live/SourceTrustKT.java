@@ -91,7 +91,7 @@ class SourceTrustKT {
             await(() -> listed(live, namespace, "longhorn (stale)"), "stale copies");
             await(
                     () ->
-                            copies(live, namespace) instanceof Copies.Unknown(String cause)
+                            copies(live, namespace) instanceof Copies.Unknown(String cause, var _)
                                     && cause.startsWith(
                                             "longhorn: replicas.longhorn.io could not be watched: answered 403: ")
                                     && cause.contains("is forbidden")
@@ -153,7 +153,7 @@ class SourceTrustKT {
                     () ->
                             live.view().volume(name) != null
                                     && requireNonNull(live.view().volume(name)).copies()
-                                            instanceof Copies.Unknown(String cause)
+                                            instanceof Copies.Unknown(String cause, var _)
                                     && cause.startsWith(
                                             "acme: it is not known whether the API server serves"
                                                     + " disks.acme.example: answered 503"),
@@ -200,7 +200,7 @@ class SourceTrustKT {
             await(
                     () ->
                             requireNonNull(live.view().volume(name)).copies()
-                                            instanceof Copies.Unknown(String cause)
+                                            instanceof Copies.Unknown(String cause, var _)
                                     && cause.contains("conversion webhook for acme.example/v1"),
                     "an unknown copy with the cause");
             assertThat(live.tooOld()).isEmpty();

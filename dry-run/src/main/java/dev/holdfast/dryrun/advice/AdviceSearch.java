@@ -74,10 +74,14 @@ final class AdviceSearch {
                 goal.result() == Result.FAIL
                         && found.stream().noneMatch(one -> one.givesUp().isEmpty());
         Optional<String> obstacle = helpless ? Pinning.note(now, goal.goal()) : Optional.empty();
-        obstacle.map(Remark::of).ifPresent(notes::add);
         if (found.isEmpty() && helpless && budget.isUsedUp()) {
-            notes.add(Remark.of("no change was found in the time for it; there may be one"));
-        } else if (found.isEmpty() && helpless && obstacle.isEmpty()) {
+            obstacle =
+                    obstacle.or(() ->
+                            Optional.of(
+                                    "no change was found in the time for it; there may be one"));
+        }
+        obstacle.map(Remark::of).ifPresent(notes::add);
+        if (found.isEmpty() && helpless && obstacle.isEmpty()) {
             notes.add(Remark.of("no small change was found that makes it hold"));
         }
         return new GoalAdvice(goal.index(), goal.goal(), goal.result(), found, notes, obstacle);

@@ -1,14 +1,26 @@
 package dev.holdfast.dryrun.advice;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.dryrun.whatif.PodPlaces;
+import dev.holdfast.dryrun.whatif.WhatIf;
 import dev.holdfast.eviction.Eviction;
 import dev.holdfast.eviction.EvictionAnswer;
+import dev.holdfast.policy.DataPlacementPolicy;
+import dev.holdfast.policy.Goal;
+import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.reason.Kubectl;
 import dev.holdfast.replica.Nodes;
 import dev.holdfast.replica.RoleContext;
+import dev.holdfast.status.Survival;
+import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
+import dev.holdfast.view.PolicyMembers;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -29,10 +41,30 @@ final class Deletion {
             return move.but(against.get());
         }
         Step step = move.by(Kubectl.delete(pod.namespace(), pod.name()));
-        return Nodes.keepsDataAtHome(
-                        RoleContext.now(before.view(), before.policy(), before.roleIndex()), pod)
-                ? step.but(pod.name() + " starts empty, and the other members must fill it.")
-                : step;
+        if (Nodes.keepsDataAtHome(
+                RoleContext.now(before.view(), before.policy(), before.roleIndex()), pod)) {
+            return othersHaveAllWrites(before, pod)
+                    ? step.but(pod.name() + " starts empty, and the other members must fill it.")
+                    : move.but(
+                            pod.name()
+                                    + " starts empty, and may be the only member with the newest writes. Move it as the manual of the database says.");
+        }
+        return pod.needs().requests().isEmpty() || Situation.hasEveryPod(before.view())
+                ? step
+                : step.but("Check first that it has room there: not all namespaces were read.");
+    }
+
+    private static boolean othersHaveAllWrites(Trial before, PodState pod) {
+        Goal acked = new Goal(Map.of(), List.of(Goal.Operation.Acked), Optional.of(Goal.After.Now));
+        DataPlacementPolicy policy =
+                WhatIf.withGoals(before.policy().policy(), _ -> List.of(acked));
+        ClusterView without =
+                before.view()
+                        .apply(new Change.PolicyPut(policy))
+                        .apply(new Change.PodPut(WhatIf.waiting(pod)));
+        PolicyMembers members = requireNonNull(without.policy(policy.namespace(), policy.name()));
+        return Survival.goals(without, members, before.roleIndex()).getFirst().result()
+                == Result.HOLD;
     }
 
     private static Optional<String> against(
@@ -55,14 +87,13 @@ final class Deletion {
                     "Check first that %s can start there. Not looked at: %s."
                             .formatted(name, String.join(", ", pod.needs().notModelled())));
         }
-        if (!places.possible().stream().allMatch(PodPlaces.OfNode::allowed)) {
+        if (!places.decision().enforced()
+                && !places.possible().allMatch(PodPlaces.OfNode::allowedByPolicy)) {
             return Optional.of(
                     "kube-scheduler may choose a worse node, since no policy is enforced. Set enforcement: Enforce, then ask again.");
         }
-        return places.possible().stream()
-                .map(one -> one.node().name())
-                .filter(node -> pod.node().equals(Optional.of(node)))
-                .findFirst()
+        return pod.node()
+                .filter(places::isPossible)
                 .map(node ->
                         "kube-scheduler may put %s back, since the policy allows %s too."
                                 .formatted(name, node));

@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param index its position in the role's {@code survive}
  * @param suggestions the least disturbing first; any one of them is enough
  * @param notes what was not tried, and what is unknown
- * @param obstacle what keeps the goal from holding, where no change was found; it is a note, too
+ * @param obstacle why no change was found, where that is known; it is a note, too
  */
 public record GoalAdvice(
         int index,

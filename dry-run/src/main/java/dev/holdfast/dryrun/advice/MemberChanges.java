@@ -87,7 +87,8 @@ final class MemberChanges {
     private Stream<Option> start(Trial trial, PodState pod) {
         if (pod.isParked()) {
             Unparking unparking = Unparking.of(trial.view(), pod);
-            Step step = new Step(Action.Unpark, pod.name(), "", "", "").by(unparking.command());
+            Step plain = new Step(Action.Unpark, pod.name(), "", "", "");
+            Step step = unparking.command().map(plain::by).orElse(plain);
             Option unpark = new Option(List.of(step), unparking.changes());
             return elsewhere(trial.with(unpark), unparking.pod()).map(unpark::and);
         }

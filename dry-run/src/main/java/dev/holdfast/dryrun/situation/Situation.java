@@ -61,9 +61,7 @@ public record Situation(
 
     /** Whether a view has pods of kube-system, as each cluster has them: then none was left out. */
     public static boolean hasEveryPod(ClusterView view) {
-        boolean[] found = {false};
-        view.forEachPod(pod -> found[0] |= pod.namespace().equals("kube-system"));
-        return found[0];
+        return !view.pods("kube-system").isEmpty();
     }
 
     /** Another state of the cluster, with policies of presets where it has none. */

@@ -15,14 +15,13 @@ import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.Topology;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * On which nodes a pod may run: Kubernetes must have nothing against the node ({@link NodeRoom}),
@@ -39,19 +38,44 @@ public final class PodPlaces {
     /** For the pod before it has waited. */
     private final PlacementDecision decision;
 
-    private final List<OfNode> nodes = new ArrayList<>();
+    private final List<OfNode> nodes;
 
-    /**
-     * The answer for one node.
-     *
-     * @param obstacle what Kubernetes has against it
-     * @param allowedByPolicy whether the policies allow it, enforced or not
-     */
-    public record OfNode(
-            NodeState node, int id, Optional<Obstacle> obstacle, boolean allowedByPolicy) {
+    /** The nodes that the policies allow because the pod has waited. */
+    private final Set<String> afterItsWait;
+
+    /** The answer for one node. It is found when it is asked for: advice needs few of them. */
+    public final class OfNode {
+        private final NodeState node;
+        private final int id;
+
+        private OfNode(NodeState node) {
+            this.node = node;
+            this.id = view.nodeId(node.name());
+        }
+
+        /** The node. */
+        public NodeState node() {
+            return node;
+        }
+
+        /** Its id in the view. */
+        public int id() {
+            return id;
+        }
+
+        /** What Kubernetes has against it. */
+        public Optional<Obstacle> obstacle() {
+            return room.obstacle(pod, node);
+        }
+
+        /** Whether the policies allow it, enforced or not. */
+        public boolean allowedByPolicy() {
+            return afterItsWait.contains(node.name()) || decision.refusal(id).isEmpty();
+        }
+
         /** Whether the pod may run there. */
         public boolean allowed() {
-            return allowedByPolicy && obstacle.isEmpty();
+            return allowedByPolicy() && obstacle().isEmpty();
         }
     }
 
@@ -61,18 +85,8 @@ public final class PodPlaces {
         this.pod = pod;
         this.now = now;
         this.decision = Placement.decide(view, createdAt(0), now);
-        for (NodeState node : WhatIf.nodes(view)) {
-            int id = view.nodeId(node.name());
-            nodes.add(
-                    new OfNode(node, id, room.obstacle(pod, node), decision.refusal(id).isEmpty()));
-        }
-        if (pod.created() > 0) {
-            Set<String> allowed = Set.copyOf(allowedOfOffered(pod));
-            nodes.replaceAll(one ->
-                    allowed.contains(one.node.name())
-                            ? new OfNode(one.node, one.id, one.obstacle, true)
-                            : one);
-        }
+        this.nodes = WhatIf.nodes(view).stream().map(OfNode::new).toList();
+        this.afterItsWait = pod.created() > 0 ? Set.copyOf(allowedOfOffered(pod)) : Set.of();
     }
 
     /** The answer in a view as it is. */
@@ -94,7 +108,7 @@ public final class PodPlaces {
 
     /** After maxWait a policy allows the best of the nodes that kube-scheduler offers. */
     private List<String> allowedOfOffered(PodState asked) {
-        List<OfNode> offered = nodes.stream().filter(one -> one.obstacle.isEmpty()).toList();
+        List<OfNode> offered = nodes.stream().filter(one -> one.obstacle().isEmpty()).toList();
         byte[] verdicts = new byte[offered.size()];
         Placement.decide(view, asked, now)
                 .verdicts(offered.stream().mapToInt(OfNode::id).toArray(), verdicts);
@@ -111,12 +125,12 @@ public final class PodPlaces {
 
     /** Every node, sorted by name. */
     public List<OfNode> nodes() {
-        return List.copyOf(nodes);
+        return nodes;
     }
 
     /** Why the policies refuse a node; empty if they allow it. */
     public List<Reason> reasons(OfNode node) {
-        return node.allowedByPolicy ? List.of() : decision.reasons(node.id);
+        return node.allowedByPolicy() ? List.of() : decision.reasons(node.id);
     }
 
     /** The names of the nodes where the pod may run once it has waited for maxWait, sorted. */
@@ -125,10 +139,17 @@ public final class PodPlaces {
     }
 
     /** The nodes that kube-scheduler may choose: a policy that only warns keeps it from none. */
-    public List<OfNode> possible() {
-        return nodes.stream()
-                .filter(one -> decision.enforced() ? one.allowed() : one.obstacle.isEmpty())
-                .toList();
+    public Stream<OfNode> possible() {
+        return nodes.stream().filter(this::isPossible);
+    }
+
+    /** Whether a node is one of the {@link #possible} ones. */
+    public boolean isPossible(String node) {
+        return nodes.stream().anyMatch(one -> one.node.name().equals(node) && isPossible(one));
+    }
+
+    private boolean isPossible(OfNode one) {
+        return decision.enforced() ? one.allowed() : one.obstacle().isEmpty();
     }
 
     /**
@@ -136,19 +157,25 @@ public final class PodPlaces {
      * not change as other pods come and go.
      */
     public Optional<NodeState> best() {
-        return bestOf(nodes.stream().filter(OfNode::allowed), _ -> 0);
+        @Nullable OfNode best = null;
+        for (OfNode one : nodes) {
+            if ((best == null || decision.score(one.id) > decision.score(best.id))
+                    && one.allowed()) {
+                best = one;
+            }
+        }
+        return Optional.ofNullable(best).map(OfNode::node);
     }
 
     /** The node that it would get, of equals the one with most room; empty if it stays pending. */
     public Optional<NodeState> likely() {
-        return bestOf(nodes.stream().filter(OfNode::allowed), room::left)
-                .or(() -> bestOf(possible().stream(), room::left));
+        return bestOf(nodes.stream().filter(OfNode::allowed)).or(() -> bestOf(possible()));
     }
 
-    private Optional<NodeState> bestOf(Stream<OfNode> some, ToDoubleFunction<NodeState> ofEquals) {
+    private Optional<NodeState> bestOf(Stream<OfNode> some) {
         return some.max(
                         Comparator.comparingInt((OfNode one) -> decision.score(one.id))
-                                .thenComparingDouble(one -> ofEquals.applyAsDouble(one.node))
+                                .thenComparingDouble(one -> room.left(one.node))
                                 .thenComparing(one -> one.node.name(), Comparator.reverseOrder()))
                 .map(OfNode::node);
     }
@@ -158,9 +185,9 @@ public final class PodPlaces {
      */
     public List<OfNode> cordoned() {
         return nodes.stream()
-                .filter(one -> one.obstacle.isPresent() && hardest(one).kind() == Kind.Cordoned)
+                .filter(one -> !one.node.schedulable() && hardest(one).kind() == Kind.Cordoned)
                 .sorted(
-                        Comparator.comparing((OfNode one) -> !one.allowedByPolicy)
+                        Comparator.comparing((OfNode one) -> !one.allowedByPolicy())
                                 .thenComparingInt(one -> -decision.score(one.id)))
                 .toList();
     }
@@ -196,10 +223,13 @@ public final class PodPlaces {
             return Optional.empty();
         }
         if (pod.isParked()) {
-            return Optional.of(ToDo.of("unpark " + pod.name(), Unparking.of(view, pod).command()));
+            return Optional.of(
+                    ToDo.of(
+                            "unpark " + pod.name(),
+                            Unparking.of(view, pod).command().stream().toArray(String[]::new)));
         }
         return nodes.stream()
-                .filter(one -> one.allowedByPolicy && !given.contains(one.node.name()))
+                .filter(one -> one.allowedByPolicy() && !given.contains(one.node.name()))
                 .min(Comparator.comparing((OfNode one) -> hardest(one).kind()))
                 .map(this::remove)
                 .or(this::byPolicy)
@@ -212,7 +242,7 @@ public final class PodPlaces {
 
     /** To uncordon a node does not help if something else is in the way, too. */
     private Obstacle hardest(OfNode one) {
-        Obstacle first = one.obstacle.orElseThrow();
+        Obstacle first = one.obstacle().orElseThrow();
         return first.kind() == Kind.Cordoned
                 ? room.obstacle(pod, WhatIf.uncordoned(one.node)).orElse(first)
                 : first;
@@ -235,7 +265,10 @@ public final class PodPlaces {
 
     /** A new node is of no use to a pod whose volumes tie it to the old ones. */
     private String apart(String other, String node) {
-        return "move %s, which keeps %s from %s".formatted(other, pod.name(), node)
+        // Who asks may have no right to see other namespaces.
+        String named =
+                other.startsWith(pod.namespace() + "/") ? other : "a pod of another namespace";
+        return "move %s, which keeps %s from %s".formatted(named, pod.name(), node)
                 + (Nodes.volumeAffinities(view, pod).isEmpty()
                         ? ", or add a node that is apart from it"
                         : "");
@@ -244,7 +277,7 @@ public final class PodPlaces {
     /** What the policy says of a node that Kubernetes would take. */
     private Optional<ToDo> byPolicy() {
         return nodes.stream()
-                .filter(one -> one.obstacle.isEmpty())
+                .filter(one -> one.obstacle().isEmpty())
                 .flatMap(one -> reasons(one).stream())
                 .flatMap(reason -> reason.remedies().stream())
                 .findFirst()

@@ -15,9 +15,10 @@ import org.jspecify.annotations.Nullable;
  * Lets one parked member start, and leaves the other members of its StatefulSet parked.
  *
  * @param pod the member without its scheduling gate
+ * @param command empty where it could unpark others, too, or nothing would make the pod anew
  * @param changes what the command does to the cluster
  */
-public record Unparking(PodState pod, String command, List<Change> changes) {
+public record Unparking(PodState pod, Optional<String> command, List<Change> changes) {
     public Unparking {
         changes = List.copyOf(changes);
     }
@@ -29,11 +30,14 @@ public record Unparking(PodState pod, String command, List<Change> changes) {
         String name = pod.owner().map(PodState.Owner::name).orElse("");
         @Nullable StatefulSetState owner = view.owner(pod.namespace(), name);
         if (owner == null && pod.ordinal().isPresent()) {
-            return new Unparking(pod, Kubectl.park(pod.namespace(), name, ""), List.of(put));
+            return new Unparking(pod, Optional.empty(), List.of(put));
         }
         if (owner == null || !StatefulSetState.parks(view, pod)) {
             // The gate is left over, and a new pod does not get it.
-            return new Unparking(pod, Kubectl.delete(pod.namespace(), pod.name()), List.of(put));
+            return new Unparking(
+                    pod,
+                    pod.owner().map(_ -> Kubectl.delete(pod.namespace(), pod.name())),
+                    List.of(put));
         }
         Optional<Role.Members> rest =
                 without(owner.parked().orElseThrow(), pod.ordinal().orElseThrow());
@@ -50,7 +54,11 @@ public record Unparking(PodState pod, String command, List<Change> changes) {
                         owner.ownerKind());
         return new Unparking(
                 pod,
-                Kubectl.park(pod.namespace(), name, rest.map(Role.Members::ordinals).orElse("")),
+                Optional.of(
+                        Kubectl.park(
+                                pod.namespace(),
+                                name,
+                                rest.map(Role.Members::ordinals).orElse(""))),
                 List.of(new Change.StatefulSetPut(after), put));
     }
 

@@ -82,7 +82,7 @@ public record WhyJson(
         static Volume of(VolumeCopies volume) {
             return switch (volume.copies()) {
                 case Copies.FromAffinity() -> new FromAffinity(volume.name(), "node affinity");
-                case Copies.Unknown(String cause) -> new Unknown(volume.name(), cause);
+                case Copies.Unknown(String cause, var _) -> new Unknown(volume.name(), cause);
                 case Copies.Listed listed ->
                         new Listed(
                                 volume.name(),

@@ -4,8 +4,8 @@ import static dev.holdfast.testkit.Answers.NOW;
 import static dev.holdfast.testkit.SmallCluster.DB;
 
 import dev.holdfast.dryrun.Examples;
-import dev.holdfast.dryrun.plan.PlacementReview.Member;
 import dev.holdfast.dryrun.plan.PlacementReview.Conclusion;
+import dev.holdfast.dryrun.plan.PlacementReview.Member;
 import dev.holdfast.dryrun.plan.PlacementReview.Spec;
 import dev.holdfast.dryrun.plan.PlacementReview.Status;
 import dev.holdfast.dryrun.plan.PlacementReview.Subject;

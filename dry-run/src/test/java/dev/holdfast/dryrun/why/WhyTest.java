@@ -1,11 +1,11 @@
 package dev.holdfast.dryrun.why;
 
+import static dev.holdfast.dryrun.Examples.fields;
 import static dev.holdfast.dryrun.Examples.withRole;
 import static dev.holdfast.testkit.Answers.NOW;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import static dev.holdfast.dryrun.Examples.fields;
 import dev.holdfast.dryrun.Examples;
 import dev.holdfast.dryrun.preset.Databases;
 import dev.holdfast.dryrun.text.NodeNames;
