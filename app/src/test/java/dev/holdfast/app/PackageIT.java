@@ -143,6 +143,7 @@ final class PackageIT {
                                 home + "/bin/holdfast",
                                 "drain-check",
                                 "a1",
+                                "--output=json",
                                 "--state",
                                 archive.cluster());
 
