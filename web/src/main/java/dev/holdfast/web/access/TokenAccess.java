@@ -1,5 +1,6 @@
 package dev.holdfast.web.access;
 
+import dev.holdfast.reason.ShellCommand;
 import dev.holdfast.serving.RoutedRequest;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -82,7 +83,7 @@ public final class TokenAccess implements Access {
         String who =
                 user.startsWith(ACCOUNT)
                         ? "--serviceaccount=" + user.substring(ACCOUNT.length())
-                        : "--user=" + quoted(user);
+                        : "--user=" + ShellCommand.of(user);
         // Of its own, so that the next one can be granted it, too.
         String binding = "holdfast-viewer-%08x --clusterrole=view ".formatted(user.hashCode());
         return namespace.isEmpty()
@@ -98,11 +99,6 @@ public final class TokenAccess implements Access {
                         + binding
                         + who
                         + " -n "
-                        + quoted(namespace);
-    }
-
-    /** For a shell. */
-    private static String quoted(String text) {
-        return text.matches("[-A-Za-z0-9_.@:/]+") ? text : "'" + text.replace("'", "'\\''") + "'";
+                        + ShellCommand.of(namespace);
     }
 }

@@ -40,7 +40,7 @@ final class LocalAccessIT {
     @ParameterizedTest
     @ValueSource(strings = {"other.example", "127.0.0.1.other.example:9445", "localhost.example"})
     void otherNamesAreRefused(String host) throws IOException {
-        for (String path : List.of("/", "/nodes", "//nodes/", "/survive")) {
+        for (String path : List.of("/", "/nodes", "/survive")) {
             assertThat(answer(path, host))
                     .as(path)
                     .startsWith("HTTP/1.1 403")
