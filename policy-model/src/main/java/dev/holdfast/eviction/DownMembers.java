@@ -173,7 +173,12 @@ final class DownMembers {
         return switch (cause) {
             case SETTLING -> new Remedy.WaitToSettle(names);
             case VOLUME -> new Remedy.WaitForCopies(names);
-            case POD -> new Remedy.WaitForMembers(names);
+            case POD ->
+                    pods.stream()
+                            .flatMap(pod -> MoveRemedies.cordonedFor(context.view(), pod).stream())
+                            .findFirst()
+                            .<Remedy>map(node -> new Remedy.UncordonFor(names, node))
+                            .orElse(new Remedy.WaitForMembers(names));
             case PARKED -> Parking.unpark(context.view(), pods);
             case TOO_FEW -> moreMembers();
         };

@@ -11,6 +11,7 @@ import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.VolumeState;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** What helps a member that its group needs, and that cannot run on another node. */
@@ -49,6 +50,25 @@ final class MoveRemedies {
             }
         }
         return new Remedy.AddNode(pod.name());
+    }
+
+    /** A node to uncordon for a pending member, if its volumes allow no node that is open. */
+    static Optional<String> cordonedFor(ClusterView view, PodState pod) {
+        List<NodeAffinity> affinities = Nodes.volumeAffinities(view, pod);
+        if (!pod.isPending() || affinities.isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<String> cordoned = Optional.empty();
+        for (int id : view.matching(affinities.getFirst())) {
+            @Nullable NodeState node = view.node(id);
+            if (node != null && node.ready() && node.schedulable()) {
+                return Optional.empty();
+            }
+            if (node != null && cordoned.isEmpty() && isOnlyCordoned(view, pod, node)) {
+                cordoned = Optional.of(node.name());
+            }
+        }
+        return cordoned;
     }
 
     private static boolean lacksCopiesWithout(

@@ -103,6 +103,7 @@ public final class ScaleDown {
                 || reason.remedies().stream()
                         .anyMatch(remedy ->
                                 remedy instanceof Remedy.WaitForMembers
+                                        || remedy instanceof Remedy.UncordonFor
                                         || remedy instanceof Remedy.WaitToSettle
                                         || remedy instanceof Remedy.WaitForCopies
                                         || remedy instanceof Remedy.ParkOnly);

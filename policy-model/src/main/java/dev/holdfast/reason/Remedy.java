@@ -34,6 +34,22 @@ public sealed interface Remedy {
         }
     }
 
+    /** Members are down, and the nodes that one of them can use are cordoned. */
+    record UncordonFor(List<String> members, String node) implements Remedy {
+        @Override
+        public String action() {
+            return new WaitForMembers(members).action()
+                    + "; for that, "
+                    + node
+                    + " must take pods again";
+        }
+
+        @Override
+        public Optional<String> command() {
+            return Optional.of(Kubectl.uncordon(node));
+        }
+    }
+
     /** Members have been Ready for less than {@code disruption.settle}. */
     record WaitToSettle(List<String> members) implements Remedy {
         @Override

@@ -272,6 +272,17 @@ class RemediesTest {
     }
 
     @Test
+    void aMemberThatACordonHoldsUpIsNotOnlyWaitedFor() {
+        database(THREE, 3);
+        cluster.db("db-0").zonal("db-0", "a");
+        assertThat(remedy(evict("db-1"))).isEqualTo(new Remedy.WaitForMembers(List.of("db-0")));
+
+        cluster.put(new Change.NodeGone("a2")).change(NodeState::cordoned, "a1");
+
+        assertThat(remedy(evict("db-1")).command()).contains("kubectl uncordon a1");
+    }
+
+    @Test
     void noExemptionIsOfferedThatWouldDeleteTheData() {
         database("replication: {factor: 1}", 1);
         Remedy exempt = new Remedy.Exempt("ns", "db-0");

@@ -1,5 +1,7 @@
 package dev.holdfast.dryrun.advice;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.holdfast.dryrun.advice.Step.Action;
 import dev.holdfast.dryrun.advice.Trial.Option;
 import dev.holdfast.dryrun.whatif.PodPlaces;
@@ -64,9 +66,13 @@ final class MemberChanges {
                 .flatMap(pod -> onBest(trial, pod, places.of(trial.view(), pod)).stream());
     }
 
-    /** Members without a node may help only together, where their volumes tie them to zones. */
+    /** The members of a zone that is down may help only together, with or without a node. */
     private Optional<Option> startTogether(Trial trial, List<PodState> members) {
-        List<PodState> waiting = members.stream().filter(PodState::isPending).limit(MOST).toList();
+        List<PodState> waiting =
+                members.stream()
+                        .filter(pod -> pod.isPending() || WhatIf.isOnDownNode(trial.view(), pod))
+                        .limit(MOST)
+                        .toList();
         if (waiting.size() < 2) {
             return Optional.empty();
         }
@@ -74,7 +80,10 @@ final class MemberChanges {
         List<Change> changes = new ArrayList<>();
         Trial started = trial;
         for (PodState pod : waiting) {
-            Optional<Option> one = start(started, pod).findFirst();
+            // An earlier step may have brought its node back.
+            PodState current =
+                    requireNonNullElse(started.view().pod(pod.namespace(), pod.name()), pod);
+            Optional<Option> one = start(started, current).findFirst();
             if (one.isPresent()) {
                 steps.addAll(one.get().steps());
                 changes.addAll(one.get().changes());

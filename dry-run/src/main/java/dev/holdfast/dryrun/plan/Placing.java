@@ -150,6 +150,16 @@ final class Placing {
         return values;
     }
 
+    private ToDo afterDrain(PodState pod, String node) {
+        if (!requireNonNull(situation.view().node(node)).ready()) {
+            return ToDo.of("bring " + node + " back");
+        }
+        return ToDo.of(
+                "if %s may be down for that long, drain; afterwards uncordon %s"
+                        .formatted(pod.name(), node),
+                Kubectl.uncordon(node));
+    }
+
     private Member none(PodState pod, PodPlaces places, List<Refusal> refused) {
         // Nodes that the policy allows, and where something passing is in the way, tell most.
         Optional<Refusal> reason =
@@ -176,11 +186,7 @@ final class Placing {
                                     home.get(),
                                     later.isEmpty() ? "" : " or maxWait is over",
                                     because),
-                    Optional.of(
-                            ToDo.of(
-                                    "if %s may be down for that long, drain; afterwards uncordon %s"
-                                            .formatted(pod.name(), home.get()),
-                                    Kubectl.uncordon(home.get()))));
+                    Optional.of(afterDrain(pod, home.get())));
         } else {
             objections.add(
                     !open,

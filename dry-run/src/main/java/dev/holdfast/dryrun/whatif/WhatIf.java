@@ -266,4 +266,9 @@ public final class WhatIf {
                 role.overrides(),
                 role.converge());
     }
+
+    /** Whether a pod is bound to a node that is not Ready. */
+    public static boolean isOnDownNode(ClusterView view, PodState pod) {
+        return pod.node().map(name -> view.node(name)).filter(node -> !node.ready()).isPresent();
+    }
 }

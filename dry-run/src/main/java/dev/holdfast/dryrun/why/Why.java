@@ -7,6 +7,7 @@ import dev.holdfast.dryrun.text.NodeNames;
 import dev.holdfast.dryrun.text.ToDo;
 import dev.holdfast.dryrun.whatif.Obstacle;
 import dev.holdfast.dryrun.whatif.PodPlaces;
+import dev.holdfast.dryrun.whatif.WhatIf;
 import dev.holdfast.placement.PlacementDecision;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.reason.Reason;
@@ -115,11 +116,21 @@ public record Why(
                 pod.isParked(),
                 nodes,
                 refusals(places),
-                places.toDo(Set.of()),
+                toDo(view, pod, places),
                 pod.isParked() ? List.of() : pod.needs().notModelled(),
                 VolumeCopies.of(view, pod),
                 databases.assumed(pod),
                 Lint.of(view, pod).without(databases.known().keySet()));
+    }
+
+    /** No other node helps while Kubernetes keeps the pod on one that is down. */
+    private static Optional<ToDo> toDo(ClusterView view, PodState pod, PodPlaces places) {
+        return WhatIf.isOnDownNode(view, pod)
+                ? Optional.of(
+                        ToDo.of(
+                                "bring %s back; if it is gone, holdfast survive says whether to fence it"
+                                        .formatted(pod.node().orElseThrow())))
+                : places.toDo(Set.of());
     }
 
     private static List<Refusal> refusals(PodPlaces places) {

@@ -37,6 +37,17 @@ final class AdviceTest {
     }
 
     @Test
+    void allNodesOfAZoneThatIsDownAreBroughtBackTogether() {
+        SmallCluster cluster =
+                withRole("replication: {by: Any, factor: 3, rack: {domain: zone}}, " + LOSE_ZONE)
+                        .nodes("a1", "a2", "b1", "b2", "c1", "c2")
+                        .db("db-0@a1", "db-1@a2", "db-2@b1", "db-3@b2", "db-4@c1", "db-5@c2")
+                        .change(node -> node.notReady(1), "a1", "a2");
+
+        assertThat(first(cluster).text()).isEqualTo("bring node a1 back, bring node a2 back");
+    }
+
+    @Test
     void aPendingMemberStartsInTheFreeZone() {
         Suggestion first =
                 first(withRole(THREE).nodes("a1", "b1", "c1").db("db-0@a1", "db-1@b1", "db-2"));

@@ -46,6 +46,14 @@ final class WhyTest {
     }
 
     @Test
+    void aPodOnANodeThatIsDownNeedsThatNode() {
+        SmallCluster cluster =
+                thirdMember().db("db-0@a2").change(node -> node.notReady(1), "a1", "a2", "a3");
+
+        assertThat(why(cluster, "db-0").toDo().orElseThrow().text()).startsWith("bring a2 back");
+    }
+
+    @Test
     void nodesWithOneReasonShareALine() {
         assertThat(why(thirdMember(), "db-2").lines().text())
                 .isEqualTo(
