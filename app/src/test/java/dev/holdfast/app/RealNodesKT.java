@@ -88,7 +88,6 @@ class RealNodesKT {
         loadImages(release);
         cluster.addStorageClass("local");
         List.of("a", "b", "c").forEach(zone -> nodes.addAll(cluster.addNodes(zone, 1)));
-        // With more, the last release may give two members disks of one node.
         addDiskToEachNode("first");
         helm.run(
                 "install",
@@ -146,7 +145,7 @@ class RealNodesKT {
                 "tar://" + cluster.images().base(),
                 "image",
                 "manifests");
-        cluster.images().add(IMAGE + ":0.1.0", old, "/opt/holdfast", "/opt/holdfast/bin/holdfast");
+        cluster.images().add(IMAGE + ":0.2.0", old, "/opt/holdfast", "/opt/holdfast/bin/holdfast");
         cluster.images().load(packaged(".tar"));
         cluster.images()
                 .addScheduler(

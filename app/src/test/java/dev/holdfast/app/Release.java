@@ -6,14 +6,24 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** The fixtures of one release; the README beside their folders says what they are. */
-record Release(Path folder) {
+public record Release(Path folder) {
     static List<Release> all() {
         return list(Path.of("src/test/resources/releases")).stream()
                 .filter(Files::isDirectory)
                 .map(Release::new)
                 .toList();
+    }
+
+    /** The items of a list in {@code stored/}, of all releases that have it. */
+    public static Stream<JsonNode> stored(String name) {
+        return all().stream()
+                .map(release -> release.file("stored/" + name))
+                .filter(Files::exists)
+                .flatMap(file -> new YAMLMapper().readTree(file).path("items").valueStream());
     }
 
     Path file(String name) {

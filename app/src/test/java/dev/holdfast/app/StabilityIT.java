@@ -8,7 +8,11 @@ import dev.holdfast.app.config.InvalidConfiguration;
 import dev.holdfast.app.exit.CommandFailed;
 import dev.holdfast.app.service.Running;
 import dev.holdfast.app.service.Service;
+import dev.holdfast.policy.DataPlacementPolicy;
+import dev.holdfast.policy.document.KeptMarks;
 import dev.holdfast.policy.document.OldName;
+import dev.holdfast.report.ReportDocument;
+import dev.holdfast.report.ReportSpec;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -18,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,10 +31,12 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** A program that was written against a release keeps working. {@link StabilityKT} has the rest. */
 class StabilityIT {
     private static final String RELEASES = "dev.holdfast.app.Release#all";
+    private static final JsonMapper JSON = new JsonMapper();
 
     @TempDir private Path folder;
 
@@ -157,6 +164,33 @@ class StabilityIT {
             case "pattern" -> !now.equals(old);
             default -> false;
         };
+    }
+
+    @Test
+    void aStoredReportIsReadWhole() {
+        assertThat(Release.stored("reports.yaml"))
+                .isNotEmpty()
+                .allSatisfy(stored -> {
+                    Map<?, ?> spec = JSON.treeToValue(stored.path("spec"), Map.class);
+                    ReportSpec read = ReportDocument.SPEC.read(spec);
+
+                    assertThat(ReportDocument.SPEC.write(read)).isEqualTo(spec);
+                });
+    }
+
+    /** With another digest of its spec, it would count as a person's. */
+    @Test
+    void aGeneratedPolicyStaysGenerated() {
+        assertThat(Release.stored("generated.yaml"))
+                .isNotEmpty()
+                .allSatisfy(stored -> {
+                    DataPlacementPolicy policy = StabilityKT.decoded(stored);
+
+                    assertThat(KeptMarks.annotations(policy, policy.kept().orElseThrow()))
+                            .isEqualTo(
+                                    JSON.treeToValue(
+                                            stored.at("/metadata/annotations"), Map.class));
+                });
     }
 
     @Test

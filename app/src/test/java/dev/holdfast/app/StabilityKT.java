@@ -50,7 +50,7 @@ class StabilityKT {
     private static final JsonMapper JSON = new JsonMapper();
     private static final String OURS = "dpp,placementledgers";
 
-    /** A policy that no release's definition takes. */
+    /** A policy that the definitions take since {@code 8a5e98d3}. */
     private static final String TODAY =
             """
             apiVersion: holdfast.dev/v1alpha1
@@ -120,6 +120,8 @@ class StabilityKT {
 
         assertThat(JSON.readTree(JSON.writeValueAsString(read.members)))
                 .isEqualTo(stored.path("members"));
+        assertThat(JSON.readTree(JSON.writeValueAsString(read.claims)))
+                .containsExactlyInAnyOrderElementsOf(stored.path("claims"));
     }
 
     private void opensAuthority(String namespace, JsonNode secret) {
@@ -143,7 +145,7 @@ class StabilityKT {
         }
     }
 
-    private static DataPlacementPolicy decoded(JsonNode stored) {
+    static DataPlacementPolicy decoded(JsonNode stored) {
         Decoded decoded = PolicyDecoder.decode(JSON.treeToValue(stored, Map.class));
         assertThat(decoded).isInstanceOf(Decoded.Ok.class);
         return ((Decoded.Ok) decoded).policy();
@@ -251,8 +253,11 @@ class StabilityKT {
         kubectl("apply", "-f", release.file("recorded/crds.yaml").toString());
         String manifest = manifest(release);
         String[] apply = {"apply", "--validate=strict", "-f", manifest};
+        String definitions = release.text("recorded/crds.yaml");
+        boolean takesToday =
+                definitions.contains("converge:") && definitions.contains("dataLocality:");
         cluster.await(
-                () -> !servesToday() && cluster.kubectl(apply).exitCode() == 0,
+                () -> servesToday() == takesToday && cluster.kubectl(apply).exitCode() == 0,
                 "the objects are stored under the old definitions");
     }
 
@@ -282,6 +287,9 @@ class StabilityKT {
                             ? document.path("items").valueStream().toList()
                             : List.of(document));
         }
+        // DocumentsTest reads what a drain has stored.
+        objects.removeIf(
+                object -> Set.of("Node", "Lease").contains(object.path("kind").asString()));
         for (JsonNode object : objects) {
             ((ObjectNode) object.path("metadata"))
                     .retain("name")

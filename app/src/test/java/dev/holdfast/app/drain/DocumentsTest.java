@@ -2,13 +2,20 @@ package dev.holdfast.app.drain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.app.Release;
 import dev.holdfast.cluster.object.Field;
+import dev.holdfast.policy.WellKnown;
 import dev.holdfast.view.NodeState.Drained;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.time.Instant;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** What a drain reads of the API server's objects, and writes to them. */
@@ -33,6 +40,32 @@ final class DocumentsTest {
                 .usingRecursiveComparison()
                 .ignoringFields("name")
                 .isEqualTo(marked);
+    }
+
+    @Test
+    void whatTheDrainOfAReleaseStoredIsReadWhole() {
+        assertThat(Release.stored("drain.yaml"))
+                .isNotEmpty()
+                .allSatisfy(stored -> {
+                    JsonNode notes = stored.at("/metadata/annotations");
+                    if (stored.path("kind").asString().equals("Lease")) {
+                        String journal = notes.path(WellKnown.DRAIN).asString();
+                        assertThat(unzipped(LeaseJournal.encode(LeaseJournal.decode(journal))))
+                                .isEqualTo(unzipped(journal));
+                    } else {
+                        Node node =
+                                Documents.node(Field.root(JSON.treeToValue(stored, Map.class)), 0);
+                        JsonNode patch = JSON.valueToTree(Documents.patch(node, node, ""));
+                        assertThat(notes.properties())
+                                .filteredOn(note -> note.getKey().startsWith("holdfast.dev/"))
+                                .hasSameElementsAs(patch.at("/metadata/annotations").properties());
+                    }
+                });
+    }
+
+    private static JsonNode unzipped(String text) throws IOException {
+        return JSON.readTree(
+                new GZIPInputStream(new ByteArrayInputStream(Base64.getDecoder().decode(text))));
     }
 
     @Test
