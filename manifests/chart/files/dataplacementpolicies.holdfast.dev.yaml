@@ -815,6 +815,12 @@ spec:
                       - IfPresent
                       - Required
                       - Additional
+                    enforcement:
+                      description: "`Warn`: this role refuses nothing, although the policy is enforced. Default: as the policy."
+                      type: string
+                      enum:
+                      - Warn
+                      - Enforce
                     converge:
                       description: "Deprecated: the old name of `dataLocality`. It counts where `dataLocality` is not set."
                       type: object

@@ -124,6 +124,8 @@ public final class PodHook {
             }
         } else if (!initialized.isEmpty()) {
             prepared.schedule(initialized.stream().anyMatch(PolicyMembers::isEnforced));
+            prepared.initialize(
+                    initialized.getFirst(), view.topology(initialized.getFirst().policy()), pod);
         } else {
             prepared.warnings()
                     .add(

@@ -68,12 +68,12 @@ final class PreparedPod {
             Function<PodState, List<String>> dataNodes,
             boolean byLabels) {
         PodState member = touch.allows(Touch.CONTAINERS) ? override(policy, pod) : pod;
-        schedule(policy.isEnforced());
+        schedule(policy.enforces(member));
         tree.withObjectProperty("metadata")
                 .withObjectProperty("labels")
                 .put(WellKnown.POLICY, policy.policy().label());
         if (touch.allows(Touch.COMMON)) {
-            spread(topology, policy, member);
+            spread(SpreadConstraints.of(topology, policy, member));
         }
         if (touch.allows(Touch.CONTAINERS) && policy.policy().spec().expose()) {
             expose(policy.policy().spec().domains(), byLabels ? "labels" : "annotations");
@@ -81,8 +81,16 @@ final class PreparedPod {
         Role role = policy.firstRoleOf(member, policy.roles().getFirst().role());
         if (touch.allows(Touch.ALL)
                 && policy.isEnforced()
+                && !role.onlyWarns()
                 && role.dataLocality().mode() == DataLocality.Mode.Required) {
             Pins.add(spec, dataNodes.apply(member));
+        }
+    }
+
+    /** Spreads a pod that fills a member's claim: its node decides where the disk is made. */
+    void initialize(PolicyMembers policy, Topology topology, PodState pod) {
+        if (touch.allows(Touch.COMMON)) {
+            spread(SpreadConstraints.ofInitializer(topology, policy, pod));
         }
     }
 
@@ -183,8 +191,7 @@ final class PreparedPod {
         }
     }
 
-    private void spread(Topology topology, PolicyMembers policy, PodState member) {
-        Map<String, ObjectNode> wanted = SpreadConstraints.of(topology, policy, member);
+    private void spread(Map<String, ObjectNode> wanted) {
         spec.path("topologySpreadConstraints")
                 .valueStream()
                 .forEach(given -> wanted.remove(given.path("topologyKey").asString("")));

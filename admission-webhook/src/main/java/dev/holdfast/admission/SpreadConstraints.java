@@ -8,6 +8,7 @@ import dev.holdfast.policy.Spread;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
+import dev.holdfast.view.RoleMembers;
 import dev.holdfast.view.Topology;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -58,13 +59,39 @@ final class SpreadConstraints {
             Role role = policy.roles().get(index).role();
             Optional<ObjectNode> counted = constraints.counted(role);
             if (counted.isPresent()) {
-                role.spread().forEach(spread -> constraints.add(spread, counted.get()));
+                role.spread()
+                        .forEach(spread ->
+                                constraints.add(
+                                        spread, counted.get(), policy.enforcesAny(List.of(index))));
             }
         }
         return constraints.byKey;
     }
 
-    private void add(Spread spread, ObjectNode counted) {
+    /**
+     * The same for a pod that initializes a member. They only rank nodes: the pod is not among
+     * those that they count, and the extender knows the rest.
+     */
+    static Map<String, ObjectNode> ofInitializer(
+            Topology topology, PolicyMembers policy, PodState pod) {
+        SpreadConstraints constraints = new SpreadConstraints(topology, policy, pod);
+        policy.roles().stream()
+                .map(RoleMembers::role)
+                .filter(role ->
+                        role.initializers()
+                                .filter(selector -> selector.matches(pod.labels()))
+                                .isPresent())
+                .forEach(role ->
+                        constraints
+                                .counted(role)
+                                .ifPresent(counted ->
+                                        role.spread()
+                                                .forEach(spread ->
+                                                        constraints.add(spread, counted, false))));
+        return constraints.byKey;
+    }
+
+    private void add(Spread spread, ObjectNode counted, boolean enforced) {
         List<Domain> domains = policy.policy().spec().domains();
         int index = policy.policy().spec().domainIndex(spread.domain()).orElse(-1);
         // kube-scheduler refuses nodes without the label of a constraint, or does not score them.
@@ -74,7 +101,7 @@ final class SpreadConstraints {
         Domain domain = domains.get(index);
         boolean hard =
                 spread.mode() == Spread.Mode.Required
-                        && policy.isEnforced()
+                        && enforced
                         && isSaidByItsLabel(domain, index);
         @Nullable ObjectNode other = byKey.get(domain.key());
         if (other != null && (!hard || other.path(WHEN_UNSATISFIABLE).asString("").equals(HARD))) {

@@ -124,7 +124,10 @@ final class PodHookMembersTest extends PodReviews {
         assertThat(filling.at("/spec/schedulerName").asString()).isEqualTo("holdfast-scheduler");
         assertThat(filling.at(MEMBER.formatted("requests")).asString()).isEqualTo("0");
         assertThat(filling.at("/metadata/labels").has("holdfast.dev/policy")).isFalse();
-        assertThat(filling.at("/spec").has("topologySpreadConstraints")).isFalse();
+        assertThat(
+                        filling.at("/spec/topologySpreadConstraints")
+                                .findValuesAsString("whenUnsatisfiable"))
+                .containsOnly("ScheduleAnyway");
         assertThat(another.patch()).isEmpty();
     }
 

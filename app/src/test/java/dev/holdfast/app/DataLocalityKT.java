@@ -161,7 +161,8 @@ class DataLocalityKT {
     @Test
     @Order(3)
     void membersWhoseVolumesShareANodeDoNotShareIt() {
-        String namespace = scene.namespace(REQUIRED);
+        // Else the second member, which a quorum needs, would take a node that is offered alone.
+        String namespace = scene.namespace("maxWait: Unlimited\n" + REQUIRED);
         volume(namespace, 0, Map.of(a.get(0), CURRENT));
         volume(namespace, 1, Map.of(a.get(0), CURRENT, b.get(0), CURRENT));
         StatefulSet set = scene.grown(onLonghorn(namespace, 1), namespace, 1);

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 @ControlPlane
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class MoveKT extends GuardedCluster {
+    private static final String TRUST = "--trust-new-volumes";
     private static final String KARPENTER = "karpenter.sh/do-not-disrupt";
     private static final String AUTOSCALER = "cluster-autoscaler.kubernetes.io/safe-to-evict";
     private static final Duration SOON = Duration.ofSeconds(60);
@@ -117,9 +118,10 @@ final class MoveKT extends GuardedCluster {
         String member = namespace + "/" + name;
         String before = claims(namespace);
 
-        assertThat(succeeded(holdfast("move", member, "--dry-run")))
+        assertThat(holdfast("move", member, "--yes").err()).contains("less than a day old", TRUST);
+        assertThat(succeeded(holdfast("move", member, TRUST, "--dry-run")))
                 .contains("data-" + name + ": volume ", "1Gi, in zone ", "reclaim policy");
-        assertThat(holdfast("move", member).err()).contains("add --yes");
+        assertThat(holdfast("move", member, TRUST).err()).contains("add --yes");
         cluster.kubectl("create", "clusterrole", "looks", "--verb=get,list", "--resource=*.*")
                 .orThrow();
         cluster.kubectl(
@@ -129,16 +131,17 @@ final class MoveKT extends GuardedCluster {
                         "--clusterrole=looks",
                         "--user=guest")
                 .orThrow();
-        assertThat(holdfast(cluster.kubeconfigFor("guest"), "move", member, "--yes").err())
+        assertThat(holdfast(cluster.kubeconfigFor("guest"), "move", member, TRUST, "--yes").err())
                 .contains("you may not patch statefulsets, delete persistentvolumeclaims");
         cluster.setPodReady(namespace, name.equals("db-2") ? "db-1" : "db-2", false);
-        Run refused = holdfast("move", member, "--yes");
+        Run refused = holdfast("move", member, TRUST, "--yes");
         assertThat(refused.exitCode()).as(refused.err()).isOne();
         assertThat(claims(namespace)).isEqualTo(before);
         cluster.setPodReady(namespace, name.equals("db-2") ? "db-1" : "db-2", true);
         awaitReady(namespace, 3);
 
-        assertThat(succeeded(holdfast("move", member, "--yes"))).contains(member + " runs on c");
+        assertThat(succeeded(holdfast("move", member, TRUST, "--yes")))
+                .contains(member + " runs on c");
 
         awaitStatus(namespace, "GoalsHold");
         assertThat(claims(namespace)).isNotEqualTo(before);
@@ -181,7 +184,7 @@ final class MoveKT extends GuardedCluster {
                 .contains("add a PersistentVolume");
         cluster.addVolume(disk(firstOfZones.get(2)));
 
-        assertThat(succeeded(holdfast("move", namespace + "/" + name, "--yes")))
+        assertThat(succeeded(holdfast("move", namespace + "/" + name, TRUST, "--yes")))
                 .contains(name + " runs on c");
     }
 

@@ -266,7 +266,8 @@ class RefusalAndPreemptionKT {
      */
     @Test
     void nobodyDiesForAMemberOnANodeThatFilterRefuses() throws IOException {
-        String namespace = scene.namespace(ZONES);
+        // Else the second member, which a quorum needs, would take any zone.
+        String namespace = scene.namespace("maxWait: Unlimited\n" + ZONES);
         StatefulSet busy =
                 cluster.createStatefulSet(
                         large(StatefulSetSpec.of(namespace, "busy", 1), "pair", "high")

@@ -50,13 +50,13 @@ class StabilityKT {
     private static final JsonMapper JSON = new JsonMapper();
     private static final String OURS = "dpp,placementledgers";
 
-    /** A policy that the definitions take since {@code 8a5e98d3}. */
+    /** A policy that no release's definition takes. */
     private static final String TODAY =
             """
             apiVersion: holdfast.dev/v1alpha1
             kind: DataPlacementPolicy
             metadata: {name: today}
-            spec: {selector: {}, roles: [{replication: {factor: 1}, converge: {}, dataLocality: {}}]}
+            spec: {selector: {}, roles: [{replication: {factor: 1}, enforcement: Warn}]}
             """;
 
     /** The namespace of the release that has {@code by: Annotation} and names of any length. */
@@ -253,11 +253,9 @@ class StabilityKT {
         kubectl("apply", "-f", release.file("recorded/crds.yaml").toString());
         String manifest = manifest(release);
         String[] apply = {"apply", "--validate=strict", "-f", manifest};
-        String definitions = release.text("recorded/crds.yaml");
-        boolean takesToday =
-                definitions.contains("converge:") && definitions.contains("dataLocality:");
+
         cluster.await(
-                () -> servesToday() == takesToday && cluster.kubectl(apply).exitCode() == 0,
+                () -> !servesToday() && cluster.kubectl(apply).exitCode() == 0,
                 "the objects are stored under the old definitions");
     }
 

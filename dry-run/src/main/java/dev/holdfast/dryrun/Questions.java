@@ -13,6 +13,7 @@ import dev.holdfast.dryrun.overview.Overview;
 import dev.holdfast.dryrun.plan.Manifests;
 import dev.holdfast.dryrun.plan.PlacementReview;
 import dev.holdfast.dryrun.preset.Databases;
+import dev.holdfast.dryrun.preset.EmbeddedEtcd;
 import dev.holdfast.dryrun.preset.Evidence;
 import dev.holdfast.dryrun.preset.Init;
 import dev.holdfast.dryrun.situation.Situation;
@@ -109,9 +110,7 @@ public final class Questions {
      */
     public Survive survive(String namespace) throws Unanswerable {
         Predicate<String> shown =
-                namespace.isEmpty()
-                        ? situation.coverage()::shows
-                        : key -> key.startsWith(namespace + "/");
+                namespace.isEmpty() ? this::shows : key -> key.startsWith(namespace + "/");
         Survive answer =
                 Survive.of(shown, databases(), situation.budgets(), situation.now(), budget());
         List<Unread> unread =
@@ -143,7 +142,7 @@ public final class Questions {
      */
     public Overview overview() {
         return Overview.of(situation, databases())
-                .only(situation.coverage()::shows)
+                .only(this::shows)
                 .knowingLess(situation.unread(), causesForNodes());
     }
 
@@ -178,11 +177,22 @@ public final class Questions {
                 enforcement);
     }
 
-    /** How a member gets a better place, or why it does not. */
-    public Decision move(PodName pod, Decision.Aim aim) throws Unanswerable {
+    /**
+     * How a member gets a better place, or why it does not.
+     *
+     * @param trustsNewVolumes whether members whose volumes are less than a day old have all the
+     *     data
+     */
+    public Decision move(PodName pod, Decision.Aim aim, boolean trustsNewVolumes)
+            throws Unanswerable {
         requireComplete(Unread.about(pod.toString(), situation.unread()));
         ClusterView view = databases().view();
-        return new MoveCheck(view, new NodeRoom(view), situation.budgets(), situation.now())
+        return new MoveCheck(
+                        view,
+                        new NodeRoom(view),
+                        situation.budgets(),
+                        situation.now(),
+                        trustsNewVolumes)
                 .of(pod(pod), aim);
     }
 
@@ -253,8 +263,14 @@ public final class Questions {
 
     private List<PolicyMembers> shown() {
         return Advice.policies(databases().view()).stream()
-                .filter(each -> situation.coverage().shows(each.policy().key()))
+                .filter(each -> shows(each.policy().key()))
                 .toList();
+    }
+
+    /** Where only some namespaces were read, the cluster's etcd may just be among the others. */
+    private boolean shows(String key) {
+        return situation.coverage().shows(key)
+                && (situation.everyPod() || !key.equals(EmbeddedEtcd.ASSUMED));
     }
 
     private Budget budget() {

@@ -2,6 +2,7 @@ package dev.holdfast.guard;
 
 import dev.holdfast.eviction.Departure;
 import dev.holdfast.eviction.DisruptionBudget;
+import dev.holdfast.eviction.Eviction;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.EvictionResult;
 import dev.holdfast.eviction.SilentNodes;
@@ -192,7 +193,12 @@ final class Departures implements Turn.Judge {
         }
         Optional<String> own = found.storageNode().map(StorageNode::name);
         ClusterView view = withoutStorage(own).apply(new Change.PodPut(found.pod()));
-        Function<ClusterView, EvictionAnswer> ask = state -> ask(leave.departure(), state, found);
+        Function<ClusterView, EvictionAnswer> ask =
+                state ->
+                        Eviction.ofEnforcedRoles(
+                                state,
+                                latest.policies(),
+                                roles -> ask(leave.departure(), roles, found));
         EvictionAnswer answer = SilentNodes.judge(view, found.pod(), silent.all(), ask);
         if (answer.result() == EvictionResult.NO_POLICY) {
             return Optional.of(new Verdict.NotAsked());

@@ -81,11 +81,14 @@ public final class ScaleDowns {
             ClusterView view, ScaleDown.Request request, List<PodState> leaving, Instant now)
             throws IOException {
         LatestView read = new LatestView(current, view, List.of(), now);
-        for (PolicyMembers policy : Eviction.enforcing(view, leaving.getFirst())) {
+        List<PolicyMembers> policies = Eviction.enforcing(view, leaving.getFirst());
+        for (PolicyMembers policy : policies) {
             read.readAll(policy);
             read.readReports(StorageDrain.members(policy));
         }
-        EvictionAnswer answer = ScaleDown.of(read.view(), request, leaving, now);
+        EvictionAnswer answer =
+                Eviction.ofEnforcedRoles(
+                        read.view(), policies, roles -> ScaleDown.of(roles, request, leaving, now));
         Verdict verdict = new Verdict.Allowed(leaving.getFirst(), "", answer.warnings());
         if (!answer.allowed()) {
             // Each of them needs an exemption.

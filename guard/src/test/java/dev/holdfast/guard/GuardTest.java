@@ -36,7 +36,8 @@ class GuardTest {
                         Optional.empty(),
                         Optional.empty(),
                         false,
-                        Optional.of(new DisruptionBudget.Count(3, 3, 3, 0))));
+                        Optional.of(new DisruptionBudget.Count(3, 3, 3, 0)),
+                        false));
 
         assertThat(state.evict(ALL_RUN, "db-0", 0))
                 .asString()

@@ -1,6 +1,7 @@
 package dev.holdfast.eviction;
 
 import dev.holdfast.policy.LabelSelector;
+import dev.holdfast.policy.check.Labels;
 import dev.holdfast.reason.BudgetRemedy;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ReasonCode;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param letsUnreadyGo {@code unhealthyPodEvictionPolicy} is AlwaysAllow
  * @param status absent unless it is that of the newest spec
+ * @param owned it has an owner reference
  */
 public record DisruptionBudget(
         String namespace,
@@ -28,7 +30,11 @@ public record DisruptionBudget(
         Optional<Limit> minAvailable,
         Optional<Limit> maxUnavailable,
         boolean letsUnreadyGo,
-        Optional<Count> status) {
+        Optional<Count> status,
+        boolean owned) {
+
+    private static final Set<String> OF_KUBERNETES =
+            Set.of("StatefulSet", "ReplicaSet", "ReplicationController", "Job");
 
     /** A number of pods, or a percentage of those that are expected. */
     public record Limit(int value, boolean percent) {
@@ -61,6 +67,20 @@ public record DisruptionBudget(
     /** Whether the pod is one of its pods. */
     public boolean selects(PodState pod) {
         return pod.namespace().equals(namespace) && selector.matches(pod.labels());
+    }
+
+    /**
+     * Whether an operator keeps it, and would undo an edit or be misled by one. Not all set an
+     * owner. Their budgets follow a label that a failover moves, or are for pods that they make
+     * themselves.
+     */
+    public boolean isOfOperator(PodState pod) {
+        return owned || selector.keys().stream().anyMatch(Labels::changes) || isMadeByOperator(pod);
+    }
+
+    /** Longhorn and CloudNativePG make their pods themselves, and move budgets during a drain. */
+    public static boolean isMadeByOperator(PodState pod) {
+        return pod.owner().filter(owner -> !OF_KUBERNETES.contains(owner.kind())).isPresent();
     }
 
     /** What its status says; without one, what Kubernetes would count in this view. */
@@ -117,16 +137,19 @@ public record DisruptionBudget(
         return budgets.stream()
                 .filter(budget -> budget.status.filter(count -> count.allowed > 0).isEmpty())
                 .findFirst()
-                .flatMap(spent -> refusal(budgets, spent.remedy()));
+                .flatMap(spent -> refusal(budgets, spent.remedy(pod)));
     }
 
-    private Remedy remedy() {
+    private Remedy remedy(PodState pod) {
         if (status.isEmpty()) {
             return new Remedy.InWords("try again when Kubernetes has updated its status");
         }
-        return status.get().healthy >= status.get().expected
-                ? new BudgetRemedy.EditBudget(namespace, name)
-                : new BudgetRemedy.WaitForBudget(namespace, name);
+        if (status.get().healthy < status.get().expected) {
+            return new BudgetRemedy.WaitForBudget(namespace, name);
+        }
+        return isOfOperator(pod)
+                ? new BudgetRemedy.LeaveToOperator()
+                : new BudgetRemedy.EditBudget(namespace, name);
     }
 
     private static Optional<Reason> refusal(List<DisruptionBudget> budgets, Remedy remedy) {

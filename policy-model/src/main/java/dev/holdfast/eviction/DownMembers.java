@@ -2,9 +2,13 @@ package dev.holdfast.eviction;
 
 import dev.holdfast.policy.Replication;
 import dev.holdfast.reason.Remedy;
+import dev.holdfast.replica.ClaimOwner;
 import dev.holdfast.replica.GroupBuilder;
+import dev.holdfast.replica.MemberHistory;
 import dev.holdfast.replica.ReportedGroup;
 import dev.holdfast.replica.RoleContext;
+import dev.holdfast.view.ClaimState;
+import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.StatefulSetState;
 import dev.holdfast.view.Topology;
@@ -178,28 +182,38 @@ final class DownMembers {
                             .findFirst()
                             .<Remedy>map(node -> new Remedy.UncordonFor(names, node))
                             .or(() -> MoveRemedies.newClaimsFor(context.view(), pods))
+                            .or(() -> onlyClaims(pods))
                             .orElse(new Remedy.WaitForMembers(names));
             case PARKED -> new Remedy.Unpark(pods.getFirst().namespace(), names);
-            case TOO_FEW -> moreMembers();
+            case TOO_FEW -> new Remedy.AddMembers(absentMembers());
         };
     }
 
-    /** More replicas help only where one StatefulSet makes the group, and has made all its pods. */
-    private Remedy moreMembers() {
-        PodState first = members.getFirst();
-        @Nullable StatefulSetState owner =
-                first.owner()
-                        .map(its -> context.view().owner(first.namespace(), its.name()))
-                        .orElse(null);
-        boolean complete =
-                owner != null
-                        && owner.ownerKind().isEmpty()
-                        && owner.replicas() == members.size()
-                        && members.stream().allMatch(owner::owns);
-        return owner != null && complete
-                ? new Remedy.ScaleUp(
-                        owner.namespace(), owner.name(), owner.replicas() + absentMembers())
-                : new Remedy.AddMembers(absentMembers());
+    /** Nobody may be going to make the pod of a member that only a claim tells of. */
+    private Optional<Remedy> onlyClaims(List<PodState> down) {
+        ClusterView view = context.view();
+        List<PodState> pods =
+                down.stream()
+                        .filter(pod -> pod.owner().isEmpty() && missing.contains(pod))
+                        .toList();
+        List<ClaimState> claims =
+                pods.stream()
+                        .flatMap(pod ->
+                                MemberHistory.of(view, pod.namespace(), pod.name())
+                                        .claims()
+                                        .stream())
+                        .toList();
+        if (claims.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new Remedy.OnlyClaims(
+                        pods.stream().map(PodState::name).sorted().toList(),
+                        claims.stream().map(ClaimState::name).sorted().toList(),
+                        claims.stream()
+                                .allMatch(claim ->
+                                        ClaimOwner.of(view, claim.namespace(), claim.name())
+                                                .isPresent())));
     }
 
     private int absentMembers() {

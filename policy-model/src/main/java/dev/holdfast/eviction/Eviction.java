@@ -1,6 +1,8 @@
 package dev.holdfast.eviction;
 
 import dev.holdfast.eviction.GroupEviction.Back;
+import dev.holdfast.policy.Role;
+import dev.holdfast.reason.Reason;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
@@ -13,8 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,7 +74,14 @@ public final class Eviction {
                 group -> new GroupEviction(group.replacing(replaced), back, findings).remove(pods);
         Map<List<Object>, JudgedGroups> roles = new HashMap<>();
         List<PodState> notCovered = new ArrayList<>();
+        List<PodState> voters = pods.stream().filter(ControlPlane::isVoter).toList();
+        if (!voters.isEmpty()) {
+            ControlPlane.judge(view, voters, replaced.isPresent(), findings);
+        }
         for (PodState pod : pods) {
+            if (voters.contains(pod)) {
+                continue;
+            }
             boolean covered = false;
             for (PolicyMembers policy : view.policiesOf(pod)) {
                 for (int role : policy.rolesOf(pod)) {
@@ -94,24 +105,55 @@ public final class Eviction {
             }
         }
         if (notCovered.isEmpty()) {
-            return findings.answer();
+            return findings.answer().about(view, pods);
         }
         String names = notCovered.stream().map(PodState::key).collect(Collectors.joining(", "));
         return findings.answerWithoutPolicy(
-                "no policy covers " + names, UnknownRemedies.ofPolicy(view, notCovered.getFirst()));
+                        "no policy covers " + names,
+                        UnknownRemedies.ofPolicy(view, notCovered.getFirst()))
+                .about(view, pods);
     }
 
     /** Whether the enforced policies let kube-scheduler preempt these pods together. */
     public static boolean mayPreempt(ClusterView view, Collection<PodState> victims, Instant now) {
         List<PodState> members =
                 victims.stream().filter(pod -> !enforcing(view, pod).isEmpty()).toList();
-        return members.isEmpty() || together(view, members, now).allowed();
+        List<PolicyMembers> policies =
+                members.stream().flatMap(pod -> enforcing(view, pod).stream()).toList();
+        return members.isEmpty()
+                || ofEnforcedRoles(view, policies, state -> together(state, members, now))
+                        .allowed();
     }
 
-    /** The policies that may refuse to let a pod go: the enforced ones of which it is a member. */
+    /**
+     * The answer that is carried out. What roles that only warn have against it becomes a warning.
+     */
+    public static EvictionAnswer ofEnforcedRoles(
+            ClusterView view,
+            Collection<PolicyMembers> policies,
+            Function<ClusterView, EvictionAnswer> ask) {
+        EvictionAnswer ofAll = ask.apply(view);
+        if (ofAll.allowed()
+                || policies.stream()
+                        .flatMap(members -> members.policy().spec().roles().stream())
+                        .noneMatch(Role::onlyWarns)) {
+            return ofAll;
+        }
+        EvictionAnswer enforced = ask.apply(view.withoutWarningRoles(policies));
+        List<String> warnings =
+                Stream.concat(
+                                ofAll.losses().stream(),
+                                ofAll.reasons().stream().map(Reason::toString))
+                        .toList();
+        return enforced.allowed()
+                ? enforced.and(
+                        new EvictionAnswer(
+                                EvictionResult.ALLOWED, List.of(), ofAll.outages(), warnings))
+                : enforced;
+    }
+
+    /** The policies that may refuse to let a pod go: those that enforce one of its roles. */
     public static List<PolicyMembers> enforcing(ClusterView view, PodState pod) {
-        return view.policiesOf(pod).stream()
-                .filter(policy -> policy.isEnforced() && !policy.rolesOf(pod).isEmpty())
-                .toList();
+        return view.policiesOf(pod).stream().filter(policy -> policy.enforces(pod)).toList();
     }
 }

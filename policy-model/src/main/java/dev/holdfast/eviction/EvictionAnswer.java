@@ -1,8 +1,12 @@
 package dev.holdfast.eviction;
 
+import dev.holdfast.reason.PolicyRemedy;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.reason.Remedy;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PodState;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -51,6 +55,30 @@ public record EvictionAnswer(
     /** This answer with each reason changed. */
     EvictionAnswer withReasons(UnaryOperator<Reason> change) {
         return new EvictionAnswer(result, reasons.stream().map(change).toList(), outages, losses);
+    }
+
+    /**
+     * This answer about these pods. Where it offers to edit a generated policy, it says what
+     * follows.
+     */
+    EvictionAnswer about(ClusterView view, Collection<PodState> pods) {
+        if (reasons.isEmpty()
+                || pods.stream()
+                        .flatMap(pod -> view.policiesOf(pod).stream())
+                        .allMatch(members -> members.policy().kept().isEmpty())) {
+            return this;
+        }
+        return withReasons(reason ->
+                new Reason(
+                        reason.code(),
+                        reason.message(),
+                        reason.field(),
+                        reason.remedies().stream()
+                                .map(remedy ->
+                                        remedy instanceof PolicyRemedy edit
+                                                ? new PolicyRemedy.OfGenerated(edit)
+                                                : remedy)
+                                .toList()));
     }
 
     /** The worse result of both, with the reasons for it, and all warnings. */

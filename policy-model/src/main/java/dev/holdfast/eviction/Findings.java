@@ -4,6 +4,7 @@ import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.policy.Role;
 import dev.holdfast.policy.Uncertainty;
 import dev.holdfast.policy.WellKnown;
+import dev.holdfast.reason.PolicyRemedy;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.reason.Remedy;
@@ -127,7 +128,7 @@ final class Findings {
         unknown(
                 what + ": " + doubt.because(),
                 List.of(
-                        new Remedy.InWords(
+                        new PolicyRemedy.Edit(
                                 "wait, if that will pass. Otherwise say what the data needs: with the annotation "
                                         + WellKnown.DATA
                                         + ", or in a policy without uncertain")));

@@ -16,7 +16,9 @@ public enum Operator {
     /** Elastic Cloud on Kubernetes. It has no stop. */
     ECK("elasticsearch.k8s.elastic.co", "Elasticsearch", "elasticsearches", ""),
     /** Zalando's postgres-operator. It leaves the claims to {@code whenScaled}. */
-    ZALANDO("acid.zalan.do", "postgresql", "postgresqls", "");
+    ZALANDO("acid.zalan.do", "postgresql", "postgresqls", ""),
+    /** RabbitMQ's Cluster Operator. It scales only to zero, and keeps the claims. */
+    RABBITMQ("rabbitmq.com", "RabbitmqCluster", "rabbitmqclusters", "");
 
     /**
      * With one of these, Percona's operator also deletes the claims of pods that are scaled away.
@@ -88,7 +90,7 @@ public enum Operator {
     Claims claims(Optional<Resource> resource) {
         Optional<Boolean> kept =
                 switch (this) {
-                    case PERCONA_XTRADB, ZALANDO -> Optional.of(true);
+                    case PERCONA_XTRADB, ZALANDO, RABBITMQ -> Optional.of(true);
                     case ECK -> Optional.of(false);
                     case PERCONA_MONGODB ->
                             resource.map(read ->

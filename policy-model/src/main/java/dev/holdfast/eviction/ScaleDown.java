@@ -1,6 +1,7 @@
 package dev.holdfast.eviction;
 
 import dev.holdfast.policy.PolicyStatus.Result;
+import dev.holdfast.reason.PolicyRemedy;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.reason.Remedy;
@@ -35,7 +36,7 @@ public final class ScaleDown {
     private static final int MOST_OTHERS = 10;
 
     private static final Remedy KEEP_REPLICAS =
-            new Remedy.InWords(
+            new PolicyRemedy.Edit(
                     "keep the replicas; for a smaller database, lower factor and the goals in the policy first");
 
     private ScaleDown() {}
@@ -68,6 +69,11 @@ public final class ScaleDown {
      * @param own the members that this StatefulSet loses; not empty
      */
     public static EvictionAnswer of(
+            ClusterView view, Request request, List<PodState> own, Instant now) {
+        return answer(view, request, own, now).about(view, own);
+    }
+
+    private static EvictionAnswer answer(
             ClusterView view, Request request, List<PodState> own, Instant now) {
         List<PodState> leaving = withOthersLeaving(view, request.after(), own);
         Optional<EvictionAnswer> stop = Stop.of(view, request, leaving);
@@ -121,6 +127,7 @@ public final class ScaleDown {
                 || reason.remedies().stream()
                         .anyMatch(remedy ->
                                 remedy instanceof Remedy.WaitForMembers
+                                        || remedy instanceof Remedy.OnlyClaims
                                         || remedy instanceof Remedy.UncordonFor
                                         || remedy instanceof Remedy.WaitToSettle
                                         || remedy instanceof Remedy.WaitToCatchUp

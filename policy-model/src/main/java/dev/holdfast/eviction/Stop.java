@@ -1,6 +1,7 @@
 package dev.holdfast.eviction;
 
 import dev.holdfast.policy.Role;
+import dev.holdfast.reason.PolicyRemedy;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.reason.Remedy;
 import dev.holdfast.replica.DataVolume;
@@ -71,7 +72,8 @@ final class Stop {
         lost.ifPresent(why ->
                 refuse(
                         why,
-                        "keep the data on claims of the StatefulSet, and name those in volume.claims"));
+                        new PolicyRemedy.Edit(
+                                "keep the data on claims of the StatefulSet, and name those in volume.claims")));
         leaving.stream()
                 .flatMap(pod -> inMemory(pod).stream())
                 .findFirst()
@@ -201,8 +203,9 @@ final class Stop {
         return "the " + after.ownerKind().orElse("resource") + " that owns " + after.name();
     }
 
-    private static String nameIt() {
-        return "if an operator stops the database, name its service account in the policy's operators";
+    private static Remedy nameIt() {
+        return new PolicyRemedy.Edit(
+                "if an operator stops the database, name its service account in the policy's operators");
     }
 
     private void refuse(String why, String fix) {

@@ -4,6 +4,7 @@ import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.Replication;
 import dev.holdfast.policy.Role;
 import dev.holdfast.reason.FactRemedy;
+import dev.holdfast.reason.PolicyRemedy;
 import dev.holdfast.reason.Remedy;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.replica.RoleContext;
@@ -43,7 +44,7 @@ final class UnknownRemedies {
         }
         List<PolicyMembers> selecting = view.policiesOf(pod);
         if (!selecting.isEmpty()) {
-            return new Remedy.InWords(
+            return new PolicyRemedy.Edit(
                     "if the pod holds data, give it a role in policy "
                             + selecting.getFirst().policy().key());
         }
@@ -68,7 +69,7 @@ final class UnknownRemedies {
                             "list the groups of %s in its annotation %s"
                                     .formatted(pod.name(), replication.annotation().orElse("")));
             case Pattern, All, Any ->
-                    new Remedy.InWords("make replication.pattern match the name " + pod.name());
+                    new PolicyRemedy.Edit("make replication.pattern match the name " + pod.name());
         };
     }
 
@@ -112,7 +113,7 @@ final class UnknownRemedies {
                 .mapToObj(topology.domains()::get)
                 .findFirst()
                 .map(domain ->
-                        new Remedy.InWords(
+                        new PolicyRemedy.Edit(
                                 "label all nodes with %s, or take %s out of the policy"
                                         .formatted(domain.key(), domain.name())));
     }
@@ -152,7 +153,7 @@ final class UnknownRemedies {
         List<DataVolume> volumes = DataVolume.of(view, role, pod);
         if (volumes.isEmpty() && !role.volume().claims().isEmpty()) {
             return Optional.of(
-                    new Remedy.InWords("name a volume of " + pod.name() + " in volume.claims"));
+                    new PolicyRemedy.Edit("name a volume of " + pod.name() + " in volume.claims"));
         }
         for (DataVolume data : volumes) {
             @Nullable VolumeState volume = data.volume();

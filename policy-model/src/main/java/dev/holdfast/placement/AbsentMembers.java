@@ -1,12 +1,12 @@
 package dev.holdfast.placement;
 
 import dev.holdfast.policy.Replication;
+import dev.holdfast.replica.ClaimOwner;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.replica.RoleContext;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
-import dev.holdfast.view.StatefulSetState;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -83,29 +83,10 @@ public final class AbsentMembers {
         return pod == null || pod.finished();
     }
 
-    /**
-     * The pod that a StatefulSet is to have for a claim, as it would make it. Such a claim is
-     * called TEMPLATE-STATEFULSET-ORDINAL.
-     */
+    /** The pod that a StatefulSet is to have for a claim, as it would make it. */
     public static Optional<PodState> podFor(ClusterView view, String namespace, String claim) {
-        int last = claim.lastIndexOf('-');
-        String digits = claim.substring(last + 1);
-        if (digits.isEmpty()
-                || digits.length() > 9
-                || !digits.chars().allMatch(Character::isDigit)) {
-            return Optional.empty();
-        }
-        for (int dash = claim.indexOf('-'); dash < last; dash = claim.indexOf('-', dash + 1)) {
-            @Nullable StatefulSetState owner =
-                    view.owner(namespace, claim.substring(dash + 1, last));
-            int index = owner == null ? -1 : Integer.parseInt(digits) - owner.firstOrdinal();
-            if (owner != null && index >= 0 && index < owner.replicas()) {
-                PodState pod = owner.pod(index);
-                if (pod.claims().stream().anyMatch(mount -> mount.claim().equals(claim))) {
-                    return Optional.of(pod);
-                }
-            }
-        }
-        return Optional.empty();
+        return ClaimOwner.of(view, namespace, claim)
+                .filter(ClaimOwner::isWanted)
+                .map(ClaimOwner::pod);
     }
 }

@@ -32,7 +32,24 @@ public final class Placement {
         return remembered(view, new MemoKey(pod, now.getEpochSecond(), MOST_WORK));
     }
 
-    /** The same for a thread that others wait for; empty if it takes more than milliseconds. */
+    /** The same as if the pod had still to wait, however old or needed it is. */
+    public static PlacementDecision beforeWait(ClusterView view, PodState pod, Instant now) {
+        return new PolicyDecisions(
+                view,
+                pod,
+                remembered(view, new MemoKey(pod, now.getEpochSecond(), MOST_WORK)).policies(),
+                false);
+    }
+
+    /** Whether the pod takes the best node that is offered, and waits for no better one. */
+    public static boolean hasWaited(ClusterView view, PodState pod, Instant now) {
+        return remembered(view, new MemoKey(pod, now.getEpochSecond(), MOST_WORK)).waited();
+    }
+
+    /**
+     * The same as {@link #decide} for a thread that others wait for; empty if it takes more than
+     * milliseconds.
+     */
     public static Optional<PlacementDecision> ifQuick(ClusterView view, PodState pod, Instant now) {
         var decision = remembered(view, new MemoKey(pod, now.getEpochSecond(), LITTLE_WORK));
         boolean whole = decision.policies().stream().allMatch(one -> one.work() <= LITTLE_WORK);
@@ -61,17 +78,25 @@ public final class Placement {
                                 asked.second,
                                 asked.mostWork));
                 long wait = policy.policy().spec().maxWaitSeconds();
-                waited |= pod.created() > 0 && asked.second - pod.created() > wait;
+                waited =
+                        waited
+                                || (pod.created() > 0 && asked.second - pod.created() > wait)
+                                || NeededMember.skipsWait(view, policy, pod);
             }
         }
-        return new PolicyDecisions(view, List.copyOf(policies), waited);
+        return new PolicyDecisions(view, pod, List.copyOf(policies), waited);
     }
 
     /** By which rules of a policy a pod is placed; without roles if by none. */
     static InitializedMember placedAs(ClusterView view, PolicyMembers policy, PodState pod) {
         List<Integer> roles = policy.rolesOf(pod);
-        return roles.isEmpty()
-                ? InitializedMember.of(view, policy, pod)
-                : new InitializedMember(pod, roles);
+        InitializedMember as =
+                roles.isEmpty()
+                        ? InitializedMember.of(view, policy, pod)
+                        : new InitializedMember(pod, roles);
+        List<Integer> enforced =
+                as.roles().stream().filter(role -> policy.enforcesAny(List.of(role))).toList();
+        // A role that only warns must not decide what an enforced one refuses.
+        return enforced.isEmpty() ? as : new InitializedMember(as.member(), enforced);
     }
 }

@@ -7,8 +7,8 @@ import java.util.Optional;
 
 /**
  * What the policies say about every node for one pod. Allowed are the places of the greatest value;
- * once the pod has waited for longer than {@code maxWait}, the best of the nodes that are offered.
- * Made by {@link Placement#decide}; shared by requests and threads.
+ * once the pod has waited for longer than {@code maxWait}, or is a {@link NeededMember}, the best
+ * of the nodes that are offered. Made by {@link Placement#decide}; shared by requests and threads.
  */
 public interface PlacementDecision {
     /** The verdict on a node that is allowed. */
@@ -37,6 +37,9 @@ public interface PlacementDecision {
 
     /** Whether a node would be allowed once the pod has waited for longer than {@code maxWait}. */
     boolean allowedAfterWait(int node);
+
+    /** Whether an enforced policy is what keeps the pod from starting now, and until when. */
+    Optional<Hold> hold();
 
     /** How good a node is, 0 to 10, higher is better; 0 for nodes that a rule excludes. */
     int score(int node);

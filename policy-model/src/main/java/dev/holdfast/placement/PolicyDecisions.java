@@ -4,6 +4,8 @@ import dev.holdfast.placement.PlaceValue.GoalValue;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PodState;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -11,7 +13,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The verdicts of all policies that cover a pod: all rules hold. */
-record PolicyDecisions(ClusterView view, List<PolicyPlacement> policies, boolean waited)
+record PolicyDecisions(
+        ClusterView view, PodState pod, List<PolicyPlacement> policies, boolean waited)
         implements PlacementDecision {
 
     @Override
@@ -56,6 +59,36 @@ record PolicyDecisions(ClusterView view, List<PolicyPlacement> policies, boolean
             }
         }
         return Optional.empty();
+    }
+
+    @Override
+    public Optional<Hold> hold() {
+        return policies.stream()
+                .filter(PolicyPlacement::enforced)
+                .flatMap(policy -> hold(policy).stream())
+                .findFirst();
+    }
+
+    /** Only kube-scheduler knows which nodes are full, and it has told where the pod is refused. */
+    private Optional<Hold> hold(PolicyPlacement policy) {
+        if (policy.drainedUntil().isPresent() && (pod.refused() || policy.bestAvailable() < 0)) {
+            return Optional.of(new Hold(pod, Hold.Cause.DRAIN, policy.drainedUntil()));
+        }
+        if (!waited
+                && policy.hasLesserPlace()
+                && (pod.refused() || policy.bestAvailable() < policy.best())) {
+            long wait = policy.maxWaitSeconds();
+            return Optional.of(
+                    new Hold(
+                            pod,
+                            Hold.Cause.BETTER_PLACE,
+                            wait == Long.MAX_VALUE || pod.created() == 0
+                                    ? Optional.empty()
+                                    : Optional.of(Instant.ofEpochSecond(pod.created() + wait))));
+        }
+        return pod.refused() && (policy.bestAvailable() < 0 || !waited)
+                ? Optional.of(new Hold(pod, Hold.Cause.RULE, Optional.empty()))
+                : Optional.empty();
     }
 
     @Override

@@ -11,12 +11,15 @@ import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.Topology;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +48,7 @@ final class PolicyPlacement {
     private final Exclusions exclusions;
     private final InterchangeableNodes alike;
     private final Kind[] kinds;
+    private final Optional<Instant> drainedUntil;
     private boolean tooMuchWork;
 
     /** The nodes that may get another answer than the rest of their class. */
@@ -100,15 +104,12 @@ final class PolicyPlacement {
         this.severalGroups = roles.size() > roleIndices.size();
         RoleContext first = roles.getFirst().role();
         this.volumes = new VolumeRules(first, pod, lost);
-        this.exclusions =
-                new Exclusions(
-                        view,
-                        roles,
-                        nodes,
-                        lost,
-                        volumes,
-                        pod,
-                        DrainedMember.home(view, policy, pod, now));
+        OptionalInt home = DrainedMember.home(view, policy, pod, now);
+        this.drainedUntil =
+                view.drainedFrom(pod, now)
+                        .filter(_ -> home.isPresent())
+                        .map(node -> Instant.ofEpochSecond(node.drained().until()));
+        this.exclusions = new Exclusions(view, roles, nodes, lost, volumes, pod, home);
         this.alike = new InterchangeableNodes(classes, roles, pod);
         this.exceptions = exclusions.exceptions();
         alike.occupied().forEach(exceptions::set);
@@ -277,6 +278,26 @@ final class PolicyPlacement {
         return best;
     }
 
+    /** Whether a place that is Ready and schedulable is not among the best. */
+    boolean hasLesserPlace() {
+        int best = best();
+        return Arrays.stream(kinds)
+                .anyMatch(kind ->
+                        kind.example >= 0
+                                && !kind.storageDown
+                                && kind.rank < best
+                                && isAvailable(kind.example));
+    }
+
+    /** Until when a drain holds the pod for the zone and the rack that it had. */
+    Optional<Instant> drainedUntil() {
+        return drainedUntil;
+    }
+
+    long maxWaitSeconds() {
+        return policy.policy().spec().maxWaitSeconds();
+    }
+
     /**
      * The rank of the best place of all. Where not all places were judged, a place that keeps all
      * goals will do; without one the best is unknown, and no place has its rank.
@@ -387,7 +408,7 @@ final class PolicyPlacement {
     }
 
     boolean enforced() {
-        return policy.isEnforced();
+        return policy.isEnforced() && !roles.getFirst().role().role().onlyWarns();
     }
 
     Topology topology() {

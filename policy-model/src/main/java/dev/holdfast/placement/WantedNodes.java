@@ -48,7 +48,7 @@ public final class WantedNodes {
         for (PolicyMembers policy : view.policies(pod.namespace())) {
             InitializedMember as = Placement.placedAs(view, policy, pod);
             boolean hasZones = policy.policy().spec().domains().size() > 1;
-            if (policy.isEnforced() && hasZones && !as.roles().isEmpty()) {
+            if (policy.enforcesAny(as.roles()) && hasZones) {
                 return of(policy, as, asked);
             }
         }

@@ -13,6 +13,7 @@ import java.util.function.Predicate;
  * @param generated nobody declared it, so a factor may be just the number of members that are
  *     wanted
  * @param kept present where the leader keeps it in the cluster; it is then generated, too
+ * @param formerClaims of a generated one: claims of members that an operator has removed, sorted
  */
 public record DataPlacementPolicy(
         String namespace,
@@ -21,7 +22,8 @@ public record DataPlacementPolicy(
         PolicySpec spec,
         List<NewMember> newMembers,
         boolean generated,
-        Optional<Kept> kept) {
+        Optional<Kept> kept,
+        List<String> formerClaims) {
     /** The API group. */
     public static final String GROUP = "holdfast.dev";
 
@@ -33,33 +35,49 @@ public record DataPlacementPolicy(
 
     public DataPlacementPolicy {
         newMembers = List.copyOf(newMembers);
+        formerClaims = List.copyOf(formerClaims);
     }
 
     /** One that somebody declared, without a status. */
     public DataPlacementPolicy(String namespace, String name, long generation, PolicySpec spec) {
-        this(namespace, name, generation, spec, List.of(), false, Optional.empty());
+        this(namespace, name, generation, spec, List.of(), false, Optional.empty(), List.of());
     }
 
     /** This policy with another spec. */
     public DataPlacementPolicy with(PolicySpec other) {
         return new DataPlacementPolicy(
-                namespace, name, generation, other, newMembers, generated, kept);
+                namespace, name, generation, other, newMembers, generated, kept, formerClaims);
     }
 
     /** This policy with other members that are known to be new. */
     public DataPlacementPolicy withNewMembers(List<NewMember> members) {
-        return new DataPlacementPolicy(namespace, name, generation, spec, members, generated, kept);
+        return new DataPlacementPolicy(
+                namespace, name, generation, spec, members, generated, kept, formerClaims);
     }
 
     /** This policy as one that Holdfast made from what it found. */
     public DataPlacementPolicy asGenerated() {
-        return new DataPlacementPolicy(namespace, name, generation, spec, newMembers, true, kept);
+        return new DataPlacementPolicy(
+                namespace, name, generation, spec, newMembers, true, kept, formerClaims);
     }
 
     /** This policy as one that the leader keeps. */
     public DataPlacementPolicy keptAs(Kept notes) {
         return new DataPlacementPolicy(
-                namespace, name, generation, spec, newMembers, true, Optional.of(notes));
+                namespace,
+                name,
+                generation,
+                spec,
+                newMembers,
+                true,
+                Optional.of(notes),
+                formerClaims);
+    }
+
+    /** This policy with other claims that an operator has left behind. */
+    public DataPlacementPolicy withFormerClaims(List<String> claims) {
+        return new DataPlacementPolicy(
+                namespace, name, generation, spec, newMembers, generated, kept, claims);
     }
 
     /** {@code namespace/name}, unique in a cluster. */

@@ -21,6 +21,9 @@ public record LabelSelector(
     /** Matches everything. */
     public static final LabelSelector EVERYTHING = new LabelSelector(Map.of(), List.of());
 
+    /** Matches nothing, since no label has an empty key. */
+    public static final LabelSelector NOTHING = new LabelSelector(Map.of("", ""), List.of());
+
     public LabelSelector {
         matchLabels = Map.copyOf(matchLabels);
         matchExpressions = List.copyOf(matchExpressions);

@@ -59,6 +59,9 @@ public record Role(
         @Doc("How DataReports about the members count. Default `IfPresent`.")
                 Optional<Reports> reports,
         @Doc(
+                        "`Warn`: this role refuses nothing, although the policy is enforced. Default: as the policy.")
+                Optional<PolicySpec.Enforcement> enforcement,
+        @Doc(
                         "Deprecated: the old name of `dataLocality`. It counts where `dataLocality` is not set.")
                 Optional<DataLocality> converge) {
 
@@ -85,6 +88,11 @@ public record Role(
         return doubtOf(result).isPresent() ? PolicyStatus.Result.UNKNOWN : result;
     }
 
+    /** Whether it refuses nothing, whatever its policy's enforcement is. */
+    public boolean onlyWarns() {
+        return enforcement.equals(Optional.of(PolicySpec.Enforcement.Warn));
+    }
+
     /** {@link #reports} with its default. */
     public Reports reportsMode() {
         return reports.orElse(Reports.IfPresent);
@@ -107,6 +115,27 @@ public record Role(
         return with(replication.withFactor(factor), uncertain, reports);
     }
 
+    /** This role for other pods. */
+    public Role withSelector(LabelSelector other) {
+        return new Role(
+                name,
+                Optional.of(other),
+                members,
+                initializers,
+                replication,
+                quorum,
+                survive,
+                spread,
+                volume,
+                dataLocality,
+                disruption,
+                overrides,
+                uncertain,
+                reports,
+                enforcement,
+                converge);
+    }
+
     private Role with(Optional<Uncertainty> doubt, Optional<Reports> mode) {
         return with(replication, doubt, mode);
     }
@@ -127,6 +156,7 @@ public record Role(
                 overrides,
                 doubt,
                 mode,
+                enforcement,
                 converge);
     }
 

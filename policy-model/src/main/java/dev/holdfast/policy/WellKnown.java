@@ -232,8 +232,20 @@ public final class WellKnown {
     /** Annotation of a generated policy: the objects that it goes with. */
     public static final String OWNERS = "holdfast.dev/owners";
 
+    /** Label of a control-plane node, about the cluster's datastore where etcd is not seen. */
+    public static final String DATASTORE = "holdfast.dev/datastore";
+
+    /** Value of {@link #DATASTORE}: it runs on other machines. */
+    public static final String DATASTORE_EXTERNAL = "external";
+
+    /** Value of {@link #DATASTORE}: it may stop while this node, one of two, restarts. */
+    public static final String DATASTORE_MAY_PAUSE = "may-pause";
+
     /** Annotation of a generated policy: the resources that Holdfast had no right to read. */
     public static final String UNREAD = "holdfast.dev/unread";
+
+    /** Annotation of a generated policy: the claims of members that an operator has removed. */
+    public static final String FORMER_CLAIMS = "holdfast.dev/former-claims";
 
     /** Annotation of a generated policy, by which an edit of its spec is noticed. */
     public static final String SPEC_DIGEST = "holdfast.dev/spec-digest";

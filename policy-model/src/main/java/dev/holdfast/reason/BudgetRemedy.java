@@ -60,6 +60,14 @@ public interface BudgetRemedy extends Remedy {
         }
     }
 
+    /** An operator keeps a PodDisruptionBudget, and it may be all that guards the last copy. */
+    record LeaveToOperator() implements BudgetRemedy {
+        @Override
+        public String action() {
+            return "an operator keeps this budget, so leave it as it is; the operator's manual says when it lets a pod go";
+        }
+    }
+
     /** Several PodDisruptionBudgets select one pod. */
     record KeepOneBudget(String namespace) implements BudgetRemedy {
         @Override

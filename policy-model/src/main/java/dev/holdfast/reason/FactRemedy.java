@@ -12,7 +12,7 @@ public interface FactRemedy extends Remedy {
      *
      * @param kind of the object that can say it: {@code StorageClass} or {@code PersistentVolume}
      */
-    record DescribeStorage(String kind, String name) implements FactRemedy {
+    record DescribeStorage(String kind, String name) implements FactRemedy, PolicyRemedy {
         @Override
         public String action() {
             return "if the storage outlives every node and zone of this cluster (a NAS, an external Ceph), set volume.copies: 0 in a policy, or say so on %s %s"

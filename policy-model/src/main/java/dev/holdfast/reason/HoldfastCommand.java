@@ -9,6 +9,11 @@ public final class HoldfastCommand {
         return ShellCommand.of("holdfast", "move", namespace + "/" + pod);
     }
 
+    /** Says why a pod may or may not run on each node. */
+    public static String why(String namespace, String pod) {
+        return ShellCommand.of("holdfast", "why", namespace + "/" + pod);
+    }
+
     /** Lets one parked member start. */
     public static String unpark(String namespace, String pod) {
         return ShellCommand.of("holdfast", "unpark", namespace + "/" + pod);

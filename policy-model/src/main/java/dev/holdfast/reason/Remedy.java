@@ -164,20 +164,26 @@ public interface Remedy {
         }
     }
 
-    /** A StatefulSet has fewer replicas than the policy's factor. */
-    record ScaleUp(String namespace, String statefulSet, int replicas) implements Remedy {
+    /**
+     * Only their claims tell of members.
+     *
+     * @param scaledAway whether their StatefulSet does not want them any more, so that waiting is
+     *     no use
+     */
+    record OnlyClaims(List<String> members, List<String> claims, boolean scaledAway)
+            implements Remedy {
         @Override
         public String action() {
-            return "add members, because there are fewer than replication.factor";
-        }
-
-        @Override
-        public Optional<String> command() {
-            return Optional.of(Kubectl.scale(namespace, statefulSet, replicas));
+            String delete = "delete the claim %s, which cannot be undone".formatted(names(claims));
+            return scaledAway
+                    ? "a scale-down removed %s, and a claim counts as a member; scale up again, or take the member out of the database and %s"
+                            .formatted(names(members), delete)
+                    : "%s; for a member that has left the database for good, %s"
+                            .formatted(new WaitForMembers(members).action(), delete);
         }
     }
 
-    /** A group has fewer members than the policy's factor, and no one StatefulSet makes them. */
+    /** A group has fewer members than the policy's factor. */
     record AddMembers(int count) implements Remedy {
         @Override
         public String action() {
@@ -267,7 +273,7 @@ public interface Remedy {
     }
 
     /** A group cannot do without a member even while all others run. */
-    record Grow() implements Remedy {
+    record Grow() implements PolicyRemedy {
         @Override
         public String action() {
             return "add members and raise replication.factor, so that the others are a quorum";
@@ -275,7 +281,7 @@ public interface Remedy {
     }
 
     /** The goals of a role fail without a member even while all others run. */
-    record KeepQuorumOnly(PolicyRole role) implements Remedy {
+    record KeepQuorumOnly(PolicyRole role) implements PolicyRemedy {
         @Override
         public String action() {
             return "add members and raise replication.factor; or, if the goals may fail for a short time, set disruption.keep to Quorum";
@@ -288,7 +294,7 @@ public interface Remedy {
     }
 
     /** A group has more members than its role's factor. */
-    record RaiseFactor(PolicyRole role, int factor) implements Remedy {
+    record RaiseFactor(PolicyRole role, int factor) implements PolicyRemedy {
         @Override
         public String action() {
             return "if all these members hold the same data, set replication.factor to " + factor;

@@ -19,8 +19,8 @@ import java.util.TreeMap;
 
 /**
  * Members that should be there and are not: replicas of a StatefulSet without a pod, and claims
- * with the members' labels that no pod mounts. For {@code All} the declared factor says how many
- * are absent, and nobody is looked for.
+ * with the members' labels that no pod mounts, but for {@link FormerMembers}. For {@code All} the
+ * declared factor says how many are absent, and nobody is looked for.
  */
 public final class ExpectedMembers {
     /**
@@ -56,7 +56,9 @@ public final class ExpectedMembers {
         view.statefulSets(namespace, policy.policy().spec().selector())
                 .forEach(expected::addReplicas);
         List<ClaimState> idle = view.idleClaims(namespace);
-        idle.removeIf(claim -> !policy.policy().spec().selector().matches(claim.labels()));
+        idle.removeIf(claim ->
+                !policy.policy().spec().selector().matches(claim.labels())
+                        || FormerMembers.hasLeft(view, policy, claim));
         if (!idle.isEmpty()) {
             Set<String> templates = expected.claimTemplates();
             Map<String, PodState> pools = expected.pools();

@@ -9,6 +9,7 @@ public record Condition(Type type, String text) {
     /** What is odd, spelt as the status spells it. */
     public enum Type {
         NoMembers,
+        Stopped,
         AnyWithoutRack,
         DataLost,
         GroupUnknown,

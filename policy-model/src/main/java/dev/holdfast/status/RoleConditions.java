@@ -42,6 +42,9 @@ final class RoleConditions {
                     new Condition(
                             Condition.Type.NoMembers,
                             "role " + context.role().name() + " matches no pod"));
+            Stopped.of(context.view(), context.policy())
+                    .ifPresent(stopped ->
+                            found.add(new Condition(Condition.Type.Stopped, stopped.text())));
         }
         if (replication.sharing() == Replication.By.Any
                 && replication.rack().isEmpty()
@@ -81,7 +84,8 @@ final class RoleConditions {
             return;
         }
         for (DataVolume data : DataVolume.of(context.view(), context.firstRole(pod), pod)) {
-            if (data.volume() != null && pod.node().isEmpty()) {
+            // Where Holdfast refused nodes, the volume is not why the pod waits.
+            if (data.volume() != null && pod.node().isEmpty() && !pod.refused()) {
                 ofMembers.add(
                         new Condition(
                                 Condition.Type.VolumeBoundBeforeMember,

@@ -9,6 +9,7 @@ import dev.holdfast.status.Survival.RoleReport;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** How goals stand, in words: the same for the status, the command line and the page. */
@@ -174,6 +175,17 @@ public final class Wording {
             parts.add("may lack acknowledged writes");
         }
         return String.join(" and ", parts);
+    }
+
+    /**
+     * What is assumed about the claims of former members, as a clause; empty without such claims.
+     */
+    public static Optional<String> formerMembers(List<String> claims) {
+        return claims.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "the members that a scale-down removed have left the database, although their claims are still there: "
+                                + names(claims));
     }
 
     /** The first few names, and how many more there are. */

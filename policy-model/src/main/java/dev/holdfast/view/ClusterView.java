@@ -5,6 +5,7 @@ import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.policy.PolicySpec.Enforcement;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -264,6 +265,11 @@ public final class ClusterView {
         return parts.idleClaims.valuesOf(namespace);
     }
 
+    /** The same for all namespaces. */
+    public void forEachIdleClaim(Consumer<ClaimState> consumer) {
+        parts.idleClaims.forEach(consumer);
+    }
+
     /** Every pod of a namespace's StatefulSets that has ended, in no order. */
     public List<PodState> endedPods(String namespace) {
         return parts.ended.valuesOf(namespace);
@@ -347,6 +353,21 @@ public final class ClusterView {
         return found;
     }
 
+    /** This view in which the roles of these policies that only warn have no members. */
+    public ClusterView withoutWarningRoles(Collection<PolicyMembers> policies) {
+        NextView next = new NextView(parts);
+        for (PolicyMembers given : policies) {
+            DataPlacementPolicy policy = given.policy();
+            @Nullable PolicyMembers now = policy(policy.namespace(), policy.name());
+            if (now != null) {
+                next.policies =
+                        next.policies.with(
+                                policy.namespace(), policy.name(), now.withoutWarningRoles());
+            }
+        }
+        return new ClusterView(next);
+    }
+
     /** The nodes of this view, and nothing else. */
     public ClusterView onlyNodes() {
         NextView next = new NextView();
@@ -382,7 +403,9 @@ public final class ClusterView {
     /** The policies that may refuse a pod nodes, as a member or as an initializer, by name. */
     public List<PolicyMembers> placing(PodState pod) {
         List<PolicyMembers> found = policies(pod.namespace());
-        found.removeIf(members -> !PendingPolicy.refuses(members.policy().spec(), pod));
+        found.removeIf(members ->
+                !PendingPolicy.refuses(members.policy().spec(), pod)
+                        || !(members.rolesOf(pod).isEmpty() || members.enforces(pod)));
         return found;
     }
 

@@ -36,6 +36,27 @@ public record PolicyMembers(DataPlacementPolicy policy, List<RoleMembers> roles)
         return policy.spec().enforcement() == PolicySpec.Enforcement.Enforce;
     }
 
+    /** The same for what it says about one pod: a role of the pod must be enforced, too. */
+    public boolean enforces(PodState pod) {
+        return enforcesAny(rolesOf(pod));
+    }
+
+    /** Whether one of the roles with these indices is enforced. */
+    public boolean enforcesAny(List<Integer> indices) {
+        return isEnforced()
+                && indices.stream().anyMatch(index -> !roles.get(index).role().onlyWarns());
+    }
+
+    /** This policy as if the roles that only warn had no members. */
+    PolicyMembers withoutWarningRoles() {
+        return new PolicyMembers(
+                policy,
+                roles.stream()
+                        .map(role ->
+                                role.role().onlyWarns() ? RoleMembers.nobody(role.role()) : role)
+                        .toList());
+    }
+
     /** Whether the policy speaks for the pod, with or without a role for it. */
     public boolean selects(PodState pod) {
         return pod.namespace().equals(policy.namespace())

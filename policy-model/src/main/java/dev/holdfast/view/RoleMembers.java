@@ -50,6 +50,11 @@ public final class RoleMembers {
                 PersistentMap.empty());
     }
 
+    /** A role that no pod can have. */
+    static RoleMembers nobody(Role role) {
+        return of(role.withSelector(LabelSelector.NOTHING));
+    }
+
     /** Null without a pattern, or with one that is none: no member's group is known then. */
     private static @Nullable Pattern patternOf(Role role) {
         try {

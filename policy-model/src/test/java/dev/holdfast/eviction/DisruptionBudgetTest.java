@@ -25,7 +25,7 @@ class DisruptionBudgetTest {
     private static DisruptionBudget budget(
             String name, LabelSelector selector, Optional<Count> status) {
         return new DisruptionBudget(
-                "ns", name, selector, Optional.empty(), Optional.empty(), false, status);
+                "ns", name, selector, Optional.empty(), Optional.empty(), false, status, false);
     }
 
     private static List<Remedy> remedies(DisruptionBudget... budgets) {

@@ -107,9 +107,10 @@ class RemediesTest {
                             .forEach(member ->
                                     cluster.change(member, pod -> pod.node = Optional.of("d1")));
             case Remedy.Unpark _ -> park(List.of());
-            case Remedy.ScaleUp up -> {
-                cluster.owner("db", up.replicas(), SmallCluster.DB);
-                IntStream.range(0, up.replicas()).forEach(i -> start("db-" + i));
+            case Remedy.AddMembers(int count) -> {
+                int replicas = cluster.view().pods("ns").size() + count;
+                cluster.owner("db", replicas, SmallCluster.DB);
+                IntStream.range(0, replicas).forEach(i -> start("db-" + i));
             }
             case Remedy.Uncordon(String node) -> cluster.nodes(node);
             case Remedy.AddNode _ -> cluster.nodes("a2");
@@ -189,7 +190,7 @@ class RemediesTest {
     void nobodyWaitsForAMemberThatTheStatefulSetDoesNotMake(String by) {
         database("replication: {by: %s, factor: 3}".formatted(by), 2);
 
-        helps(() -> evict("db-0"), new Remedy.ScaleUp("ns", "db", 3));
+        helps(() -> evict("db-0"), new Remedy.AddMembers(1));
     }
 
     @Test

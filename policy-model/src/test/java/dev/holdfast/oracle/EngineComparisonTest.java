@@ -184,8 +184,9 @@ class EngineComparisonTest {
      * allow a place if there is one; with Required data locality an unknown copy refuses even that.
      */
     private static void placements(
-            ReferenceModel reference, World world, String pod, boolean waited) {
-        Set<String> allowed = Engine.UNDER_TEST.allowedNodes(world, pod, waited);
+            ReferenceModel reference, World world, String pod, boolean late) {
+        Set<String> allowed = Engine.UNDER_TEST.allowedNodes(world, pod, late);
+        boolean waited = late || reference.isNeeded(pod);
         Places places = reference.places(pod);
         if (reference.allKnown() && !isBounded(world)) {
             assertThat(allowed)

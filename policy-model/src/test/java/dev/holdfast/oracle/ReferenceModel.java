@@ -134,6 +134,29 @@ final class ReferenceModel {
         return new Survival(known, role, members(role, known), gone);
     }
 
+    /**
+     * Whether a pending member has its volumes, and one of its groups does not serve without it.
+     */
+    boolean isNeeded(String name) {
+        Member pod = cluster.member(name);
+        Cluster started =
+                cluster.eachMember(member ->
+                        member.placed() && !member.terminating() ? member.begun() : member);
+        return pod.volumes().stream().noneMatch(Volume.Unbound.class::isInstance)
+                && roles.stream()
+                        .filter(role -> role.has(pod))
+                        .anyMatch(role ->
+                                Groups.declared(role, members(role, started)).stream()
+                                        .filter(group -> group.contains(pod))
+                                        .anyMatch(group ->
+                                                new Survival(started, role, group, Set.of())
+                                                                .margin(
+                                                                        new Role.Goal(
+                                                                                Map.of(), SERVE,
+                                                                                false))
+                                                        < 0));
+    }
+
     Places places(String pod) {
         return new Places(cluster, roles, pod);
     }

@@ -1,7 +1,9 @@
 package dev.holdfast.extender;
 
+import dev.holdfast.placement.Hold;
 import dev.holdfast.placement.PlacementDecision;
 import dev.holdfast.reason.ReasonCode;
+import java.util.Optional;
 
 /** A decision that a test states for one node at a time. */
 interface NodeByNode extends PlacementDecision {
@@ -22,5 +24,10 @@ interface NodeByNode extends PlacementDecision {
     @Override
     default int[] dataNodes() {
         return new int[0];
+    }
+
+    @Override
+    default Optional<Hold> hold() {
+        return Optional.empty();
     }
 }

@@ -64,6 +64,11 @@ record ApiCluster(Api api, Watched watched, Reader reader) implements Cluster {
     }
 
     @Override
+    public List<Occupant> podsOf(String workload) {
+        return watched.podsOf(workload);
+    }
+
+    @Override
     public boolean isReady(String pod) {
         return watched.isReady(pod);
     }

@@ -34,6 +34,9 @@ interface Cluster {
     /** The pods of a node as a watch has them. */
     List<Occupant> pods(String node);
 
+    /** The pods of a workload as a watch has them. */
+    List<Occupant> podsOf(String workload);
+
     /** Whether a watch has this pod, {@code namespace/name}, as Ready. */
     boolean isReady(String pod);
 

@@ -1,8 +1,10 @@
 package dev.holdfast.app.drain;
 
 import dev.holdfast.cluster.object.Field;
+import dev.holdfast.dryrun.waves.Workloads;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.view.NodeState.Drained;
+import dev.holdfast.view.PodState;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.HashMap;
@@ -109,11 +111,13 @@ final class Documents {
     /** By the rules of kubectl drain with {@code --ignore-daemonsets}. */
     static Occupant occupant(Field pod) {
         Field metadata = pod.at("metadata");
-        Optional<String> controller =
+        Optional<PodState.Owner> owner =
                 metadata.at("ownerReferences").items().stream()
-                        .filter(owner -> owner.at("controller").flag())
-                        .map(owner -> owner.at("kind").text())
+                        .filter(each -> each.at("controller").flag())
+                        .map(each ->
+                                new PodState.Owner(each.at("kind").text(), each.at("name").text()))
                         .findFirst();
+        Optional<String> controller = owner.map(PodState.Owner::kind);
         boolean finished =
                 Set.of("Succeeded", "Failed").contains(pod.at("status").at("phase").text());
         boolean own =
@@ -125,6 +129,12 @@ final class Documents {
                 metadata.at("name").text(),
                 metadata.at("uid").text(),
                 pod.at("spec").at("nodeName").text(),
+                owner.flatMap(its ->
+                                Workloads.key(
+                                        metadata.at("namespace").text(),
+                                        its,
+                                        metadata.at("labels").at("pod-template-hash").text()))
+                        .orElse(""),
                 metadata.at("annotations").at("kubernetes.io/config.mirror").isPresent()
                         || controller.filter(Set.of("DaemonSet", "Node")::contains).isPresent(),
                 controller.isEmpty(),

@@ -5,6 +5,7 @@ import dev.holdfast.app.drain.Progress.Event;
 import dev.holdfast.app.exit.CommandFailed;
 import dev.holdfast.app.exit.ExitCode;
 import dev.holdfast.dryrun.Questions;
+import dev.holdfast.dryrun.waves.Workloads;
 import dev.holdfast.eviction.Eviction;
 import dev.holdfast.eviction.NodeDrain;
 import dev.holdfast.status.Wording;
@@ -35,6 +36,10 @@ final class Drain {
     private final Progress progress;
     private final NavigableSet<String> selected;
     private final NavigableSet<String> remaining = new TreeSet<>();
+
+    /** The warnings that were given before the first node was cordoned. */
+    private final Set<String> foretold = new TreeSet<>();
+
     private final History history;
     private final NodeWaits waits;
     private final Instant start;
@@ -153,6 +158,8 @@ final class Drain {
 
         List<Node> open = open();
         Questions first = cluster.look(about(List.of()));
+        foretold.addAll(new Workloads(first.databases()).risks(remaining::contains));
+        foretold.forEach(risk -> progress.say(Event.note, List.of(), "Warning: " + risk));
         List<Journal.Entry> adopted = history.adopted(selected);
         List<Baseline> before =
                 new ArrayList<>(
@@ -175,7 +182,10 @@ final class Drain {
         record(List.copyOf(wave), before);
         if (!open.isEmpty()) {
             progress.wave(names, " (goes on where it stopped)");
-            new Wave(context, new Permit(context, first, List.of()))
+            new Wave(
+                            context,
+                            new Permit(context, first, List.of()),
+                            new Workloads(first.databases()))
                     .run(
                             members(
                                     first,
@@ -271,8 +281,11 @@ final class Drain {
         int after = remaining.size() - nodes.size();
         progress.wave(
                 nodes, after == 0 ? " (the last)" : " (" + count(after, "node") + " after it)");
-        next.warnings().forEach(warning -> progress.say(Event.note, nodes, "Warning: " + warning));
-        new Wave(context, permit).run(members(state, nodes), List.of());
+        next.warnings().stream()
+                .filter(warning -> !foretold.contains(warning))
+                .forEach(warning -> progress.say(Event.note, nodes, "Warning: " + warning));
+        new Wave(context, permit, new Workloads(state.databases()))
+                .run(members(state, nodes), List.of());
         waits.awaitStatus(state, nodes);
         finish(nodes);
         if (options.replaces()) {

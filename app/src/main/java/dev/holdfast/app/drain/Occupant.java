@@ -10,6 +10,7 @@ import java.util.function.Predicate;
 /**
  * What a drain needs to know of a pod on a node.
  *
+ * @param workload the key of its Deployment, StatefulSet or the like; empty without one
  * @param stays a DaemonSet's pod, or the mirror of a static pod
  * @param unowned it has no controller, so nobody makes it again
  * @param harmless it has finished, or is one of Holdfast's own
@@ -19,6 +20,7 @@ record Occupant(
         String name,
         String uid,
         String node,
+        String workload,
         boolean stays,
         boolean unowned,
         boolean emptyDir,

@@ -13,6 +13,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
@@ -25,6 +26,7 @@ final class Watched implements AutoCloseable {
     private final Map<String, Node> nodes = new ConcurrentHashMap<>();
     private final Map<String, Occupant> pods = new HashMap<>();
     private final Map<String, Map<String, Occupant>> byNode = new HashMap<>();
+    private final Map<String, Map<String, Occupant>> byWorkload = new HashMap<>();
     private final List<TreeWatch> watches = new ArrayList<>();
     private final ScheduledExecutorService mender =
             Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().factory());
@@ -79,12 +81,15 @@ final class Watched implements AutoCloseable {
         removePod(pod.key());
         pods.put(pod.key(), pod);
         byNode.computeIfAbsent(pod.node(), _ -> new HashMap<>()).put(pod.key(), pod);
+        byWorkload.computeIfAbsent(pod.workload(), _ -> new HashMap<>()).put(pod.key(), pod);
     }
 
     private synchronized void removePod(String key) {
-        Optional.ofNullable(pods.remove(key))
-                .map(pod -> byNode.get(pod.node()))
-                .ifPresent(there -> there.remove(key));
+        @Nullable Occupant pod = pods.remove(key);
+        if (pod != null) {
+            Objects.requireNonNull(byNode.get(pod.node())).remove(key);
+            Objects.requireNonNull(byWorkload.get(pod.workload())).remove(key);
+        }
     }
 
     Map<String, Node> nodes() {
@@ -93,6 +98,10 @@ final class Watched implements AutoCloseable {
 
     synchronized List<Occupant> pods(String node) {
         return List.copyOf(byNode.getOrDefault(node, Map.of()).values());
+    }
+
+    synchronized List<Occupant> podsOf(String workload) {
+        return List.copyOf(byWorkload.getOrDefault(workload, Map.of()).values());
     }
 
     synchronized boolean isReady(String pod) {

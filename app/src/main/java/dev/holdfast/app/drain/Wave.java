@@ -5,6 +5,7 @@ import dev.holdfast.app.drain.Progress.Event;
 import dev.holdfast.app.drain.Step.Stage;
 import dev.holdfast.app.exit.CommandFailed;
 import dev.holdfast.app.exit.ExitCode;
+import dev.holdfast.dryrun.waves.Workloads;
 import dev.holdfast.status.Wording;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Takes the nodes of one wave from their cordon to their uncordon. Each node goes on as soon as it
@@ -33,17 +35,19 @@ final class Wave {
     private final Marks marks;
     private final Progress progress;
     private final Permit permit;
+    private final LastPods lastPods;
     private final List<Step> steps = new ArrayList<>();
     private final List<String> failures = new ArrayList<>();
     private int exitCode = ExitCode.NO;
 
-    Wave(Context context, Permit permit) {
+    Wave(Context context, Permit permit, Workloads workloads) {
         this.context = context;
         this.cluster = context.cluster();
         this.options = context.options();
         this.marks = context.marks();
         this.progress = context.progress();
         this.permit = permit;
+        this.lastPods = new LastPods(cluster, workloads);
     }
 
     /**
@@ -142,12 +146,25 @@ final class Wave {
         return pods;
     }
 
-    private void evict(List<Step> asking, List<Occupant> due) throws CommandFailed {
-        Optional<String> refusal = permit.refusal(goingDown(), due);
+    private void evict(List<Step> asking, List<Occupant> all) throws CommandFailed {
+        List<Occupant> kept =
+                lastPods.among(
+                        all,
+                        steps.stream()
+                                .flatMap(step -> step.evicted.stream())
+                                .collect(Collectors.toSet()));
+        List<Occupant> due = all.stream().filter(pod -> !kept.contains(pod)).toList();
+        Optional<String> refusal =
+                due.isEmpty() ? Optional.empty() : permit.refusal(goingDown(), due);
         Map<String, Step> byName = new HashMap<>();
         for (Step step : asking) {
             byName.put(step.name, step);
-            step.obstacle = refusal;
+            step.obstacle =
+                    refusal.or(() ->
+                            kept.stream()
+                                    .filter(pod -> pod.node().equals(step.name))
+                                    .findFirst()
+                                    .map(LastPods::why));
         }
         if (refusal.isEmpty()) {
             List<Optional<String>> answers;

@@ -33,8 +33,10 @@ final class Move {
     private final Member member;
     private final Steps steps;
     private final Surroundings around;
+    private final boolean trustsNewVolumes;
 
-    Move(Steps steps, Surroundings around) {
+    Move(Steps steps, Surroundings around, boolean trustsNewVolumes) {
+        this.trustsNewVolumes = trustsNewVolumes;
         this.member = steps.member();
         this.steps = steps;
         this.around = around;
@@ -120,13 +122,13 @@ final class Move {
     private Decision ask(Questions cluster, Optional<Progress> begun)
             throws CommandFailed, Unanswerable {
         if (begun.isEmpty()) {
-            return cluster.move(member.name(), Aim.BETTER_PLACE);
+            return cluster.move(member.name(), Aim.BETTER_PLACE, trustsNewVolumes);
         }
         if (!isUnderWay(begun.get())) {
-            return cluster.move(member.name(), begun.get().aim());
+            return cluster.move(member.name(), begun.get().aim(), trustsNewVolumes);
         }
-        // The StatefulSet may have made some claims anew.
-        Decision decision = cluster.move(member.name(), Aim.ANY_PLACE);
+        // The StatefulSet may have made some claims anew. The old data is not whole any more.
+        Decision decision = cluster.move(member.name(), Aim.ANY_PLACE, true);
         Map<String, String> old = begun.get().claims();
         return decision instanceof Go go
                 ? go.deleting(claim -> claim.uid().equals(old.get(claim.name())))

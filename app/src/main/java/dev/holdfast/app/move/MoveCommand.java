@@ -7,6 +7,7 @@ import dev.holdfast.dryrun.Unanswerable;
 import dev.holdfast.dryrun.move.Decision;
 import java.io.PrintWriter;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** {@code holdfast move}. */
 @Command(
@@ -18,15 +19,22 @@ import picocli.CommandLine.Command;
         footer = {"  holdfast move db/pay-1 --dry-run", "  holdfast move db/pay-1"},
         mixinStandardHelpOptions = true)
 public final class MoveCommand extends JudgedCommand {
+    @Option(
+            names = "--trust-new-volumes",
+            description =
+                    "delete data although the other members' volumes are less than a day old, and no report calls one of them current")
+    private boolean trustsNewVolumes;
+
     @Override
     Decision.Go decide(Questions dump, PodName pod) throws CommandFailed, Unanswerable {
-        return Shown.allowed(dump.move(pod, Decision.Aim.BETTER_PLACE), pod, "moved");
+        return Shown.allowed(
+                dump.move(pod, Decision.Aim.BETTER_PLACE, trustsNewVolumes), pod, "moved");
     }
 
     @Override
     void run(Steps steps, Surroundings around, boolean dryRun, PrintWriter out)
             throws CommandFailed, Unanswerable {
-        Move move = new Move(steps, around);
+        Move move = new Move(steps, around, trustsNewVolumes);
         if (dryRun) {
             move.rehearse();
         } else {

@@ -5,6 +5,7 @@ import dev.holdfast.app.exit.ExitCode;
 import dev.holdfast.dryrun.Questions;
 import dev.holdfast.dryrun.preset.Resources;
 import dev.holdfast.dryrun.situation.Situation;
+import dev.holdfast.dryrun.waves.Workloads;
 import dev.holdfast.dryrun.whatif.WhatIf;
 import dev.holdfast.eviction.NodeDrain;
 import dev.holdfast.placement.Placement;
@@ -243,7 +244,10 @@ final class FakeCluster implements Cluster, Journal, Commands {
                         .thenComparingInt(node -> pods(node).size());
         WhatIf.nodes(view).stream()
                 .filter(node ->
-                        node.ready() && node.schedulable() && Nodes.attaches(view, pod, node))
+                        node.ready()
+                                && node.schedulable()
+                                && Nodes.attaches(view, pod, node)
+                                && pod.constraints().affinity().matches(node))
                 .map(NodeState::name)
                 .filter(node ->
                         !decision.enforced() || decision.refusal(view.nodeId(node)).isEmpty())
@@ -279,19 +283,31 @@ final class FakeCluster implements Cluster, Journal, Commands {
     public synchronized List<Occupant> pods(String node) {
         return all().stream()
                 .filter(pod -> pod.node().equals(Optional.of(node)))
-                .map(pod ->
-                        new Occupant(
-                                "ns",
-                                pod.name(),
-                                pod.uid(),
-                                node,
-                                NodeDrain.leaves(pod),
-                                pod.owner().isEmpty(),
-                                emptyDirs.contains(pod.name()),
-                                false,
-                                pod.ready(),
-                                false))
+                .map(this::occupant)
                 .toList();
+    }
+
+    @Override
+    public synchronized List<Occupant> podsOf(String workload) {
+        return all().stream()
+                .map(this::occupant)
+                .filter(pod -> pod.workload().equals(workload))
+                .toList();
+    }
+
+    private Occupant occupant(PodState pod) {
+        return new Occupant(
+                "ns",
+                pod.name(),
+                pod.uid(),
+                pod.node().orElse(""),
+                pod.owner().flatMap(owner -> Workloads.key("ns", owner, "")).orElse(""),
+                NodeDrain.leaves(pod),
+                pod.owner().isEmpty(),
+                emptyDirs.contains(pod.name()),
+                false,
+                pod.ready(),
+                false);
     }
 
     @Override

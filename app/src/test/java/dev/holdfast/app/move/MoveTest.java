@@ -63,7 +63,7 @@ final class MoveTest implements Surroundings {
     }
 
     private String move() throws CommandFailed, Unanswerable {
-        return new Move(steps(), this).run();
+        return new Move(steps(), this, false).run();
     }
 
     private void assertUntouched() {
@@ -106,7 +106,7 @@ final class MoveTest implements Surroundings {
 
     @Test
     void aDryRunOrANoChangesNothing() throws CommandFailed, Unanswerable {
-        new Move(steps(), this).rehearse();
+        new Move(steps(), this, false).rehearse();
         new Park(steps()).park(this, true);
         agrees = false;
         assertThatThrownBy(this::move).hasMessage("no");

@@ -76,7 +76,8 @@ public final class BudgetReader {
                         limit(spec.at("minAvailable")),
                         limit(spec.at("maxUnavailable")),
                         spec.at("unhealthyPodEvictionPolicy").text().equals("AlwaysAllow"),
-                        status(budget)));
+                        status(budget),
+                        !budget.at("metadata").at("ownerReferences").items().isEmpty()));
     }
 
     private static Optional<Limit> limit(Field limit) {

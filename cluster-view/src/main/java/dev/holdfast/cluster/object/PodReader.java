@@ -55,7 +55,7 @@ public final class PodReader {
                 node.isPresent() ? Optional.empty() : status.at("nominatedNodeName").nonEmptyText(),
                 Metadata.isTrue(ready),
                 Metadata.isTrue(ready) ? Metadata.seconds(ready.at("lastTransitionTime")) : 0,
-                past(status, ready),
+                past(pod, ready),
                 Metadata.seconds(metadata.at("creationTimestamp")),
                 metadata.at("deletionTimestamp").isPresent(),
                 FINISHED.contains(status.at("phase").text()),
@@ -70,11 +70,11 @@ public final class PodReader {
     }
 
     /** The kubelet sets Ready to False when it takes the pod. A later change was one from True. */
-    private static PodState.Past past(Field status, Field ready) {
+    private static PodState.Past past(Field pod, Field ready) {
         if (Metadata.isTrue(ready)) {
             return PodState.Past.WAS_READY;
         }
-        long started = Metadata.seconds(status.at("startTime"));
+        long started = Metadata.seconds(pod.at("status").at("startTime"));
         long changed = Metadata.seconds(ready.at("lastTransitionTime"));
         if (started == 0 || changed == 0) {
             return PodState.Past.UNKNOWN;
@@ -83,7 +83,12 @@ public final class PodReader {
             return PodState.Past.WAS_READY;
         }
         // The kubelet gives a reason. The node controller gives none, and changes only from True.
-        return ready.at("reason").isPresent() ? PodState.Past.NEVER_READY : PodState.Past.UNKNOWN;
+        if (ready.at("reason").isPresent()) {
+            return PodState.Past.NEVER_READY;
+        }
+        return Metadata.isTrue(Metadata.condition(pod, "ContainersReady"))
+                ? PodState.Past.WAS_READY
+                : PodState.Past.UNKNOWN;
     }
 
     private static Map<String, String> annotations(Field metadata) {

@@ -6,6 +6,7 @@ import dev.holdfast.view.PodState;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -40,5 +41,27 @@ final class PodPastTest {
                         Map.of("startTime", "2026-01-01T10:00:00Z", "conditions", List.of(ready)));
 
         assertThat(PodReader.read(Field.root(pod)).past()).isEqualTo(past);
+    }
+
+    @Test
+    void aPodThatIsNotReadyForNoReasonWhileItsContainersAreWasReady() {
+        List<?> conditions =
+                List.of(
+                        Map.of(
+                                "type",
+                                "Ready",
+                                "status",
+                                "False",
+                                "lastTransitionTime",
+                                "2026-01-01T10:00:00Z"),
+                        Map.of("type", "ContainersReady", "status", "True"));
+        Map<String, Object> pod =
+                Map.of(
+                        "metadata",
+                        Map.of("name", "db-0"),
+                        "status",
+                        Map.of("startTime", "2026-01-01T10:00:00Z", "conditions", conditions));
+
+        assertThat(PodReader.read(Field.root(pod)).past()).isEqualTo(PodState.Past.WAS_READY);
     }
 }

@@ -31,7 +31,11 @@ final class Fingerprint {
                                         kept.stream(),
                                         view.policies(namespace).stream().map(it -> it.policy()))
                                 .map(policy ->
-                                        List.of(policy.name(), policy.spec(), policy.kept())),
+                                        List.of(
+                                                policy.name(),
+                                                policy.spec(),
+                                                policy.kept(),
+                                                policy.formerClaims())),
                         view.pending(namespace).stream(),
                         view.statefulSets(namespace).stream(),
                         view.idleClaims(namespace).stream().map(claim -> claim.name()),

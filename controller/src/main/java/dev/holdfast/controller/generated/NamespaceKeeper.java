@@ -7,6 +7,7 @@ import dev.holdfast.dryrun.preset.Generation;
 import dev.holdfast.dryrun.preset.Resources;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.PolicySpec.Enforcement;
+import dev.holdfast.reason.PolicyRemedy;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
@@ -81,7 +82,7 @@ final class NamespaceKeeper {
         return new Look(view, atLatest).at(generation);
     }
 
-    static String whyNotEnforced(String guess, List<String> unread) {
+    static String whyNotEnforced(Enforcement ofPolicy, String guess, List<String> unread) {
         List<String> rights =
                 unread.stream()
                         .map(it ->
@@ -94,8 +95,12 @@ final class NamespaceKeeper {
                         ? ""
                         : " Holdfast may not list %s, where its preset looks for settings."
                                 .formatted(String.join(", ", rights));
-        return "The policy only warns, because %s.%s To enforce it, correct its spec and set enforcement: Enforce."
-                .formatted(guess, right);
+        return "%s only warns, because %s.%s To enforce it, correct its spec and set enforcement: Enforce; %s."
+                .formatted(
+                        ofPolicy == Enforcement.Warn ? "The policy" : "One role",
+                        guess,
+                        right,
+                        PolicyRemedy.TAKEOVER);
     }
 
     private final class Look {
@@ -144,8 +149,7 @@ final class NamespaceKeeper {
             }
             wanted.ifPresent(policy -> {
                 coming.add(policy.policy());
-                policy.kept()
-                        .guess()
+                policy.guess()
                         .filter(_ ->
                                 view.protection(namespace).equals(Optional.of(Enforcement.Enforce)))
                         .ifPresent(guess -> {
@@ -153,7 +157,10 @@ final class NamespaceKeeper {
                             warn(
                                     name,
                                     "PolicyNotEnforced",
-                                    whyNotEnforced(guess, policy.kept().unread()));
+                                    whyNotEnforced(
+                                            policy.policy().spec().enforcement(),
+                                            guess,
+                                            policy.kept().unread()));
                         });
             });
             if (!outcome.unread().isEmpty()) {

@@ -174,9 +174,11 @@ final class NextMove {
                 : new Wait(state, stay.text() + help);
     }
 
-    /** Empty where the command would refuse. */
+    /**
+     * Empty where the command would refuse, but for new volumes: it says what to do about those.
+     */
     private Optional<String> byHand(PodState pod) {
-        MoveCheck check = new MoveCheck(view, room(), DisruptionBudgets.NONE, now);
+        MoveCheck check = new MoveCheck(view, room(), DisruptionBudgets.NONE, now, true);
         return check.of(pod) instanceof Decision.Go
                 ? Optional.of(
                         ". \"%s\" rebuilds it there, and asks before it deletes data"

@@ -2,6 +2,7 @@ package dev.holdfast.controller.status;
 
 import dev.holdfast.controller.report.PolicyReports;
 import dev.holdfast.controller.routing.Routes;
+import dev.holdfast.placement.Hold;
 import dev.holdfast.policy.DomainValue;
 import dev.holdfast.policy.PolicyStatus;
 import dev.holdfast.policy.PolicyStatus.Condition.Status;
@@ -15,11 +16,13 @@ import dev.holdfast.policy.PolicyStatus.RoleStatus;
 import dev.holdfast.policy.check.Finding;
 import dev.holdfast.policy.check.PolicyValidator;
 import dev.holdfast.reason.Severity;
+import dev.holdfast.replica.FormerMembers;
 import dev.holdfast.status.Condition;
 import dev.holdfast.status.HeldMembers;
 import dev.holdfast.status.PolicyReview;
 import dev.holdfast.status.Remark;
 import dev.holdfast.status.RoleGroups;
+import dev.holdfast.status.Stopped;
 import dev.holdfast.status.Survival;
 import dev.holdfast.status.Survival.GoalReport;
 import dev.holdfast.status.Survival.RoleReport;
@@ -46,6 +49,9 @@ final class Assessment {
 
     /** Type of the condition that the reports of a policy are there and fresh. */
     static final String FRESH = "ReportsFresh";
+
+    /** Type of the condition that Holdfast keeps a pending member from the nodes that have room. */
+    static final String HELD = "MemberHeld";
 
     private static final int MOST_COMMANDS = 3;
     private static final int MOST_UNKNOWN = 64;
@@ -93,9 +99,32 @@ final class Assessment {
             why = messages(findings, Severity.Refused);
         }
         Conditions conditions = new Conditions(before, generation, now);
-        String whatToDo = state == Result.FAIL ? whatToDo(judged, reports, counts.down()) : "";
+        List<String> holds =
+                members.roles().stream()
+                        .flatMap(role -> Hold.of(view, members, role, now).stream())
+                        .map(Hold::text)
+                        .distinct()
+                        .toList();
+        String whatToDo = "";
+        Optional<Stopped> stopped = Stopped.of(view, members);
+        if (stopped.isPresent()) {
+            why = stopped.get().text();
+        } else if (!holds.isEmpty()) {
+            conditions.add(HELD, Status.True, "WaitsForNode", String.join(". ", holds));
+            // First, because the column of kubectl is cut.
+            why = holds.getFirst() + ". Meanwhile: " + why;
+        } else if (state == Result.FAIL) {
+            whatToDo = whatToDo(judged, reports, counts);
+        }
         addSafe(state, why + whatToDo, conditions);
         addHeld(members, conditions);
+        Wording.formerMembers(FormerMembers.claims(view, members))
+                .ifPresent(clause ->
+                        conditions.add(
+                                "MembersLeft",
+                                Status.True,
+                                "Assumed",
+                                "Holdfast assumes that " + clause));
         addReports(members, reports, conditions);
         addAccepted(findings, unreadable, conditions);
         readiness.addTo(conditions, members);
@@ -170,8 +199,14 @@ final class Assessment {
         }
     }
 
-    private String whatToDo(PolicyMembers members, PolicyReports reports, Set<String> down) {
+    private String whatToDo(PolicyMembers members, PolicyReports reports, MemberCounts counts) {
         String namespace = members.policy().namespace();
+        Set<String> down = counts.down();
+        MemberCounts.Count all = counts.all();
+        if (down.isEmpty() && all.matched() < all.expected()) {
+            return ". Members without a pod: %d of %d"
+                    .formatted(all.expected() - all.matched(), all.expected());
+        }
         if (down.isEmpty() && failsOnlyBy(reports, members)) {
             return ". All members run; look at the database itself, and at \"kubectl get datareports -n %s -o yaml\""
                     .formatted(namespace);

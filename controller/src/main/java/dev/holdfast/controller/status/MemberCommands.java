@@ -47,7 +47,8 @@ final class MemberCommands {
                 && pods.stream().noneMatch(pod -> Rebuild.waitsForLostDisk(view, pod))) {
             return Optional.empty();
         }
-        return new MoveCheck(view, new NodeRoom(view), DisruptionBudgets.NONE, now)
+        // The command itself says what to do about volumes that are new.
+        return new MoveCheck(view, new NodeRoom(view), DisruptionBudgets.NONE, now, true)
                 .next(policy)
                 .map(go ->
                         ". %s; \"%s\" gives %s a better place%s"

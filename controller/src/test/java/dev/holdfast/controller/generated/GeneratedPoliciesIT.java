@@ -349,9 +349,12 @@ final class GeneratedPoliciesIT {
 
     @Test
     void theWarningAboutAGuessNamesTheValueThatLetsHoldfastReadConfigMaps() {
-        assertThat(NamespaceKeeper.whyNotEnforced("a guess", List.of("configmaps")))
+        assertThat(
+                        NamespaceKeeper.whyNotEnforced(
+                                Enforcement.Warn, "a guess", List.of("configmaps")))
                 .contains("may not list configmaps (the chart's value readConfigMaps)");
-        assertThat(NamespaceKeeper.whyNotEnforced("a guess", List.of())).doesNotContain("list");
+        assertThat(NamespaceKeeper.whyNotEnforced(Enforcement.Warn, "a guess", List.of()))
+                .doesNotContain("list");
     }
 
     @Test

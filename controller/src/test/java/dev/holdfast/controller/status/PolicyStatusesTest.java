@@ -8,8 +8,10 @@ import dev.holdfast.policy.PolicyStatus.Condition;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.policy.document.Problem;
 import dev.holdfast.view.Change;
+import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PendingPolicy;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -165,5 +167,45 @@ final class PolicyStatusesTest extends StatusScene {
             }
             assertThat(store.written).hasSize(leader);
         }
+    }
+
+    @Test
+    void aMemberThatHoldfastHoldsIsNamedFirstWithTheEndOfItsWait() {
+        lead(
+                withMembers("n-a", "n-b")
+                        .apply(Scene.policy("Enforce", "Off"))
+                        .apply(
+                                new Change.PodPut(
+                                        Scene.refused("db-2")
+                                                .with(pod -> {
+                                                    pod.claims = List.of();
+                                                    pod.created =
+                                                            Instant.parse("2026-01-02T03:04:00Z")
+                                                                    .getEpochSecond();
+                                                }))));
+
+        assertThat(store.condition("MemberHeld").message())
+                .contains("Holdfast holds db-2 for a better place, until 2026-01-02T03:14:00Z");
+        assertThat(store.written.getLast().why().orElseThrow()).startsWith("Holdfast holds db-2");
+    }
+
+    @Test
+    void aDatabaseWithClaimsAndWithoutPodsIsStopped() {
+        lead(
+                withMembers()
+                        .apply(
+                                new Change.ClaimPut(
+                                        new ClaimState(
+                                                "db",
+                                                "data-db-0",
+                                                Scene.refused("db-0").labels(),
+                                                Optional.empty(),
+                                                Optional.empty(),
+                                                false))));
+
+        assertThat(store.condition("Safe").message())
+                .isEqualTo(
+                        "it is stopped: no member has a pod, and its data is on the claim data-db-0");
+        assertThat(store.condition("Stopped").status()).isEqualTo(Condition.Status.True);
     }
 }

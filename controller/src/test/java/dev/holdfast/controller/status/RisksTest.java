@@ -22,8 +22,8 @@ final class RisksTest extends StatusScene {
         at(20, withMembers("n-a", "n-b"));
         assertThat(events)
                 .containsExactly(
-                        "db/db at risk: without zone a, data cannot be read or written. All members"
-                                + " run; \"holdfast advise -n db\" says what helps");
+                        "db/db at risk: without zone a, data cannot be read or written. Members without"
+                                + " a pod: 1 of 3");
 
         at(30, withMembers("n-a", "n-b", "n-c"));
         assertThat(events)

@@ -5,26 +5,32 @@ import dev.holdfast.dryrun.preset.Databases.Known;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.policy.Uncertainty;
+import dev.holdfast.reason.Kubectl;
+import dev.holdfast.reason.PolicyRemedy;
 import dev.holdfast.replica.Nodes;
 import dev.holdfast.replica.RoleContext;
 import dev.holdfast.status.Remark;
 import dev.holdfast.status.RoleGroups;
+import dev.holdfast.status.Stopped;
 import dev.holdfast.status.Survival.GoalReport;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NamedPlaces;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.RoleMembers;
+import dev.holdfast.view.StatefulSetState;
+import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Keeps the advice that can be followed where a policy was generated. The engine knows no software.
- */
+/** Keeps the advice that can be followed by what presets know. The engine knows no software. */
 public final class Followable {
     private static final Set<Step.Action> MORE_COPIES =
             EnumSet.of(
@@ -36,6 +42,9 @@ public final class Followable {
 
     private static final String NO_FAILOVER =
             "more pods do not help, since none takes over; it needs a volume that other nodes can use, or a setup with failover";
+
+    private static final String FOLLOWS =
+            "Holdfast generated this policy, and changes its factor by itself. Do not edit it.";
 
     private Followable() {}
 
@@ -51,9 +60,7 @@ public final class Followable {
             List<GoalReport> goals,
             Budget budget) {
         RoleMembers members = policy.roles().get(index);
-        @Nullable Known known = databases.known().get(policy.policy().key());
-        if (known == null
-                || !isFixed(known, members.role().name())
+        if (!isFixed(databases, policy, members)
                 || members.role().replication().factor() != 1
                 || members.all().size() != 1
                 || goals.stream().anyMatch(goal -> !goal.reported().isEmpty())) {
@@ -91,29 +98,39 @@ public final class Followable {
                                         || (zone && places.isOne(NamedPlaces.Kind.Zones)));
     }
 
-    private static boolean isFixed(Known known, String role) {
-        return known.origin() == Databases.Origin.GENERAL || known.unreplicated().contains(role);
+    private static boolean isFixed(Databases databases, PolicyMembers policy, RoleMembers role) {
+        @Nullable Known known = databases.known().get(policy.policy().key());
+        if (known != null) {
+            return known.origin() == Databases.Origin.GENERAL
+                    || known.unreplicated().contains(role.role().name());
+        }
+        return role.role().replication().factor() == 1
+                && !role.all().isEmpty()
+                && role.all().values().stream().allMatch(databases.growth()::isUnreplicated);
     }
 
     /** The advice for a role without what cannot be followed, or does not help. */
     public static Advice.OfRole of(
             Databases databases, PolicyMembers policy, int index, Advice.OfRole advice) {
-        @Nullable Known known = databases.known().get(advice.policy());
-        if (known == null) {
-            return advice;
+        if (Stopped.of(databases.view(), policy).isPresent()) {
+            return advice.none();
         }
         boolean fixed =
-                isFixed(known, advice.name())
+                isFixed(databases, policy, policy.roles().get(index))
                         && !databases.reported().isReported(advice.policy(), advice.name());
         Optional<String> doubt =
                 RoleGroups.of(databases.view(), policy, index)
                         .role()
                         .doubtOf(Result.HOLD)
+                        .filter(_ -> policy.policy().generated())
                         .map(Uncertainty::because);
         Predicate<Suggestion> helps =
                 one ->
                         one.kind() == Suggestion.Kind.Restore
                                 || (doubt.isEmpty()
+                                        && one.steps().stream()
+                                                .noneMatch(step ->
+                                                        addsStranger(databases, policy, step))
                                         && !(fixed
                                                 && one.steps().stream()
                                                         .map(Step::action)
@@ -124,12 +141,101 @@ public final class Followable {
         return new Advice.OfRole(
                 advice.policy(),
                 advice.name(),
-                advice.goals().stream().map(goal -> only(goal, helps, instead)).toList(),
+                advice.goals().stream()
+                        .map(goal ->
+                                only(
+                                        goal,
+                                        helps,
+                                        instead,
+                                        one ->
+                                                new Suggestion(
+                                                        told(databases, policy, one.steps()),
+                                                        one.holds(),
+                                                        one.margin())))
+                        .toList(),
                 advice.ranking());
     }
 
-    private static GoalAdvice only(GoalAdvice goal, Predicate<Suggestion> helps, String instead) {
-        List<Suggestion> kept = goal.suggestions().stream().filter(helps).toList();
+    /** Whether a step adds a pod of which a preset says that it is no copy. */
+    private static boolean addsStranger(Databases databases, PolicyMembers policy, Step step) {
+        return growing(databases, policy, step)
+                .flatMap(owner -> databases.growth().joins(owner.key()))
+                .equals(Optional.of(false));
+    }
+
+    private static Optional<StatefulSetState> growing(
+            Databases databases, PolicyMembers policy, Step step) {
+        return Optional.of(step)
+                .filter(_ -> step.action() == Step.Action.AddMember)
+                .map(_ ->
+                        databases
+                                .view()
+                                .owner(
+                                        policy.policy().namespace(),
+                                        step.subject()
+                                                .substring(0, step.subject().lastIndexOf('-'))));
+    }
+
+    /**
+     * The steps with how to add their members, and with what an edit does to a generated policy.
+     */
+    private static List<Step> told(Databases databases, PolicyMembers policy, List<Step> steps) {
+        List<Step> told = new ArrayList<>(steps);
+        Map<StatefulSetState, Integer> added = new HashMap<>();
+        boolean byCommands = true;
+        for (int i = 0; i < steps.size(); i++) {
+            Step step = steps.get(i);
+            Optional<StatefulSetState> owner = growing(databases, policy, step);
+            if (owner.isPresent()) {
+                int count = added.merge(owner.get(), 1, Integer::sum);
+                if (steps.stream()
+                        .skip(i + 1L)
+                        .noneMatch(later -> growing(databases, policy, later).equals(owner))) {
+                    told.set(i, scaling(databases, step, owner.get(), count, byCommands));
+                }
+            } else if (step.editsPolicy()) {
+                told.set(
+                        i,
+                        policy.policy().kept().isEmpty()
+                                ? step
+                                : step.but(
+                                        step.action() == Step.Action.RaiseFactor
+                                                ? FOLLOWS
+                                                : "Mind that " + PolicyRemedy.TAKEOVER + "."));
+            } else {
+                byCommands &= step.command().isPresent();
+            }
+        }
+        return told;
+    }
+
+    /**
+     * @param now whether commands do all earlier steps. Else a new member may find no node.
+     */
+    private static Step scaling(
+            Databases databases, Step step, StatefulSetState owner, int count, boolean now) {
+        if (owner.ownerKind().isPresent()) {
+            // An operator would undo kubectl scale.
+            return step.but(
+                    "Raise the number of members in the %s that owns StatefulSet %s."
+                            .formatted(owner.ownerKind().get(), owner.name()));
+        }
+        if (databases.growth().joins(owner.key()).isEmpty()) {
+            return step.but(
+                    "Add members as the manual of the database says: more replicas of StatefulSet %s may not join as copies."
+                            .formatted(owner.name()));
+        }
+        return now
+                ? step.by(Kubectl.scale(owner.namespace(), owner.name(), owner.replicas() + count))
+                : step.but("Do the steps in turn, and ask again before you add members.");
+    }
+
+    private static GoalAdvice only(
+            GoalAdvice goal,
+            Predicate<Suggestion> helps,
+            String instead,
+            UnaryOperator<Suggestion> told) {
+        List<Suggestion> kept = goal.suggestions().stream().filter(helps).map(told).toList();
         return kept.isEmpty() && !goal.suggestions().isEmpty()
                 ? new GoalAdvice(
                         goal.index(),

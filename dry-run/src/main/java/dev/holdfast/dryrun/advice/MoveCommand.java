@@ -37,7 +37,9 @@ final class MoveCommand {
         PodState pod = go.pod();
         List<String> cautions = new ArrayList<>();
         if (go.deletesData()) {
-            cautions.add(pod.name() + " starts empty, and the other members must fill it.");
+            cautions.add(
+                    pod.name()
+                            + " starts empty, and the other members must fill it. That cannot be undone.");
         }
         cautions.addAll(go.cautions());
         Step done = step.by(HoldfastCommand.move(pod.namespace(), pod.name()));

@@ -7,7 +7,6 @@ import dev.holdfast.policy.Amount;
 import dev.holdfast.policy.Goal;
 import dev.holdfast.policy.Replication;
 import dev.holdfast.policy.Role;
-import dev.holdfast.reason.Kubectl;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
@@ -21,7 +20,7 @@ import java.util.stream.Stream;
 
 /**
  * The next pods that a role's StatefulSets would make, and no others: what operators would make of
- * a larger number is unknown.
+ * a larger number is unknown. {@link Followable} says how to get them.
  */
 final class NewMembers {
     private final Places places;
@@ -67,20 +66,10 @@ final class NewMembers {
             view = view.apply(put);
             String zone = Places.zone(trial.policy().policy().spec().domains(), node.get());
             Step step = new Step(Action.AddMember, pod.name(), "", node.get().name(), zone);
-            steps.add(i < count - 1 ? step : scaling(step, owner, owner.replicas() + count));
+            steps.add(step);
         }
         changes.add(new Change.StatefulSetPut(owner.withReplicas(owner.replicas() + count)));
         return raised(trial, group, count, steps, changes);
-    }
-
-    /** An operator would undo {@code kubectl scale}. */
-    private static Step scaling(Step step, StatefulSetState owner, int replicas) {
-        return owner.ownerKind()
-                .map(kind ->
-                        step.but(
-                                "Raise the number of members in the %s that owns StatefulSet %s."
-                                        .formatted(kind, owner.name())))
-                .orElseGet(() -> step.by(Kubectl.scale(owner.namespace(), owner.name(), replicas)));
     }
 
     /** With a larger factor, where every member of a full group holds all its data. */

@@ -15,7 +15,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * How PodDisruptionBudgets hold up the eviction of some pods. It says nothing about their data. The
@@ -24,6 +23,7 @@ import java.util.Set;
  * @param budgets their names; several only for {@link Kind#SEVERAL}
  * @param pods those that are held up, as {@code namespace/name}
  * @param ofOperator whether an operator made them itself
+ * @param editable whether a person may edit the budget: no operator keeps it
  */
 public record BudgetHold(
         Kind kind,
@@ -31,9 +31,8 @@ public record BudgetHold(
         List<String> budgets,
         List<String> pods,
         Count count,
-        boolean ofOperator) {
-    private static final Set<String> OF_KUBERNETES =
-            Set.of("StatefulSet", "ReplicaSet", "ReplicationController", "Job");
+        boolean ofOperator,
+        boolean editable) {
 
     public BudgetHold {
         budgets = List.copyOf(budgets);
@@ -94,7 +93,8 @@ public record BudgetHold(
                         budgets.stream().map(DisruptionBudget::name).toList(),
                         counted.stream().map(PodState::key).toList(),
                         count,
-                        counted.stream().allMatch(BudgetHold::isOfOperator)));
+                        counted.stream().allMatch(DisruptionBudget::isMadeByOperator),
+                        counted.stream().noneMatch(budget::isOfOperator)));
     }
 
     /** Whether the eviction of one of its pods needs one of those that a budget allows. */
@@ -102,11 +102,6 @@ public record BudgetHold(
         return pod.ready()
                 || !(budget.letsUnreadyGo()
                         || (count.healthy() >= count.desired() && count.desired() > 0));
-    }
-
-    /** Longhorn and CloudNativePG make their pods themselves, and move budgets during a drain. */
-    private static boolean isOfOperator(PodState pod) {
-        return pod.owner().filter(owner -> !OF_KUBERNETES.contains(owner.kind())).isPresent();
     }
 
     private static Kind kind(Count count, List<PodState> held) {
@@ -121,7 +116,7 @@ public record BudgetHold(
 
     /** The same hold, if no operator will lift it. */
     public BudgetHold lasting() {
-        return new BudgetHold(kind, namespace, budgets, pods, count, false);
+        return new BudgetHold(kind, namespace, budgets, pods, count, false, editable);
     }
 
     /** The budgets as {@code namespace/name}. */
@@ -163,10 +158,15 @@ public record BudgetHold(
     public Remedy remedy() {
         String budget = budgets.getFirst();
         return switch (kind) {
-            case NEVER -> new BudgetRemedy.LoosenBudget(namespace, budget);
+            case NEVER -> edit(new BudgetRemedy.LoosenBudget(namespace, budget));
             case SEVERAL -> new BudgetRemedy.KeepOneBudget(namespace);
-            case UNREADY -> new BudgetRemedy.EvictUnready(namespace, budget);
+            case UNREADY -> edit(new BudgetRemedy.EvictUnready(namespace, budget));
             case SPENT, IN_TURN -> new BudgetRemedy.WaitForBudget(namespace, budget);
         };
+    }
+
+    /** This edit of the budget, unless an operator keeps it. */
+    public Remedy edit(Remedy edit) {
+        return editable ? edit : new BudgetRemedy.LeaveToOperator();
     }
 }

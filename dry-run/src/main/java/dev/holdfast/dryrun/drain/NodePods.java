@@ -2,6 +2,7 @@ package dev.holdfast.dryrun.drain;
 
 import dev.holdfast.dryrun.preset.Databases;
 import dev.holdfast.dryrun.preset.ReportedRoles;
+import dev.holdfast.eviction.ControlPlane;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import java.util.ArrayList;
@@ -41,7 +42,8 @@ public final class NodePods {
     /** The pods of databases on a node, and those that may be. */
     public List<PodState> members(String node) {
         return on(node).stream()
-                .filter(pod -> isMember(pod) || databases.mayBeMember(pod))
+                .filter(pod ->
+                        isMember(pod) || ControlPlane.isVoter(pod) || databases.mayBeMember(pod))
                 .toList();
     }
 

@@ -6,6 +6,7 @@ import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.policy.check.Finding;
 import dev.holdfast.reason.PolicyCode;
 import dev.holdfast.reason.Severity;
+import dev.holdfast.status.Stopped;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PolicyMembers;
 import java.util.ArrayList;
@@ -31,7 +32,8 @@ final class SelectedPods {
      */
     static Optional<Finding> none(ClusterView view, PolicyMembers members) {
         // Most policies have members; the pods of all namespaces are looked at for the others only.
-        if (members.roles().stream().anyMatch(role -> !role.all().isEmpty())) {
+        if (members.roles().stream().anyMatch(role -> !role.all().isEmpty())
+                || Stopped.of(view, members).isPresent()) {
             return Optional.empty();
         }
         DataPlacementPolicy policy = members.policy();

@@ -12,6 +12,7 @@ import dev.holdfast.dryrun.whatif.Unparking;
 import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.eviction.Eviction;
 import dev.holdfast.eviction.EvictionAnswer;
+import dev.holdfast.eviction.NewVolumes;
 import dev.holdfast.eviction.Rebuild;
 import dev.holdfast.move.MoveAnswer;
 import dev.holdfast.move.Moves;
@@ -20,6 +21,7 @@ import dev.holdfast.reason.HoldfastCommand;
 import dev.holdfast.reason.ShellCommand;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.replica.MemberHistory;
+import dev.holdfast.status.Wording;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
@@ -48,11 +50,26 @@ public final class MoveCheck {
     private final NodeRoom room;
     private final DisruptionBudgets budgets;
     private final Instant now;
+    private final boolean trustsNewVolumes;
 
     /**
      * @param room of this view
      */
     public MoveCheck(ClusterView view, NodeRoom room, DisruptionBudgets budgets, Instant now) {
+        this(view, room, budgets, now, false);
+    }
+
+    /**
+     * @param trustsNewVolumes whether the user says that members with {@link NewVolumes} have all
+     *     the data
+     */
+    public MoveCheck(
+            ClusterView view,
+            NodeRoom room,
+            DisruptionBudgets budgets,
+            Instant now,
+            boolean trustsNewVolumes) {
+        this.trustsNewVolumes = trustsNewVolumes;
         this.view = view;
         this.room = room;
         this.budgets = budgets;
@@ -221,6 +238,7 @@ public final class MoveCheck {
                 .or(() -> Owners.againstNextPod(view, pod))
                 .or(() -> deletesData ? againstRebuild(pod) : Optional.empty())
                 .or(() -> againstEviction(pod))
+                .or(() -> deletesData ? againstNewVolumes(pod) : Optional.empty())
                 .<Decision>map(refused -> refused)
                 .orElseGet(() ->
                         new Go(
@@ -266,7 +284,8 @@ public final class MoveCheck {
                                         : Optional.empty())
                         .or(() -> parks ? unparkable.map(MoveCheck::orCordon) : Optional.empty())
                         .or(() -> Owners.againstNextPod(view, pod))
-                        .or(() -> ParkCheck.againstStop(view, budgets, pod, now));
+                        .or(() -> ParkCheck.againstStop(view, budgets, pod, now))
+                        .or(() -> againstNewVolumes(pod));
         if (against.isPresent()) {
             return against.get();
         }
@@ -315,6 +334,20 @@ public final class MoveCheck {
         return answer.allowed()
                 ? Optional.empty()
                 : Optional.of(Refused.of(Cause.CANNOT_REBUILD, answer));
+    }
+
+    private Optional<Refused> againstNewVolumes(PodState pod) {
+        Set<String> others =
+                trustsNewVolumes ? Set.of() : NewVolumes.onlyOtherCopies(view, pod, now);
+        return others.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        Refused.of(
+                                Cause.CANNOT_REBUILD,
+                                "%s may have the last full copy of its data: the volumes of %s are less than a day old, and no report calls them current"
+                                        .formatted(pod.name(), Wording.names(others)),
+                                ToDo.of(
+                                        "check in the database that they have all the data, then add --trust-new-volumes; or add --ask, where Holdfast can ask the database")));
     }
 
     private Optional<Refused> againstEviction(PodState pod) {

@@ -8,6 +8,7 @@ import dev.holdfast.dryrun.survive.Dependence;
 import dev.holdfast.dryrun.survive.Results;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.policy.Replication;
+import dev.holdfast.status.Stopped;
 import dev.holdfast.status.Survival;
 import dev.holdfast.status.Survival.GoalReport;
 import dev.holdfast.status.Wording;
@@ -108,7 +109,9 @@ final class GoalChanges {
             for (int role = 0; role < policy.roles().size(); role++) {
                 RoleMembers members = policy.roles().get(role);
                 if (policies.contains(policy.policy().key())
-                        && EmptyStatefulSets.isInUse(view, policy, role)) {
+                        && EmptyStatefulSets.isInUse(view, policy, role)
+                        // Only a loss concerns a stopped database.
+                        && !(scope.lost().isEmpty() && Stopped.of(view, policy).isPresent())) {
                     List<GoalReport> goals = Survival.goals(view, policy, role);
                     // Trouble changes nothing about a moot goal, and nobody asked for a generated
                     // one.

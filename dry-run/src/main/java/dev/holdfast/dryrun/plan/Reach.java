@@ -3,6 +3,7 @@ package dev.holdfast.dryrun.plan;
 import dev.holdfast.dryrun.preset.ReportedRoles;
 import dev.holdfast.dryrun.whatif.WhatIf;
 import dev.holdfast.replica.DataVolume;
+import dev.holdfast.status.Stopped;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Which databases have a member on some nodes, or may have a copy of their data there. */
 final class Reach {
@@ -34,15 +36,20 @@ final class Reach {
     boolean touches(PolicyMembers policy) {
         List<PodState> members = new ArrayList<>(ReportedRoles.withPartners(view, policy));
         // A member without a pod still has its data.
-        for (ClaimState claim : view.idleClaims(policy.policy().namespace())) {
-            if (policy.policy().spec().selector().matches(claim.labels())) {
-                members.add(
-                        PodState.pending(claim.namespace(), claim.name())
-                                .with(pod ->
-                                        pod.claims =
-                                                List.of(new PodState.Mount("", claim.name()))));
-            }
-        }
+        String namespace = policy.policy().namespace();
+        Stream.concat(
+                        view.idleClaims(namespace).stream()
+                                .filter(claim ->
+                                        policy.policy().spec().selector().matches(claim.labels()))
+                                .map(ClaimState::name),
+                        Stopped.of(view, policy).stream()
+                                .flatMap(stopped -> stopped.claims().stream()))
+                .forEach(claim ->
+                        members.add(
+                                PodState.pending(namespace, claim)
+                                        .with(pod ->
+                                                pod.claims =
+                                                        List.of(new PodState.Mount("", claim)))));
         return members.stream().anyMatch(this::touches);
     }
 

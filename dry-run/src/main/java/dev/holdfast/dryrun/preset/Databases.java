@@ -1,7 +1,10 @@
 package dev.holdfast.dryrun.preset;
 
 import dev.holdfast.policy.Kept;
+import dev.holdfast.policy.Role;
 import dev.holdfast.policy.document.Printable;
+import dev.holdfast.replica.FormerMembers;
+import dev.holdfast.status.Wording;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
@@ -39,7 +42,8 @@ public record Databases(
         Needs needs,
         Set<String> presets,
         ReportedRoles reported,
-        Set<String> askable) {
+        Set<String> askable,
+        Growth growth) {
 
     /** What a policy was made from. */
     public enum Origin {
@@ -234,9 +238,21 @@ public record Databases(
         if (reported.isReported(policy, role)) {
             return Evidence.REPORTED;
         }
+        if (!formerClaims(policy).isEmpty()) {
+            return Evidence.ASSUMED.and(
+                    Optional.ofNullable(known.get(policy))
+                            .map(made -> made.evidence(role))
+                            .orElse(Evidence.ASSUMED));
+        }
         return Optional.ofNullable(known.get(policy))
                 .map(made -> made.evidence(role))
                 .orElseGet(() -> isAssumed(policy, role) ? Evidence.ASSUMED : Evidence.DECLARED);
+    }
+
+    private List<String> formerClaims(String policy) {
+        return policy(view, policy)
+                .map(members -> FormerMembers.claims(view, members))
+                .orElse(List.of());
     }
 
     private Optional<Kept> kept(String policy) {
@@ -268,12 +284,27 @@ public record Databases(
                                                         "It is never enforced, because "
                                                                 + Printable.escape(guess)
                                                                 + ".")
-                                                .orElse(""))));
+                                                .orElse(""),
+                                        warningRoles(policy))));
+    }
+
+    private String warningRoles(String policy) {
+        return Basis.joined(
+                policy(written, policy).stream()
+                        .flatMap(members -> members.policy().spec().roles().stream())
+                        .filter(Role::onlyWarns)
+                        .map(role ->
+                                "Role %s only warns, because %s."
+                                        .formatted(
+                                                role.name(),
+                                                Printable.escape(Guesses.ofRole(role)))));
     }
 
     /** What to know about a database and those that it needs, in sentences. */
     public List<String> notes(String policy) {
         List<String> all = new ArrayList<>(notes.getOrDefault(policy, List.of()));
+        Wording.formerMembers(formerClaims(policy))
+                .ifPresent(clause -> all.addFirst("Assumed: " + clause + "."));
         generated(policy).ifPresent(all::addFirst);
         for (Needs.Need need : needs.of(policy)) {
             notes.getOrDefault(need.policy(), List.of())

@@ -40,6 +40,7 @@ final class Discovery {
 
     private final Map<String, List<Workload>> unjudged = new HashMap<>();
 
+    private final Growth growth = new Growth();
     private final VolumeKeepers keepers = new VolumeKeepers();
 
     /** Storage systems that no preset's policy judges, with the roles that would keep volumes. */
@@ -55,7 +56,7 @@ final class Discovery {
     private final Map<String, String> unfit = new HashMap<>();
 
     Discovery(ClusterView view, Resources resources, Judging judging) {
-        this.given = judging.generates() ? EmbeddedEtcd.added(view) : view;
+        this.given = EmbeddedEtcd.added(view, judging.generates());
         this.resources = resources;
         this.judging = judging;
         this.written = given.indexed();
@@ -63,6 +64,8 @@ final class Discovery {
     }
 
     Databases with(List<Preset> presets) {
+        StoppedPods.of(judged.view(), presets, resources)
+                .forEach(pod -> judged.apply(new Change.PodPut(pod)));
         List<PodState> pods = new ArrayList<>();
         judged.view().forEachPod(pods::add);
         pods.removeIf(pod -> !PolicyMembers.counts(pod));
@@ -78,13 +81,14 @@ final class Discovery {
         List<Recognised> databases = Recognition.of(judged.view(), possible, presets, resources);
         databases.forEach(this::noteData);
         List<PodState> open = pods.stream().filter(this::keepsData).filter(this::isOpen).toList();
+        databases.forEach(this::addFormerClaims);
         databases.forEach(database -> byPreset(database, annotations));
         for (Workload workload : Workload.of(open.stream().filter(this::isOpen).toList())) {
             List<Workload> parts = workload.split(judged.view(), annotations);
             parts.forEach(part -> byGeneralRules(part, annotations, parts.size() > 1));
         }
         foreignStorage.forEach(this::noteKeepers);
-        // They stood for missing pods of StatefulSets.
+        // They stood for missing pods.
         List<Change> restoring =
                 Stream.concat(pods.stream(), judged.standIns().stream())
                         .filter(pod -> !hasLived(pod))
@@ -122,7 +126,8 @@ final class Discovery {
                 facts.needs(),
                 Set.copyOf(recognised.stream().map(it -> it.preset().name()).toList()),
                 reported,
-                facts.askable());
+                facts.askable(),
+                growth);
     }
 
     private boolean hasLived(PodState pod) {
@@ -144,6 +149,7 @@ final class Discovery {
         boolean inMemory = database.pods().stream().noneMatch(Workload::hasDisk);
         Optional<Boolean> said = database.preset().keepsData();
         Settings settings = new Settings(judged.view(), resources, database);
+        growth.add(database, settings);
         for (PodState pod : database.pods()) {
             boolean keeps = said.orElse(inMemory || Workload.hasDisk(pod));
             keepsData.putIfAbsent(pod.key(), keeps && !settings.isUnneeded(pod));
@@ -162,6 +168,19 @@ final class Discovery {
         return judged.policiesOf(pod).isEmpty();
     }
 
+    /** The leader may be away, or may have no permission to read the operator's resource. */
+    private void addFormerClaims(Recognised database) {
+        for (PolicyMembers members : judged.policiesOf(database.pods().getFirst())) {
+            DataPlacementPolicy policy = members.policy();
+            if (policy.kept().isPresent()) {
+                PoolClaims.left(judged.view(), resources, database, policy.spec().selector())
+                        .filter(left -> !left.equals(policy.formerClaims()))
+                        .ifPresent(left ->
+                                judged.apply(new Change.PolicyPut(policy.withFormerClaims(left))));
+            }
+        }
+    }
+
     private void byPreset(Recognised database, DataAnnotations annotations) {
         Preset preset = database.preset();
         if (preset.roles().isEmpty()) {
@@ -175,10 +194,14 @@ final class Discovery {
         unfit(
                 database,
                 open ? "has no role for it" : "does not apply beside a policy or an annotation");
-        if (!open && preset.roles().stream().allMatch(role -> role.serves().isEmpty())) {
-            return;
-        }
         try {
+            if (!open && hasRoleOfOne(database)) {
+                growth.addUnreplicated(
+                        new PresetPolicy(new JudgedView(judged.view()), resources, database));
+            }
+            if (!open && preset.roles().stream().allMatch(role -> role.serves().isEmpty())) {
+                return;
+            }
             PresetPolicy made = new PresetPolicy(judged, resources, database);
             if (!open) {
                 foreignStorage.put(database, made.keepers());
@@ -188,13 +211,19 @@ final class Discovery {
                     .ifPresent(policy ->
                             keepers.add(
                                     preset.database(),
-                                    enter(policy),
+                                    enter(policy, made.formerClaims()),
                                     policy.roles().keySet(),
                                     made.keepers()));
         } catch (InvalidPresetException e) {
             // One database with odd settings must not cost the answer for all others.
             unfit(database, e.getMessage());
         }
+    }
+
+    private boolean hasRoleOfOne(Recognised database) {
+        return judged.policiesOf(database.pods().getFirst()).stream()
+                .flatMap(policy -> policy.roles().stream())
+                .anyMatch(role -> role.role().replication().factor() == 1);
     }
 
     /** Its volumes need all policies that judge it. While a daemon has none, they stay unknown. */
@@ -218,8 +247,9 @@ final class Discovery {
     }
 
     /** Gives the key of its policy. */
-    private String enter(Known database) {
-        DataPlacementPolicy policy = PolicyTree.decoded(database.document());
+    private String enter(Known database, List<String> formerClaims) {
+        DataPlacementPolicy policy =
+                PolicyTree.decoded(database.document()).withFormerClaims(formerClaims);
         judged.apply(new Change.PolicyPut(policy));
         known.put(policy.key(), database);
         return policy.key();
@@ -234,7 +264,7 @@ final class Discovery {
                             .findFirst();
             boolean store = workload.pods().stream().map(PodState::key).allMatch(stores::contains);
             Known made = new GeneralRules(judged, workload).known(annotations, why, store, hasKin);
-            policy.add(enter(made));
+            policy.add(enter(made, List.of()));
             if (made.origin() == Databases.Origin.ANNOTATION) {
                 return;
             }

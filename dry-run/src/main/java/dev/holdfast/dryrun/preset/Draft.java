@@ -4,6 +4,7 @@ import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.policy.PolicySpec.Enforcement;
+import dev.holdfast.policy.Role;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.policy.check.Finding;
 import dev.holdfast.reason.FactRemedy;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -215,13 +217,24 @@ final class Draft {
         findings = found.isEmpty() ? found : findings(view);
     }
 
-    /** Gives the mended policy this enforcement. One that rests on a guess only warns. */
+    /** Gives the mended policy this enforcement. A role that rests on a guess only warns. */
     void enforce(Enforcement enforcement, WantedPods owners) {
         wanted = enforcement;
-        guess = Guesses.of(policy(), findings, members, owners);
+        DataPlacementPolicy policy = policy();
+        List<Role> all = policy.spec().roles();
+        Set<Role> guessed = new LinkedHashSet<>();
+        all.stream().filter(role -> role.uncertain().isPresent()).forEach(guessed::add);
+        Optional<String> ofAll = Guesses.ofAllRoles(findings, members, owners);
         // An annotation says that the data matters.
-        if (guess.isEmpty() && database.origin() == Databases.Origin.PRESET) {
-            guess = Guesses.withoutDisk(policy(), members, owners);
+        if (ofAll.isEmpty() && database.origin() == Databases.Origin.PRESET) {
+            guessed.addAll(Guesses.withoutDisk(policy, members, owners));
+        }
+        guess =
+                guessed.size() == all.size()
+                        ? guessed.stream().findFirst().map(Guesses::ofRole)
+                        : ofAll;
+        if (guess.isEmpty() && enforcement == Enforcement.Enforce) {
+            guessed.forEach(role -> roles.get(all.indexOf(role)).onlyWarn(Guesses.ofRole(role)));
         }
     }
 

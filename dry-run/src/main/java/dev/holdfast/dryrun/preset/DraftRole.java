@@ -2,6 +2,7 @@ package dev.holdfast.dryrun.preset;
 
 import dev.holdfast.policy.Domain;
 import dev.holdfast.policy.LabelSelector;
+import dev.holdfast.policy.PolicySpec.Enforcement;
 import dev.holdfast.policy.Uncertainty;
 import dev.holdfast.policy.check.Finding;
 import dev.holdfast.policy.check.Labels;
@@ -110,6 +111,12 @@ final class DraftRole {
         fields.put(
                 "uncertain",
                 new TreeMap<>(Map.of("as", doubt.as().name(), "because", doubt.because())));
+    }
+
+    /** Keeps it from being enforced with its policy. */
+    void onlyWarn(String because) {
+        fields.put("enforcement", Enforcement.Warn.name());
+        comments.add("Not enforced, because " + because + ".");
     }
 
     /** Leaves out the goals that name the zone, which could only be unknown. */

@@ -19,7 +19,7 @@ final class Drafts {
     static List<Draft> of(Databases databases, Predicate<String> shown) {
         List<Draft> all =
                 databases.known().keySet().stream()
-                        .filter(shown.and(key -> !key.equals(EmbeddedEtcd.POLICY)))
+                        .filter(shown.and(key -> !EmbeddedEtcd.POLICIES.contains(key)))
                         .map(key -> new Draft(databases, key))
                         .sorted(
                                 Comparator.comparing(Draft::isSkeleton)

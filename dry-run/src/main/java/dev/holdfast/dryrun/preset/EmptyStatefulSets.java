@@ -1,5 +1,6 @@
 package dev.holdfast.dryrun.preset;
 
+import dev.holdfast.status.Stopped;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PolicyMembers;
@@ -36,9 +37,12 @@ public final class EmptyStatefulSets {
         return List.copyOf(statefulSets.values());
     }
 
-    /** Whether a role has members, or a StatefulSet is to make some. */
+    /** Whether a role has members, a StatefulSet is to make some, or its database is stopped. */
     public static boolean isInUse(ClusterView view, PolicyMembers policy, int role) {
-        if (!policy.roles().get(role).all().isEmpty()) {
+        if (!policy.roles().get(role).all().isEmpty()
+                || Stopped.of(view, policy)
+                        .filter(stopped -> !stopped.claims().isEmpty())
+                        .isPresent()) {
             return true;
         }
         return view

@@ -17,17 +17,35 @@ public record GeneratedPolicy(DataPlacementPolicy policy, Optional<Map<String, O
     /** A stored policy as it is, which only follows the namespace's enforcement. */
     static GeneratedPolicy held(DataPlacementPolicy stored, Enforcement wanted) {
         Kept kept = stored.kept().orElseThrow();
-        Enforcement mode = kept.guess().isPresent() ? Enforcement.Warn : wanted;
+        // One that was made under Warn does not say yet which of its roles must only warn.
+        boolean guesses =
+                kept.guess().isPresent()
+                        || stored.spec().roles().stream()
+                                .anyMatch(
+                                        role -> role.uncertain().isPresent() && !role.onlyWarns());
+        Enforcement mode = guesses ? Enforcement.Warn : wanted;
         Map<String, Object> document =
                 RoleReader.merged(
                         PolicyEncoder.encode(stored),
                         Map.of("spec", Map.of("enforcement", mode.name())));
-        return new GeneratedPolicy(PolicyTree.decoded(document).keptAs(kept), Optional.empty());
+        return new GeneratedPolicy(
+                PolicyTree.decoded(document).keptAs(kept).withFormerClaims(stored.formerClaims()),
+                Optional.empty());
     }
 
     /** What the leader notes on it. */
     public Kept kept() {
         return policy.kept().orElseThrow();
+    }
+
+    /** Why it, or a role of it, only warns where policies are enforced, as a clause for people. */
+    public Optional<String> guess() {
+        return kept().guess()
+                .or(() ->
+                        policy.spec().roles().stream()
+                                .filter(role -> role.onlyWarns() || role.uncertain().isPresent())
+                                .findFirst()
+                                .map(Guesses::ofRole));
     }
 
     /** Its annotations. */
@@ -37,6 +55,8 @@ public record GeneratedPolicy(DataPlacementPolicy policy, Optional<Map<String, O
 
     /** Whether a stored policy says the same. */
     public boolean isStoredAs(DataPlacementPolicy stored) {
-        return policy.spec().equals(stored.spec()) && policy.kept().equals(stored.kept());
+        return policy.spec().equals(stored.spec())
+                && policy.kept().equals(stored.kept())
+                && policy.formerClaims().equals(stored.formerClaims());
     }
 }

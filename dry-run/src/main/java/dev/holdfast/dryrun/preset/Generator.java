@@ -8,6 +8,8 @@ import dev.holdfast.policy.Kept;
 import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.policy.PolicySpec.Enforcement;
 import dev.holdfast.policy.Role;
+import dev.holdfast.reason.PolicyCode;
+import dev.holdfast.status.PolicyReview;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
@@ -58,6 +60,11 @@ final class Generator {
                 outcomes,
                 drafts.stream()
                         .filter(draft -> !draft.isReady() && !draft.members().isEmpty())
+                        // An operator may be making their StatefulSet anew.
+                        .filter(draft ->
+                                outcomes.stream()
+                                        .flatMap(outcome -> outcome.now().stream())
+                                        .noneMatch(kept -> draft.hasPodsOf(kept.policy())))
                         .map(draft ->
                                 new LeftOut(
                                         draft.name(), draft.members().getFirst(), draft.whyNot()))
@@ -68,10 +75,15 @@ final class Generator {
         draft.mend(onNodes.apply(new Change.PolicyPut(draft.policy())));
         draft.enforce(enforcement, lasting.wanted());
         Kept kept = notes.of(draft);
+        List<String> former =
+                formerClaims(
+                        draft.selector(),
+                        draft.stored().map(DataPlacementPolicy::formerClaims).orElse(List.of()));
         Optional<GeneratedPolicy> wanted =
                 Optional.of(
                         new GeneratedPolicy(
-                                draft.policy().keptAs(kept), Optional.of(draft.spec())));
+                                draft.policy().keptAs(kept).withFormerClaims(former),
+                                Optional.of(draft.spec())));
         if (draft.stored().isEmpty()) {
             return new Outcome(draft.name(), Optional.empty(), wanted, wanted, List.of());
         }
@@ -83,19 +95,21 @@ final class Generator {
         boolean shrinks = shrinks(stored, next);
         boolean counted = !Guesses.isSized(draft.members(), lasting.wanted());
         if (!unread.isEmpty()
-                || (shrinks && lasting.wanted().loses(selector))
+                || (shrinks && loses(stored))
                 || (shrinks && counted && hasIdleClaims(selector))) {
             return held(stored, unread);
         }
-        boolean doubts = kept.guess().isPresent() && stored.kept().orElseThrow().guess().isEmpty();
+        boolean doubts =
+                stored.kept().orElseThrow().guess().isEmpty()
+                        && (kept.guess().isPresent() || doubted(next) > doubted(stored));
         if (doubts && isRolling(selector)) {
             return held(stored, List.of());
         }
         if (doubts || (shrinks && counted)) {
             return later(stored, wanted);
         }
-        if (onlyLosesGoals(stored, next)) {
-            DataPlacementPolicy noted = stored.keptAs(kept);
+        if (onlyLosesGoals(stored, next) && !hasOutgrownItsGoals(stored, onNodes)) {
+            DataPlacementPolicy noted = stored.keptAs(kept).withFormerClaims(former);
             wanted = Optional.of(GeneratedPolicy.held(noted, enforcement));
         }
         return new Outcome(stored.name(), Optional.of(stored), wanted, wanted, List.of());
@@ -132,13 +146,39 @@ final class Generator {
     }
 
     private Outcome held(DataPlacementPolicy stored, List<String> unread) {
-        Optional<GeneratedPolicy> same = Optional.of(GeneratedPolicy.held(stored, enforcement));
+        Optional<GeneratedPolicy> same = Optional.of(same(stored));
         return new Outcome(stored.name(), Optional.of(stored), same, same, unread);
     }
 
     private Outcome later(DataPlacementPolicy stored, Optional<GeneratedPolicy> then) {
-        Optional<GeneratedPolicy> same = Optional.of(GeneratedPolicy.held(stored, enforcement));
+        Optional<GeneratedPolicy> same = Optional.of(same(stored));
         return new Outcome(stored.name(), Optional.of(stored), same, then, List.of());
+    }
+
+    private GeneratedPolicy same(DataPlacementPolicy stored) {
+        return GeneratedPolicy.held(
+                stored.withFormerClaims(
+                        formerClaims(stored.spec().selector(), stored.formerClaims())),
+                enforcement);
+    }
+
+    /**
+     * Where the operator's resource does not tell, a claim is a former one until a pod mounts it.
+     */
+    private List<String> formerClaims(LabelSelector selector, List<String> before) {
+        return lasting.pods(selector).stream()
+                .findFirst()
+                .flatMap(lasting::databaseOf)
+                .flatMap(database -> PoolClaims.left(view, resources, database, selector))
+                .orElseGet(() ->
+                        before.stream()
+                                .filter(claim -> view.podsOf(namespace, claim).isEmpty())
+                                .toList());
+    }
+
+    private boolean loses(DataPlacementPolicy stored) {
+        ClusterView with = ClusterView.EMPTY.apply(new Change.PolicyPut(stored));
+        return lasting.wanted().loses(Databases.policy(with, stored.key()).orElseThrow());
     }
 
     private boolean hasWrittenPolicy(PodState pod) {
@@ -161,6 +201,12 @@ final class Generator {
                 });
     }
 
+    private static long doubted(DataPlacementPolicy policy) {
+        return policy.spec().roles().stream()
+                .filter(role -> role.uncertain().isPresent() || role.onlyWarns())
+                .count();
+    }
+
     private static boolean shrinks(DataPlacementPolicy stored, DataPlacementPolicy next) {
         Map<String, Integer> factors = new HashMap<>();
         next.spec().roles().forEach(role -> factors.put(role.name(), role.replication().factor()));
@@ -174,6 +220,17 @@ final class Generator {
         return binding(next) < binding(stored)
                 && stored.spec().selector().equals(next.spec().selector())
                 && data(stored).equals(data(next));
+    }
+
+    /**
+     * With more members than copies and no racks, no zone helps. That is a change of the database.
+     */
+    private static boolean hasOutgrownItsGoals(DataPlacementPolicy stored, ClusterView onNodes) {
+        ClusterView with = onNodes.apply(new Change.PolicyPut(stored));
+        return new PolicyReview(with)
+                .of(Databases.policy(with, stored.key()).orElseThrow()).stream()
+                        .anyMatch(
+                                finding -> finding.code().equals(PolicyCode.ANY_WITHOUT_RACK.id()));
     }
 
     private static long binding(DataPlacementPolicy policy) {

@@ -19,26 +19,28 @@ import java.util.stream.Collectors;
 final class Guesses {
     private Guesses() {}
 
-    /** A clause for people; empty where the policy may be enforced. */
-    static Optional<String> of(
-            DataPlacementPolicy policy,
-            List<Finding> findings,
-            List<PodState> members,
-            WantedPods wanted) {
-        return uncertain(policy)
-                .or(() ->
-                        Optional.of("no owner's spec tells its size, so its pods were counted")
-                                .filter(_ -> !isSized(members, wanted)))
-                .or(() -> error(findings));
+    /** A clause for people; empty unless something keeps all roles from being enforced. */
+    static Optional<String> ofAllRoles(
+            List<Finding> findings, List<PodState> members, WantedPods wanted) {
+        return isSized(members, wanted)
+                ? error(findings)
+                : Optional.of("no owner's spec tells its size, so its pods were counted");
+    }
+
+    /** Why a role of a generated policy only warns, as a clause for people. */
+    static String ofRole(Role role) {
+        return role.uncertain()
+                .map(doubt -> "role %s is uncertain: %s".formatted(role.name(), doubt.because()))
+                .orElse(
+                        "role %s can spare no member, and one has no lasting volume, so it may be a cache"
+                                .formatted(role.name()));
     }
 
     /**
      * The guard would refuse each drain and each rolling update of such a member, for ever. Whoever
      * gave it no disk may want a cache.
-     *
-     * @return a clause for people
      */
-    static Optional<String> withoutDisk(
+    static List<Role> withoutDisk(
             DataPlacementPolicy policy, List<PodState> members, WantedPods wanted) {
         PolicyMembers roles =
                 Databases.policy(
@@ -53,10 +55,7 @@ final class Guesses {
                 .sorted()
                 .map(policy.spec().roles()::get)
                 .filter(Guesses::needsAllMembers)
-                .findFirst()
-                .map(role ->
-                        "role %s can spare no member, and one has no lasting volume, so it may be a cache"
-                                .formatted(role.name()));
+                .toList();
     }
 
     private static boolean needsAllMembers(Role role) {
@@ -71,16 +70,6 @@ final class Guesses {
                 members.stream().map(wanted::ownerOf).distinct().toList();
         return owners.stream().allMatch(Optional::isPresent)
                 && (owners.size() == 1 || members.stream().noneMatch(Workload::isOfDeployment));
-    }
-
-    private static Optional<String> uncertain(DataPlacementPolicy policy) {
-        return policy.spec().roles().stream()
-                .flatMap(role ->
-                        role.uncertain().stream()
-                                .map(doubt ->
-                                        "role %s is uncertain: %s"
-                                                .formatted(role.name(), doubt.because())))
-                .findFirst();
     }
 
     /** An overlap is none: the leader's policy gives way. */

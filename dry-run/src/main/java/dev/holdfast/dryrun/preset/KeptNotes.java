@@ -2,11 +2,9 @@ package dev.holdfast.dryrun.preset;
 
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.Kept;
-import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.policy.Role;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
-import dev.holdfast.view.StatefulSetState;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,12 +19,10 @@ record KeptNotes(
         Lasting lasting,
         List<Preset> presets,
         Resources resources) {
-    private static final String SCALED_DOWN =
-            "The members that a scale-down removed have left the database. Their claims are still there.";
 
     Kept of(Draft draft) {
         Databases.Known known = draft.database();
-        boolean leftovers = hasLeftovers(draft.selector());
+
         Set<String> owners = new TreeSet<>();
         draft.members()
                 .forEach(pod ->
@@ -39,10 +35,10 @@ record KeptNotes(
         database.ifPresent(its -> ownResources(its).forEach(owners::add));
         return new Kept(
                 known.database(),
-                Basis.joined(Stream.of(known.basis().assumed(), leftovers ? SCALED_DOWN : "")),
+                known.basis().assumed(),
                 draft.policy().spec().roles().stream()
                         .map(Role::name)
-                        .filter(role -> leftovers || known.evidence(role) == Evidence.ASSUMED)
+                        .filter(role -> known.evidence(role) == Evidence.ASSUMED)
                         .toList(),
                 draft.guess(),
                 List.copyOf(owners),
@@ -117,17 +113,5 @@ record KeptNotes(
                 .map(Resources.Kind::resource)
                 .sorted()
                 .toList();
-    }
-
-    /** Whether a StatefulSet has the claim of the ordinal after its last. */
-    private boolean hasLeftovers(LabelSelector selector) {
-        for (StatefulSetState set : view.statefulSets(namespace, selector)) {
-            if (set.pod(set.replicas()).claims().stream()
-                    .filter(mount -> !set.pod(0).claims().contains(mount) || set.replicas() == 0)
-                    .anyMatch(mount -> view.claim(namespace, mount.claim()) != null)) {
-                return true;
-            }
-        }
-        return false;
     }
 }

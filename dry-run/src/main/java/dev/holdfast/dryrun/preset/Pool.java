@@ -5,6 +5,7 @@ import dev.holdfast.dryrun.expression.Names;
 import dev.holdfast.dryrun.expression.Template;
 import dev.holdfast.policy.Schema;
 import dev.holdfast.policy.document.ValuePath;
+import dev.holdfast.view.PodState;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -46,7 +47,28 @@ public record Pool(
             String object,
             long replicas,
             Map<String, String> selector,
-            Map<String, String> labels) {}
+            Map<String, String> labels) {
+        /** Whether a pod or a claim with these labels is of this pool. */
+        boolean has(Map<String, String> its) {
+            return its.entrySet().containsAll(selector.entrySet());
+        }
+
+        /** A pod of it, as far as the resource tells. */
+        PodState pod(Resources.Kind kind, String namespace) {
+            return PodState.pending(namespace, object)
+                    .with(pod -> {
+                        pod.labels = allLabels();
+                        pod.owner = Optional.of(new PodState.Owner(kind.kind(), object));
+                    });
+        }
+
+        /** The labels of its pods, as far as they are known. */
+        Map<String, String> allLabels() {
+            Map<String, String> all = new HashMap<>(labels);
+            all.putAll(selector);
+            return all;
+        }
+    }
 
     /** The pools of one object. */
     List<Sized> of(String name, Map<?, ?> object) {

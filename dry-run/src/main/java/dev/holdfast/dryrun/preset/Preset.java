@@ -28,6 +28,7 @@ import java.util.stream.Stream;
  * @param needs other databases that it does not work without
  * @param report how a reporter asks it
  * @param pools where the operator is told how many pods to make, if no one StatefulSet says it
+ * @param joins a condition on a pod: further pods of its StatefulSet join as copies, by themselves
  */
 public record Preset(
         String name,
@@ -45,8 +46,8 @@ public record Preset(
         List<Doubt> doubts,
         List<Need> needs,
         Optional<ReportSection> report,
-        List<Pool> pools) {
-
+        List<Pool> pools,
+        Optional<Expression> joins) {
     public Preset {
         each = List.copyOf(each);
         resources = Map.copyOf(resources);
@@ -223,7 +224,8 @@ public record Preset(
                 doubts,
                 needs,
                 report,
-                pools);
+                pools,
+                joins);
     }
 
     /** The kinds of objects that it may read, besides ConfigMaps. */

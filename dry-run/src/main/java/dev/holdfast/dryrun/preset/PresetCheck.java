@@ -52,6 +52,7 @@ final class PresetCheck {
         known(preset.match().flatMap(Preset.Match::when).stream());
         known(preset.match().flatMap(Preset.Match::apart).stream());
         known(preset.unneeded().stream());
+        known(preset.joins().stream());
         known(preset.down().stream().map(Preset.Down::when));
         preset.doubts()
                 .forEach(it -> known(Stream.concat(Stream.of(it.when()), it.members().stream())));

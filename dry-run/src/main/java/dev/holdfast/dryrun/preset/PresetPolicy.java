@@ -5,7 +5,6 @@ import dev.holdfast.dryrun.expression.Template;
 import dev.holdfast.dryrun.preset.Preset.PresetRole;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.LabelSelector;
-import dev.holdfast.policy.Uncertainty;
 import dev.holdfast.replica.ExpectedMembers;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.RoleMembers;
@@ -29,6 +28,7 @@ final class PresetPolicy {
     private final Recognised database;
     private final Settings settings;
     private final Map<String, Object> selector;
+    private final List<String> formerClaims;
 
     /** The pods that its StatefulSets lack, where a role chooses its members by a condition. */
     private final List<PodState> missing;
@@ -36,6 +36,7 @@ final class PresetPolicy {
     private final List<Map<String, Object>> roles = new ArrayList<>();
     private final Map<String, Basis> basis = new LinkedHashMap<>();
     private final Set<String> unreplicated = new HashSet<>();
+    private final List<PodState> unreplicatedPods = new ArrayList<>();
     private final List<Keeper> keepers = new ArrayList<>();
     private final Set<String> members = new HashSet<>();
     private final Map<Map<String, Object>, Group> groups = new HashMap<>();
@@ -57,9 +58,8 @@ final class PresetPolicy {
      * The members of a role.
      *
      * @param size of the largest replica group, with members that should be there and are not
-     * @param leftover one of these that only a claim shows, beyond the replicas of its StatefulSet
      */
-    private record Group(List<PodState> pods, int size, Optional<String> leftover) {}
+    private record Group(List<PodState> pods, int size) {}
 
     /**
      * Makes it.
@@ -73,6 +73,13 @@ final class PresetPolicy {
         this.selector =
                 judged.selector(
                         PolicyTree.selector(database.preset(), database.labels()), database.pods());
+        this.formerClaims =
+                PoolClaims.left(
+                                judged.view(),
+                                resources,
+                                database,
+                                PolicyTree.decodedSelector(selector))
+                        .orElse(List.of());
         this.missing =
                 database.preset().roles().stream().anyMatch(role -> role.members().isPresent())
                         ? new Workload(database.pods()).missing(judged.view())
@@ -165,6 +172,14 @@ final class PresetPolicy {
                 || ReportedRoles.isInGroup(judged.view(), pod);
     }
 
+    List<PodState> unreplicatedPods() {
+        return unreplicatedPods;
+    }
+
+    List<String> formerClaims() {
+        return formerClaims;
+    }
+
     List<Keeper> keepers() {
         return keepers;
     }
@@ -192,11 +207,12 @@ final class PresetPolicy {
             read = RoleReader.read(given, sized(names, counted.pods, other));
             rules = RoleReader.merged(read.role(), chosen.get());
         }
-        String name = enter(withLeftover(rules, counted), read.basis(), counted);
+        String name = enter(rules, read.basis(), counted);
         if (hasOneCopy(rules)
                 && hasOneCopy(
                         RoleReader.read(given, sized(names, counted.pods, size + 2)).role())) {
             unreplicated.add(name);
+            unreplicatedPods.addAll(counted.pods);
         }
         given.serves()
                 .ifPresent(serves ->
@@ -209,25 +225,6 @@ final class PresetPolicy {
         return role.get("replication") instanceof Map<?, ?> replication
                 && String.valueOf(replication.get("factor")).equals("1")
                 && !"Any".equals(replication.get("by"));
-    }
-
-    /** Nothing tells whether a scale-down took the member out of the database. */
-    private static Map<String, Object> withLeftover(Map<String, Object> role, Group group) {
-        if (group.leftover.isEmpty()) {
-            return role;
-        }
-        String because =
-                group.leftover.get()
-                        + " counts as down because a scale-down left its claim;"
-                        + " if it is no member any more, delete the claim";
-        return RoleReader.doubted(role, new Uncertainty(Uncertainty.As.WorstCase, because));
-    }
-
-    private boolean isLeftover(PodState missing) {
-        String name = missing.name();
-        String owner = name.substring(0, Math.max(0, name.lastIndexOf('-')));
-        return missing.owner().isEmpty()
-                && judged.view().owner(database.namespace(), owner) != null;
     }
 
     private static Names of(Map<String, String> volume, Names names) {
@@ -301,7 +298,7 @@ final class PresetPolicy {
                                 database.policyName(),
                                 selector,
                                 List.of(role, all)));
-        JudgedView.Probe probe = judged.probe(policy);
+        JudgedView.Probe probe = judged.probe(policy.asGenerated().withFormerClaims(formerClaims));
         RoleMembers its = probe.policy().roles().getFirst();
         Map<String, Integer> counts = new HashMap<>();
         its.groups().forEach(name -> counts.put(name, its.membersOf(name).size()));
@@ -313,8 +310,7 @@ final class PresetPolicy {
                         .filter(pod -> !judged.isStandIn(pod))
                         .sorted(Comparator.comparing(PodState::name))
                         .toList(),
-                counts.values().stream().mapToInt(Integer::intValue).max().orElse(0),
-                absent.stream().filter(this::isLeftover).map(PodState::name).findFirst());
+                counts.values().stream().mapToInt(Integer::intValue).max().orElse(0));
     }
 
     /** The same said of the same members would only be read twice: it keeps its first name. */

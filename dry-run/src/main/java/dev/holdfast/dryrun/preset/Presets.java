@@ -86,6 +86,8 @@ public final class Presets {
                     "etcd",
                     "etcd-kubernetes",
                     "etcd-embedded",
+                    "etcd-assumed",
+                    "etcd-static",
                     "etcd-operator",
                     "postgres-bitnami",
                     "mysql-bitnami",

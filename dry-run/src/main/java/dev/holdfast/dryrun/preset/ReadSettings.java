@@ -61,6 +61,9 @@ public final class ReadSettings {
         List<PodState> all = new ArrayList<>();
         view.forEachPod(all::add);
         all.removeIf(pod -> !PolicyMembers.counts(pod));
+        StoppedPods.of(view, presets, this.resources).stream()
+                .filter(pod -> pod.ordinal().isEmpty())
+                .forEach(all::add);
         view.forEachStatefulSet(statefulSet -> {
             PodState next = statefulSet.pod(0);
             templates.put(next, statefulSet.template());

@@ -1,7 +1,7 @@
 package dev.holdfast.dryrun.preset;
 
-import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.policy.document.ValuePath;
+import dev.holdfast.replica.FormerMembers;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
@@ -42,6 +42,10 @@ final class WantedPods {
     private final Map<String, Owner> owners = new HashMap<>();
 
     private final List<PodState> leaving = new ArrayList<>();
+
+    /** The StatefulSets that have no replicas, and claims. */
+    private final List<StatefulSetState> emptied = new ArrayList<>();
+
     private final List<PodState> ofPools = new ArrayList<>();
     private final Set<String> pooled = new HashSet<>();
     private int added;
@@ -93,9 +97,13 @@ final class WantedPods {
         return Optional.ofNullable(owners.get(pod.name()));
     }
 
-    /** Whether such pods are on their way out, or are stopped and have their data still. */
-    boolean loses(LabelSelector selector) {
-        return leaving.stream().anyMatch(pod -> selector.matches(pod.labels()));
+    /** Whether pods of a policy are on their way out, or are stopped and have their data still. */
+    boolean loses(PolicyMembers policy) {
+        return leaving.stream().anyMatch(policy::selects)
+                || emptied.stream()
+                        .anyMatch(set ->
+                                policy.selects(set.pod(0))
+                                        && FormerMembers.isStopped(view, policy, set));
     }
 
     private void add(StatefulSetState set) {
@@ -103,7 +111,7 @@ final class WantedPods {
         if (set.replicas() == 0
                 && first.claims().stream()
                         .anyMatch(mount -> view.claim(namespace, mount.claim()) != null)) {
-            leaving.add(first);
+            emptied.add(set);
         }
         for (int i = 0; i < Math.min(set.replicas(), MOST); i++) {
             PodState next = set.pod(i);
@@ -164,30 +172,19 @@ final class WantedPods {
     }
 
     private void add(Resources.Kind kind, Pool.Sized pool) {
-        LabelSelector selector = new LabelSelector(pool.selector(), List.of());
-        List<PodState> its =
-                pods.values().stream().filter(pod -> selector.matches(pod.labels())).toList();
+
+        List<PodState> its = pods.values().stream().filter(pod -> pool.has(pod.labels())).toList();
         if (its.stream().map(PodState::name).anyMatch(pooled::contains)
                 || (its.isEmpty() && pool.labels().isEmpty())) {
             return;
         }
-        PodState model = its.isEmpty() ? first(kind, pool) : its.getFirst();
+        PodState model = its.isEmpty() ? pool.pod(kind, namespace) : its.getFirst();
         for (PodState pod : resize(new Owner(kind, pool.object()), its, model, pool.replicas())) {
             pooled.add(pod.name());
             if (!its.contains(pod)) {
                 ofPools.add(pod);
             }
         }
-    }
-
-    private PodState first(Resources.Kind kind, Pool.Sized pool) {
-        Map<String, String> labels = new HashMap<>(pool.labels());
-        labels.putAll(pool.selector());
-        return PodState.pending(namespace, pool.object())
-                .with(pod -> {
-                    pod.labels = labels;
-                    pod.owner = Optional.of(new PodState.Owner(kind.kind(), pool.object()));
-                });
     }
 
     /** Leaves so many pods, and gives them. Those that are missing are like the model. */

@@ -4,6 +4,7 @@ import dev.holdfast.dryrun.preset.Databases;
 import dev.holdfast.dryrun.preset.Databases.Known;
 import dev.holdfast.dryrun.text.Lines.Cell;
 import dev.holdfast.policy.PolicyStatus.Result;
+import dev.holdfast.status.Stopped;
 import dev.holdfast.status.Survival.GoalReport;
 import dev.holdfast.status.Survival.RoleReport;
 import dev.holdfast.status.Wording;
@@ -30,8 +31,16 @@ public record GoalAnswer(String failure, Result result, String because, boolean 
                         .filter(Known::isSinglePod)
                         .isPresent();
         String own;
-        if (role.members() == 0 && role.missing().isEmpty() && goal.result() == Result.FAIL) {
-            own = "no pod matches; check the selector and the namespace of the policy";
+        Optional<Stopped> stopped = Stopped.of(databases.view(), policy);
+        if (stopped.isPresent() && goal.result() == Result.FAIL) {
+            own = "it is stopped";
+        } else if (role.members() == 0
+                && role.missing().isEmpty()
+                && goal.result() == Result.FAIL) {
+            own =
+                    policy.policy().generated()
+                            ? "no member has a pod yet"
+                            : "no pod matches; check the selector and the namespace of the policy";
         } else if (single && goal.result() == Result.HOLD) {
             own = "it is down until it starts elsewhere";
         } else if (single

@@ -6,6 +6,7 @@ import dev.holdfast.dryrun.advice.Followable;
 import dev.holdfast.dryrun.preset.Databases;
 import dev.holdfast.dryrun.preset.Databases.Known;
 import dev.holdfast.eviction.DisruptionBudgets;
+import dev.holdfast.placement.Hold;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.policy.Replication;
 import dev.holdfast.status.Survival;
@@ -18,6 +19,7 @@ import dev.holdfast.view.RoleMembers;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Makes the {@link Survive.OfRole} of each role from what the engine says. For one thread. */
 record RoleAnswers(
@@ -68,7 +70,11 @@ record RoleAnswers(
                 known.map(it -> new Survive.Assumed(it.database(), it.basis(own.name()))),
                 databases.evidence(key, own.name()),
                 databases.needs().of(key),
-                databases.notes(key),
+                Stream.concat(
+                                Hold.of(view, policy, members, now).stream()
+                                        .map(hold -> hold.text() + "."),
+                                databases.notes(key).stream())
+                        .toList(),
                 known.filter(it -> it.isUnknownWorkload() && !members.all().isEmpty())
                         .map(_ ->
                                 UnknownWorkload.of(

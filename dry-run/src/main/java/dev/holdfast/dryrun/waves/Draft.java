@@ -22,10 +22,16 @@ final class Draft {
      * @param none the drain of no node
      * @param budgets whether PodDisruptionBudgets count
      */
-    record Rules(JointDrain none, Shapes shapes, Services services, int max, boolean budgets) {
+    record Rules(
+            JointDrain none,
+            Shapes shapes,
+            Services services,
+            Workloads workloads,
+            int max,
+            boolean budgets) {
 
         Rules withoutBudgets() {
-            return new Rules(none, shapes, services, max, false);
+            return new Rules(none, shapes, services, workloads, max, false);
         }
     }
 
@@ -58,7 +64,7 @@ final class Draft {
     /** What stops or is lost. Each step knew only of a part, so all nodes are asked about again. */
     List<String> warnings() {
         List<String> ofData = warned ? with(rules.none, nodes).answer().warnings() : List.of();
-        return Stream.concat(ofData.stream(), rules.services.warning(names::contains).stream())
+        return Stream.concat(ofData.stream(), rules.workloads.warnings(names::contains).stream())
                 .toList();
     }
 

@@ -32,6 +32,7 @@ public sealed interface Hindrance {
 
     private static boolean isWait(Remedy remedy) {
         return remedy instanceof Remedy.WaitForMembers
+                || (remedy instanceof Remedy.OnlyClaims left && !left.scaledAway())
                 || remedy instanceof Remedy.WaitToSettle
                 || remedy instanceof Remedy.WaitToCatchUp
                 || remedy instanceof Remedy.WaitForReport
@@ -121,8 +122,9 @@ public sealed interface Hindrance {
         public List<Remedy> remedies() {
             return List.of(
                     isEndless()
-                            ? new BudgetRemedy.EditBudget(
-                                    hold.namespace(), hold.budgets().getFirst())
+                            ? hold.edit(
+                                    new BudgetRemedy.EditBudget(
+                                            hold.namespace(), hold.budgets().getFirst()))
                             : hold.remedy());
         }
 

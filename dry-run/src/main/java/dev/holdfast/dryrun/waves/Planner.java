@@ -74,11 +74,13 @@ final class Planner {
         this.budgets = new Budgets(view, situation.budgets());
         this.copies = StorageDrain.ofEverything(view);
         this.grounds = new Grounds(situation, databases);
+        Shapes shapes = new Shapes(view, pods);
         this.rules =
                 new Draft.Rules(
                         JointDrain.none(view, copies, situation.now(), options.replace()),
-                        new Shapes(view, pods),
+                        shapes,
                         new Services(view),
+                        new Workloads(view, shapes),
                         options.max(),
                         true);
     }

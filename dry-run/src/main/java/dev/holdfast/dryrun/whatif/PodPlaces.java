@@ -85,9 +85,10 @@ public final class PodPlaces {
         this.room = room;
         this.pod = pod;
         this.now = now;
-        this.decision = Placement.decide(view, createdAt(0), now);
+        this.decision = Placement.beforeWait(view, pod, now);
         this.nodes = WhatIf.nodes(view).stream().map(OfNode::new).toList();
-        this.afterItsWait = pod.created() > 0 ? Set.copyOf(allowedOfOffered(pod)) : Set.of();
+        this.afterItsWait =
+                Placement.hasWaited(view, pod, now) ? Set.copyOf(allowedOfOffered(pod)) : Set.of();
     }
 
     /** The answer in a view as it is. */
@@ -101,10 +102,6 @@ public final class PodPlaces {
         boolean known = waiting.equals(view.pod(pod.namespace(), pod.name()));
         return new PodPlaces(
                 known ? view : view.apply(new Change.PodPut(waiting)), room, waiting, now);
-    }
-
-    private PodState createdAt(long second) {
-        return pod.with(fields -> fields.created = second);
     }
 
     /** After maxWait a policy allows the best of the nodes that kube-scheduler offers. */
@@ -136,7 +133,7 @@ public final class PodPlaces {
 
     /** The names of the nodes where the pod may run once it has waited for maxWait, sorted. */
     public List<String> afterWait() {
-        return allowedOfOffered(createdAt(1));
+        return allowedOfOffered(pod.with(fields -> fields.created = 1));
     }
 
     /** The nodes that kube-scheduler may choose: a policy that only warns keeps it from none. */

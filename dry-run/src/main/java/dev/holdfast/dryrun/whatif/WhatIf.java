@@ -275,6 +275,7 @@ public final class WhatIf {
                 role.overrides(),
                 role.uncertain(),
                 role.reports(),
+                role.enforcement(),
                 role.converge());
     }
 

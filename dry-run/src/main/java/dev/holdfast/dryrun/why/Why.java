@@ -145,7 +145,12 @@ public record Why(
     private static Optional<ToDo> newClaims(ClusterView view, PodState pod, Instant now) {
         boolean helps =
                 Rebuild.waitsForLostDisk(view, pod)
-                        && new MoveCheck(view, new NodeRoom(view), DisruptionBudgets.NONE, now)
+                        && new MoveCheck(
+                                                view,
+                                                new NodeRoom(view),
+                                                DisruptionBudgets.NONE,
+                                                now,
+                                                true)
                                         .of(pod)
                                 instanceof Decision.Go;
         return helps

@@ -4,6 +4,7 @@ each: [app.kubernetes.io/instance]
 selector:
   matchLabels: {app.kubernetes.io/name: cassandra}
 match: {owner: StatefulSet}
+joins: 'true'
 roles:
 # All pods of a release have the same rack, so any of them may hold the copies.
 - assumed: 3 copies of all data, read and written at QUORUM. If a keyspace has another number, set factor.

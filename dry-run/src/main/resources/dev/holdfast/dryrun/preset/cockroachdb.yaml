@@ -3,8 +3,12 @@ database: CockroachDB
 each: [app.kubernetes.io/instance]
 selector:
   matchLabels: {app.kubernetes.io/name: cockroachdb}
+values:
+- {name: single, from: [{argument: '\b(start-single-node)\b'}]}
+joins: single is unknown
 roles:
-- assumed: 3 copies of each range, which may share a zone. If the nodes are started with --locality, add rack.
+- when: {holds: single is unknown or members below 2} # else each pod is a cluster of its own
+  assumed: 3 copies of each range, which may share a zone. If the nodes are started with --locality, add rack.
   role:
     name: ranges
     replication: {by: Any, factor: <members up to 3>}

@@ -3,6 +3,7 @@ database: Consul
 each: [release]
 selector:
   matchLabels: {app: consul, component: server}
+joins: 'true'
 roles:
 - assumed: All servers vote, and none is outside this release. A majority elects the leader.
   role:

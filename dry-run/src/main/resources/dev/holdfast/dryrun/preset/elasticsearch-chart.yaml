@@ -24,6 +24,7 @@ values:
   from: [{env: ELASTICSEARCH_IS_DEDICATED_NODE}, {env: OPENSEARCH_IS_DEDICATED_NODE}]
 - name: roles
   from:
+  - {when: discovery is 'single-node' and setReplicas above 1, value: "'none'"} # each pod is a cluster of its own
   - env: node.roles
   - {when: dedicated is 'no', value: "'master,data'"}
   - env: ELASTICSEARCH_NODE_ROLES
@@ -39,6 +40,7 @@ values:
   from:
   - {env: node.roles, of: {chart: elasticsearch}, take: All}
   - {env: ELASTICSEARCH_NODE_ROLES, of: {app.kubernetes.io/name: elasticsearch}, take: All}
+joins: (discovery otherwise 'none') is not 'single-node'
 roles:
 - assumed: All master-eligible nodes vote. A node whose roles are not set is one of them.
   members: roles matches 'master|cluster_manager'

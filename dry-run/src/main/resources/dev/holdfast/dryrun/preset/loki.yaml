@@ -26,6 +26,7 @@ values:
   from: [{label: zone, take: All}]
 - name: group
   from: [{label: rollout-group, take: All}]
+joins: store is unknown and component is one of 'ingester,write'
 roles:
 - assumed: Each partition has one ingester in each logical zone, and one is enough.
   when: {holds: kafka is known}

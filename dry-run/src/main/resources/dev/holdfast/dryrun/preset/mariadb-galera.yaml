@@ -4,6 +4,7 @@ each: [app.kubernetes.io/instance]
 selector:
   matchLabels: {app.kubernetes.io/name: mariadb-galera}
 match: {owner: StatefulSet}
+joins: 'true'
 roles:
 - assumed: Each member has one vote, and none is outside this release. A majority must be up.
   role:

@@ -12,7 +12,7 @@ roles:
     - {lose: {zone: 1}, after: &few <if factor below 3 then 'Failover' else 'Now'>}
     - {lose: {node: 1}, after: *few}
   read:
-  - assumed: At best, all queues are quorum queues or streams on all members. If they are, set the annotation holdfast.dev/data to majority.
+  - assumed: At best, all queues are quorum queues or streams on all members. If they are, set the annotation holdfast.dev/data to majority, on the RabbitmqCluster if there is one.
     otherwise:
       uncertain: {as: BestCase, because: "each queue has its own number of copies, and a classic queue has one"}
     from: [{when: members is 1, says: one member}]

@@ -4,15 +4,31 @@ each: [app.kubernetes.io/instance, app.kubernetes.io/name]
 selector:
   matchExpressions: [{key: app.kubernetes.io/component, operator: In, values: [master, primary, replica]}]
 match: {when: "app.kubernetes.io/name matches '(^|-)(redis|valkey)$'"}
+values:
+- {name: component, from: [{label: app.kubernetes.io/component}]}
+- name: primaries
+  from:
+  - {value: setReplicas, take: Most, of: &master {app.kubernetes.io/instance: <app.kubernetes.io/instance>, app.kubernetes.io/name: <app.kubernetes.io/name>, app.kubernetes.io/component: master}}
+  - {value: pod, take: Count, of: *master}
+  - {value: setReplicas, take: Most, of: &primary {app.kubernetes.io/instance: <app.kubernetes.io/instance>, app.kubernetes.io/name: <app.kubernetes.io/name>, app.kubernetes.io/component: primary}}
+  - {value: pod, take: Count, of: *primary}
+joins: component is 'replica'
 roles:
+- when: {holds: primaries above 1}
+  role:
+    name: master
+    replication: {by: Pattern, pattern: '(.+)', factor: 1}
+    survive: &restart [{lose: {zone: 1}, after: Failover}, {lose: {node: 1}, after: Failover}]
+    uncertain: {as: Guess, because: "it has several primaries, and the chart copies no data between them"}
+  read: [{from: [{when: 'true', says: several primaries}]}]
 - role:
     name: master
     selector:
       matchExpressions: [{key: app.kubernetes.io/component, operator: In, values: [master, primary]}]
     replication: {factor: 1}
-    survive: &restart [{lose: {zone: 1}, after: Failover}, {lose: {node: 1}, after: Failover}]
+    survive: *restart
   read: [{from: [{when: 'true', says: "no failover, writes need the master"}]}]
-- when: {holds: members above 1}
+- when: {holds: (members above 1 or component is 'replica') and primaries otherwise 1 below 2}
   role:
     name: copies
     replication: {factor: <members>}

@@ -15,6 +15,7 @@ values:
   - value: scripted
 - {name: replicas, from: [{file: '(redis|valkey|master|primary|replica)\.conf', find: '(?m)^[ \t]*min-(?:replicas|slaves)-to-write (\d{1,3})\b', take: Most}]}
 - {name: needed, from: [{value: ((majority of members) at least (quorum otherwise 1) at least (replicas otherwise 0) + 1) up to members}]}
+joins: 'true'
 roles:
 - role:
     name: redis

@@ -118,10 +118,10 @@ final class CausesTest {
     }
 
     @Test
-    void aStatefulSetIsScaledUnlessAnOperatorOwnsIt() {
+    void withoutAPresetOrWithAnOperatorNoScaleCommandIsPrinted() {
         cluster.db("db-0@a1", "db-1@b1").owner("db", 2, SmallCluster.DB);
-        assertThat(best().commands())
-                .containsExactly("kubectl scale statefulset db -n db --replicas=3");
+        assertThat(best().commands()).isEmpty();
+        assertThat(best().cautions()).singleElement().asString().contains("may not join as copies");
 
         PodState template = requireNonNull(cluster.view().owner("db", "db")).template();
         cluster.put(

@@ -37,7 +37,8 @@ final class BudgetHoldTest {
                 Optional.empty(),
                 Optional.of(new DisruptionBudget.Limit(maxUnavailable, false)),
                 letsUnreadyGo,
-                Optional.empty());
+                Optional.empty(),
+                false);
     }
 
     private DrainCheck drain(String node, DisruptionBudgets budgets) {
@@ -75,6 +76,27 @@ final class BudgetHoldTest {
         assertThat(DrainCheckJson.of(check).budgets())
                 .containsExactly(
                         new DrainCheckJson.Budget("never", List.of("db/web"), List.of("db/web-2")));
+    }
+
+    @Test
+    void aBudgetThatAnOperatorKeepsIsLeftAsItIs() {
+        DisruptionBudget mine = budget("web", 0, false);
+        DisruptionBudget owned =
+                new DisruptionBudget(
+                        "db",
+                        "web",
+                        mine.selector(),
+                        mine.minAvailable(),
+                        mine.maxUnavailable(),
+                        false,
+                        mine.status(),
+                        true);
+
+        assertThat(drain("b1", DisruptionBudgets.of(List.of(owned))).warnings())
+                .singleElement()
+                .asString()
+                .contains("an operator keeps this budget")
+                .doesNotContain("kubectl");
     }
 
     @Test

@@ -11,6 +11,7 @@ import dev.holdfast.eviction.EvictionResult;
 import dev.holdfast.policy.Amount;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.NodeAffinity;
+import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.VolumeState;
 import java.util.List;
@@ -197,10 +198,11 @@ final class DrainCheckTest {
 
     @Test
     void theCommandOfAnAdviceIsNotBroken() {
-        SmallCluster cluster = two().owner("db", 2, SmallCluster.DB);
+        SmallCluster cluster =
+                two().db("db-2").zonal("db-2", "c").change(NodeState::cordoned, "c1");
 
         assertThat(check(cluster, "db-0").lines().text().lines())
-                .contains("    kubectl scale statefulset db -n db --replicas=3");
+                .contains("    kubectl uncordon c1");
     }
 
     @Test

@@ -320,6 +320,30 @@ final class MoveCheckTest {
         return String.join(" ", ((Go) move("db-0")).cautions());
     }
 
+    @Test
+    void noDataIsDeletedWhileAllOtherVolumesAreNewAndNoReportCallsOneCurrent() {
+        zonal();
+        List.of("db-1", "db-2").forEach(pod -> claimMade(pod, 86_000));
+
+        assertThat(((Refused) move("db-0")).why())
+                .singleElement()
+                .asString()
+                .contains("the volumes of db-1, db-2 are less than a day old");
+        assertThat(
+                        new MoveCheck(
+                                        cluster.view(),
+                                        new NodeRoom(cluster.view()),
+                                        DisruptionBudgets.NONE,
+                                        NOW,
+                                        true)
+                                .of(cluster.pod("db-0")))
+                .isInstanceOf(Go.class);
+
+        report(NOW, "members: [db-0, db-1, db-2], quorum: 2", "current: true", "current: true");
+
+        assertThat(move("db-0")).isInstanceOf(Go.class);
+    }
+
     private void claimMade(String pod, long secondsAgo) {
         String name = "data-" + pod;
         cluster.put(
@@ -339,7 +363,7 @@ final class MoveCheckTest {
     @Test
     void aMemberThatMayStillBeFilledIsNamedUnlessAReportTells() {
         zonal();
-        List.of("db-0", "db-1", "db-2").forEach(pod -> claimMade(pod, 7_200));
+        List.of("db-0", "db-1", "db-2").forEach(pod -> claimMade(pod, 90_000));
         assertThat(cautions()).isEmpty();
 
         claimMade("db-2", 120);

@@ -2,11 +2,11 @@ package dev.holdfast.dryrun.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.dryrun.Examples;
 import dev.holdfast.dryrun.plan.PlacementReview.Spec;
 import dev.holdfast.dryrun.plan.PlacementReview.Status;
 import dev.holdfast.dryrun.plan.PlacementReview.Verdict;
 import dev.holdfast.policy.Amount;
+import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.PodState;
 import java.util.List;
@@ -79,8 +79,10 @@ final class DrainReviewTest extends Planned {
     void theLossAndTheDrainOfAZoneSayWhyTheyDiffer() {
         String[] nodes = {"a1", "a2", "a3", "b1", "b2", "b3", "c1", "c2", "c3"};
         cluster =
-                Examples.withRole(
-                                "replication: {by: Any, factor: 3, rack: {domain: zone}}, survive: [{lose: {zone: 1}}]")
+                new SmallCluster("db")
+                        .policy(
+                                "db",
+                                "{enforcement: Enforce, maxWait: Unlimited, selector: {matchLabels: {app: db}}, roles: [{replication: {by: Any, factor: 3, rack: {domain: zone}}, survive: [{lose: {zone: 1}}]}]}")
                         .nodes(nodes)
                         .change(Planned::large, nodes);
         for (int i = 0; i < nodes.length; i++) {

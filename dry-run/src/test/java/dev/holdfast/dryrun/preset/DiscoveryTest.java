@@ -10,6 +10,7 @@ import dev.holdfast.view.Change;
 import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.Software;
+import dev.holdfast.view.StatefulSetState;
 import dev.holdfast.view.VolumeState;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -66,14 +67,30 @@ final class DiscoveryTest {
     }
 
     @Test
-    void claimsThatAScaleDownLeftMakeANoUnknown() {
+    void claimsThatAScaleDownLeftAreNoMembers() {
         statefulSet("e", ETCD, "a1", "b1", "c1", "a2", "b2");
         List.of("e-3", "e-4").forEach(pod -> cluster.put(new Change.PodGone("db", pod)));
         assertThat(answers("db/etcd-e")).containsEntry("etcd", List.of("FAIL", "FAIL"));
 
-        cluster.owner("e", 3, ETCD);
+        cluster.put(
+                new Change.StatefulSetPut(
+                        SmallCluster.statefulSet(
+                                "db",
+                                "e",
+                                3,
+                                PodState.pending("db", StatefulSetState.POD)
+                                        .with(pod -> {
+                                            pod.labels = ETCD;
+                                            pod.claims =
+                                                    List.of(
+                                                            new PodState.Mount(
+                                                                    "data",
+                                                                    "data-"
+                                                                            + StatefulSetState
+                                                                                    .POD));
+                                        }))));
 
-        assertThat(answers("db/etcd-e")).containsEntry("etcd", List.of("UNKNOWN", "UNKNOWN"));
+        assertThat(answers("db/etcd-e")).containsEntry("etcd", List.of("HOLD", "HOLD"));
     }
 
     @Test

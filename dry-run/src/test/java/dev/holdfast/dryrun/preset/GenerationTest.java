@@ -233,7 +233,8 @@ final class GenerationTest {
         db.lose("kv-3", "kv-4");
         cluster.claim("data-kv-3", Map.of("app", "kv"), Optional.empty());
         assertThat(db.shape()).isEqualTo("Enforce members=3");
-        assertThat(db.policy().kept().orElseThrow().assumed()).contains("have left the database");
+        assertThat(db.questions().databases().notes(db.policy().key()))
+                .anyMatch(note -> note.contains("have left the database"));
     }
 
     private static Consumer<PodState.Fields> annotated(String value) {
@@ -244,14 +245,27 @@ final class GenerationTest {
     }
 
     @Test
-    void aStoppedDatabaseOrRackKeepsItsPolicy() {
+    void aDatabaseThatItsOperatorStopsRackByRackKeepsItsPolicy() {
         for (String rack : List.of("a", "b", "c")) {
             db.set(rack, 1, rack(rack), rack + "1");
         }
         assertThat(db.shape()).isEqualTo("Enforce cassandra=3");
 
         for (String rack : List.of("a", "b", "c")) {
-            db.set(rack, 0, rack(rack));
+            StatefulSetState set = db.set(rack, 0, rack(rack));
+            cluster.put(
+                    new Change.StatefulSetPut(
+                            new StatefulSetState(
+                                    "db",
+                                    rack,
+                                    0,
+                                    0,
+                                    set.template(),
+                                    List.of(),
+                                    Optional.empty(),
+                                    false,
+                                    Optional.of("CassandraDatacenter"),
+                                    true)));
             db.lose(rack + "-0");
             cluster.claim("data-" + rack + "-0", Map.of(), Optional.empty());
             assertThat(db.keep()).isZero();

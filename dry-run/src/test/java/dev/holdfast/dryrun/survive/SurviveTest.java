@@ -56,7 +56,8 @@ final class SurviveTest {
                           any 1 node      yes            with no copy to spare
 
                           To fix it: move db-0 from a1 to c1 (zone c)
-                            db-0 starts empty, and the other members must fill it.
+                            db-0 starts empty, and the other members must fill it. That cannot be
+                              undone.
                             holdfast move db/db-0
                         """);
     }

@@ -94,7 +94,8 @@ final class WavesTest {
                         Optional.empty(),
                         Optional.of(new DisruptionBudget.Limit(maxUnavailable, false)),
                         false,
-                        Optional.empty()));
+                        Optional.empty(),
+                        false));
     }
 
     private static void web(SmallCluster cluster, String name, String node, long cpu) {
@@ -374,7 +375,8 @@ final class WavesTest {
                         Optional.of(new DisruptionBudget.Limit(minAvailable, false)),
                         Optional.empty(),
                         false,
-                        Optional.empty()));
+                        Optional.empty(),
+                        false));
     }
 
     @Test
@@ -403,7 +405,7 @@ final class WavesTest {
         assertThat(waves(cluster).waves())
                 .map(wave -> String.join("", wave.warnings()))
                 .containsExactly(
-                        "all pods of db/web go at once; a PodDisruptionBudget would keep one running",
+                        "all pods of db/web are in this wave; holdfast drain evicts the last once another is Ready, but kubectl drain needs a PodDisruptionBudget for that",
                         "",
                         "");
     }

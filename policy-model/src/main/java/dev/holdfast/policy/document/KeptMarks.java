@@ -29,6 +29,7 @@ public final class KeptMarks {
                     WellKnown.NOT_ENFORCED,
                     WellKnown.OWNERS,
                     WellKnown.UNREAD,
+                    WellKnown.FORMER_CLAIMS,
                     WellKnown.SPEC_DIGEST);
 
     private KeptMarks() {}
@@ -42,30 +43,32 @@ public final class KeptMarks {
         all.put(WellKnown.NOT_ENFORCED, kept.guess().orElse(""));
         all.put(WellKnown.OWNERS, String.join(",", kept.owners()));
         all.put(WellKnown.UNREAD, String.join(",", kept.unread()));
+        all.put(WellKnown.FORMER_CLAIMS, String.join(",", policy.formerClaims()));
         all.put(WellKnown.SPEC_DIGEST, digest(policy));
         all.values().removeIf(String::isEmpty);
         return all;
     }
 
-    /** What the metadata of a policy say; empty for a person's policy. */
-    static Optional<Kept> read(Map<?, ?> metadata, DataPlacementPolicy policy) {
+    /** A policy with what its metadata say. A person's stays as it is. */
+    static DataPlacementPolicy read(Map<?, ?> metadata, DataPlacementPolicy policy) {
         Map<?, ?> notes = map(metadata.get("annotations"));
         if (!isMarked(metadata)
                 || notes.containsKey(APPLIED)
                 || notes.containsKey(RELEASE)
                 || applied(metadata).stream().anyMatch(fields -> fields.containsKey("f:spec"))
                 || !digest(policy).equals(notes.get(WellKnown.SPEC_DIGEST))) {
-            return Optional.empty();
+            return policy;
         }
-        return Optional.of(
-                new Kept(
-                        text(notes, WellKnown.DATABASE),
-                        text(notes, WellKnown.ASSUMED),
-                        list(notes, WellKnown.ASSUMED_ROLES),
-                        Optional.of(text(notes, WellKnown.NOT_ENFORCED))
-                                .filter(guess -> !guess.isEmpty()),
-                        list(notes, WellKnown.OWNERS),
-                        list(notes, WellKnown.UNREAD)));
+        return policy.withFormerClaims(list(notes, WellKnown.FORMER_CLAIMS))
+                .keptAs(
+                        new Kept(
+                                text(notes, WellKnown.DATABASE),
+                                text(notes, WellKnown.ASSUMED),
+                                list(notes, WellKnown.ASSUMED_ROLES),
+                                Optional.of(text(notes, WellKnown.NOT_ENFORCED))
+                                        .filter(guess -> !guess.isEmpty()),
+                                list(notes, WellKnown.OWNERS),
+                                list(notes, WellKnown.UNREAD)));
     }
 
     /** Whether a policy has the marks, whether they count or not. */

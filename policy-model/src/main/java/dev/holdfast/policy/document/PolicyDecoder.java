@@ -74,7 +74,7 @@ public final class PolicyDecoder {
 
     private static DataPlacementPolicy marked(DataPlacementPolicy policy, Map<?, ?> document) {
         return document.get("metadata") instanceof Map<?, ?> metadata
-                ? KeptMarks.read(metadata, policy).map(policy::keptAs).orElse(policy)
+                ? KeptMarks.read(metadata, policy)
                 : policy;
     }
 

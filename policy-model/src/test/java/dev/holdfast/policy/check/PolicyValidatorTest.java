@@ -331,6 +331,7 @@ class PolicyValidatorTest {
                         role.overrides(),
                         role.uncertain(),
                         role.reports(),
+                        role.enforcement(),
                         role.converge());
         PolicySpec spec =
                 new PolicySpec(

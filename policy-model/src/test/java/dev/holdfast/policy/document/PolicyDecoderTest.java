@@ -167,7 +167,7 @@ class PolicyDecoderTest {
                     {selector: {}, roles: [{replication: {factor: 1}, survive: [{lose: {node: 1}, keep: [Read, Read]}]}]} | spec.roles[0].survive[0].keep[1]: Read is there twice
                     {selector: {}, roles: [{replication: {factor: 1}, members: {ordinals: 0..2}}]} | spec.roles[0].members.ordinals: "0..2" does not match [0-9]{1,9}(-[0-9]{1,9})?(,[0-9]{1,9}(-[0-9]{1,9})?){0,63}
                     {selector: {}, roles: [{replication: {factor: 1}, volume: {usable: 2}}]} | spec.roles[0].volume.usable: must be one of Auto, Any, Majority, All, not 2
-                    {selector: {}, roles: [{replication: {factor: 1}, zzzzzz: 1}]} | spec.roles[0].zzzzzz: unknown field; known are converge, dataLocality, disruption, initializers, members, name, overrides, quorum, replication, reports, selector, spread, survive, uncertain, volume
+                    {selector: {}, roles: [{replication: {factor: 1}, zzzzzz: 1}]} | spec.roles[0].zzzzzz: unknown field; known are converge, dataLocality, disruption, enforcement, initializers, members, name, overrides, quorum, replication, reports, selector, spread, survive, uncertain, volume
                     """)
     void oneMistakeIsNamed(String spec, String problem) {
         assertThat(problems(Documents.policy(spec))).contains(problem);

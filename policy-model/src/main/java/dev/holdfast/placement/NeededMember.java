@@ -1,0 +1,74 @@
+package dev.holdfast.placement;
+
+import dev.holdfast.policy.Goal.Operation;
+import dev.holdfast.policy.PolicyStatus.Result;
+import dev.holdfast.quorum.ReplicaGroup.Question;
+import dev.holdfast.replica.ExpectedMembers;
+import dev.holdfast.replica.GroupBounds;
+import dev.holdfast.replica.GroupBuilder;
+import dev.holdfast.replica.RoleContext;
+import dev.holdfast.view.ClaimState;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.PolicyMembers;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A pending member that its database cannot work without does not wait for a better place. */
+public final class NeededMember {
+    private NeededMember() {}
+
+    /** Whether some policy needs the pod. */
+    public static boolean isNeeded(ClusterView view, PodState pod) {
+        return view.policiesOf(pod).stream().anyMatch(policy -> isNeeded(view, policy, pod));
+    }
+
+    /** A member that is still to get a disk waits, because the disk stays where it is made. */
+    static boolean skipsWait(ClusterView view, PolicyMembers policy, PodState pod) {
+        return policy.policy().spec().maxWaitSeconds() != Long.MAX_VALUE
+                && pod.claims().stream()
+                        .allMatch(mount -> isBound(view.claim(pod.namespace(), mount.claim())))
+                && isNeeded(view, policy, pod);
+    }
+
+    private static boolean isBound(@Nullable ClaimState claim) {
+        return claim != null && claim.volume().isPresent();
+    }
+
+    /** Whether one of its groups cannot be read or written without it. */
+    static boolean isNeeded(ClusterView view, PolicyMembers policy, PodState pod) {
+        return policy.rolesOf(pod).stream()
+                .map(role -> RoleContext.disrupting(view, policy, role))
+                .anyMatch(role ->
+                        role.members().groupsOf(pod).stream()
+                                .anyMatch(group -> isDown(role, group, pod)));
+    }
+
+    private static boolean isDown(RoleContext role, String group, PodState pod) {
+        GroupBounds without =
+                GroupBounds.of(
+                        role,
+                        builder -> {
+                            role.members().membersOf(group).stream()
+                                    .filter(other -> !other.name().equals(pod.name()))
+                                    .forEach(other -> add(builder, role, other));
+                            builder.addMissing(pod);
+                            ExpectedMembers.of(role.view(), role.policy(), role.roleIndex())
+                                    .stream()
+                                    .filter(other -> !other.name().equals(pod.name()))
+                                    .filter(other -> role.members().groupsOf(other).contains(group))
+                                    .forEach(builder::addMissing);
+                        });
+        int domains = role.topology().domains().size();
+        return Stream.of(Operation.Read, Operation.Write)
+                .anyMatch(operation ->
+                        without.result(Question.now(domains, operation)) == Result.FAIL);
+    }
+
+    /** A member that starts will serve soon. One that was Ready and is no more may not. */
+    private static void add(GroupBuilder builder, RoleContext role, PodState member) {
+        boolean starts = member.node().isPresent() && member.past() != PodState.Past.WAS_READY;
+        builder.addNow(
+                starts && !role.isNew(member) ? member.with(pod -> pod.ready = true) : member);
+    }
+}
