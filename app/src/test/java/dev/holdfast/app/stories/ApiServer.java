@@ -1,0 +1,109 @@
+package dev.holdfast.app.stories;
+
+import dev.holdfast.eviction.DisruptionBudget;
+import dev.holdfast.guard.CurrentState;
+import dev.holdfast.guard.Ledger;
+import dev.holdfast.guard.Owners;
+import dev.holdfast.policy.DataPlacementPolicy;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.ReportState;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/** What the guard reads and writes. It has one caller at a time, so no write conflicts. */
+final class ApiServer implements CurrentState, Owners {
+    private final Supplier<ClusterView> view;
+    private final Map<String, Ledger> ledgers = new HashMap<>();
+
+    ApiServer(Supplier<ClusterView> view) {
+        this.view = view;
+    }
+
+    private static CurrentPod current(PodState pod) {
+        return new CurrentPod(pod, "", Optional.empty(), Set.of());
+    }
+
+    @Override
+    public Ledger ledger(String namespace, String policy) {
+        return ledgers.getOrDefault(policy, Ledger.empty(namespace, policy));
+    }
+
+    @Override
+    public boolean write(Ledger ledger) {
+        ledgers.put(ledger.policy(), ledger);
+        return true;
+    }
+
+    @Override
+    public Optional<CurrentPod> pod(String namespace, String name) {
+        return Optional.ofNullable(view.get().pod(namespace, name)).map(ApiServer::current);
+    }
+
+    @Override
+    public List<CurrentPod> selected(DataPlacementPolicy policy) {
+        return view.get().pods(policy.namespace(), policy.spec().selector()).stream()
+                .map(ApiServer::current)
+                .toList();
+    }
+
+    @Override
+    public List<CurrentPod> unbound(String namespace) {
+        return view.get().pods(namespace).stream()
+                .filter(PodState::isPending)
+                .map(ApiServer::current)
+                .toList();
+    }
+
+    @Override
+    public Optional<CurrentClaim> claim(String namespace, String name) {
+        return Optional.ofNullable(view.get().claim(namespace, name))
+                .map(claim -> new CurrentClaim(claim, ""));
+    }
+
+    @Override
+    public Optional<Owner> statefulSet(String namespace, String name) {
+        return Optional.ofNullable(view.get().owner(namespace, name))
+                .map(set -> new Owner(set, false, Optional.empty()));
+    }
+
+    @Override
+    public Optional<CurrentPod> touch(CurrentPod pod, String node) {
+        return Optional.of(pod);
+    }
+
+    // --- what stories do not have
+
+    @Override
+    public Optional<ReportState> report(String namespace, String name) {
+        return Optional.empty();
+    }
+
+    @Override
+    public Optional<CurrentVolume> volume(String name) {
+        return Optional.empty();
+    }
+
+    @Override
+    public Optional<Instant> leaseRenewed(String node) {
+        return Optional.empty();
+    }
+
+    @Override
+    public List<DisruptionBudget> budgets(String namespace) {
+        return List.of();
+    }
+
+    @Override
+    public void cancel(String namespace, String claim, Ledger.ClaimEntry entry) {}
+
+    @Override
+    public boolean isDeleted(String namespace) {
+        return false;
+    }
+}

@@ -1,0 +1,386 @@
+package dev.holdfast.app.stories;
+
+import static dev.holdfast.app.stories.Harm.Promise.ADVICE_HELPS;
+import static dev.holdfast.app.stories.Harm.Promise.NOT_STUCK;
+import static dev.holdfast.app.stories.Harm.Promise.NO_MEMORY;
+import static dev.holdfast.app.stories.World.NAMESPACE;
+import static java.util.Objects.requireNonNull;
+
+import dev.holdfast.dryrun.PodName;
+import dev.holdfast.dryrun.Unanswerable;
+import dev.holdfast.dryrun.advice.Suggestion;
+import dev.holdfast.dryrun.move.Decision;
+import dev.holdfast.dryrun.survive.Survive;
+import dev.holdfast.eviction.Caller;
+import dev.holdfast.guard.Guard;
+import dev.holdfast.guard.Restarts;
+import dev.holdfast.guard.ScaleDowns;
+import dev.holdfast.guard.Verdict;
+import dev.holdfast.policy.PolicyStatus.Result;
+import dev.holdfast.status.Survival;
+import dev.holdfast.view.Change;
+import dev.holdfast.view.NodeState;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.PolicyMembers;
+import dev.holdfast.view.StatefulSetState;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Does the steps of a story to a world, as people and failures would. */
+final class Life {
+    private static final Caller OPERATOR = new Caller("operator", Set.of("operator"));
+    private static final Caller CONTROLLER = new Caller(Caller.STATEFULSET_CONTROLLER, Set.of());
+
+    enum Kind {
+        SCALE,
+        ROLL,
+        CORDON,
+        CORDON_ZONE,
+        FILL_ZONE,
+        DRAIN,
+        DRAIN_ZONE,
+        LOSE,
+        LOSE_ZONE,
+        /** The pods of the lost nodes are deleted, so that they can start elsewhere. */
+        FENCE,
+        /** A node goes for good with its disks, and a new one comes. */
+        REPLACE,
+        HEAL,
+        HEAL_ALL,
+        /** Longer than {@code maxWait}. */
+        WAIT,
+        STOP,
+        START,
+        /** The database is deleted, and made again. */
+        DELETE,
+        FOLLOW_ADVICE
+    }
+
+    /** Its number picks the node, the size and so on, so that it fits into any story. */
+    record Step(Kind kind, int number) {}
+
+    private final World world;
+    private final Promises promises;
+    private final List<Database.Part> parts;
+
+    /** The sizes of the StatefulSets while they are stopped. */
+    private final Map<String, Integer> stopped = new TreeMap<>();
+
+    /** What has happened, for people. */
+    final List<String> log = new ArrayList<>();
+
+    Life(World.Setting setting) {
+        this.world = new World(setting);
+        this.promises = new Promises(world);
+        this.parts = setting.database().parts();
+    }
+
+    World world() {
+        return world;
+    }
+
+    private static <T> T pick(List<T> all, int number) {
+        return all.get(number % all.size());
+    }
+
+    void create(int number) throws IOException {
+        Random random = new Random(number);
+        for (Database.Part part : parts) {
+            world.create(part, pick(part.sizes(), random.nextInt(1000)));
+            log.add("create " + part.name() + " with " + world.set(part.name()).replicas());
+        }
+        world.settle();
+        promises.afterStep();
+    }
+
+    void take(Step step) throws IOException, Unanswerable {
+        world.pass(40);
+        NodeState node = pick(world.nodes(), step.number);
+        List<NodeState> nodes =
+                step.kind.name().endsWith("_ZONE")
+                        ? world.nodes().stream()
+                                .filter(other -> other.name().charAt(0) == node.name().charAt(0))
+                                .toList()
+                        : List.of(node);
+        log.add(
+                step.kind
+                        + switch (step.kind) {
+                            case CORDON,
+                                    CORDON_ZONE,
+                                    FILL_ZONE,
+                                    DRAIN,
+                                    DRAIN_ZONE,
+                                    LOSE,
+                                    LOSE_ZONE,
+                                    REPLACE,
+                                    HEAL ->
+                                    " " + nodes.stream().map(NodeState::name).toList();
+                            default -> "";
+                        });
+        switch (step.kind) {
+            case SCALE -> scale(pick(parts, step.number), step.number / parts.size());
+            case ROLL -> roll(world.set(pick(parts, step.number).name()));
+            case CORDON, CORDON_ZONE -> nodes.forEach(this::cordon);
+            case FILL_ZONE -> nodes.forEach(world::fill);
+            case DRAIN, DRAIN_ZONE -> drain(nodes);
+            case LOSE, LOSE_ZONE -> nodes.forEach(this::lose);
+            case FENCE ->
+                    world.nodes().stream()
+                            .filter(it -> !it.ready())
+                            .forEach(it -> world.podsOn(it).forEach(world::delete));
+            case REPLACE -> replace(node);
+            case HEAL -> world.heal(node.name());
+            case HEAL_ALL -> world.nodes().forEach(it -> world.heal(it.name()));
+            case WAIT -> world.pass(11 * 60);
+            case STOP -> stop();
+            case START -> start();
+            case DELETE -> delete(step.number);
+            case FOLLOW_ADVICE -> followAdvice(step.number);
+        }
+        world.settle();
+        promises.afterStep();
+    }
+
+    // --- nodes
+
+    private void cordon(NodeState node) {
+        world.put(new Change.NodePut(node.cordoned()));
+    }
+
+    private void drain(List<NodeState> nodes) throws IOException {
+        nodes.forEach(this::cordon);
+        for (NodeState node : nodes) {
+            for (PodState pod : node.ready() ? world.podsOn(node) : List.<PodState>of()) {
+                evict(pod);
+            }
+        }
+    }
+
+    private boolean evict(PodState pod) throws IOException {
+        return goes(
+                pod,
+                Guard.await(world.guard.evict(world.view(), NAMESPACE, pod.name(), "", false)));
+    }
+
+    private boolean goes(PodState pod, Verdict verdict) {
+        boolean goes = !(verdict instanceof Verdict.Refused);
+        log.add("  " + pod.name() + (goes ? " goes" : " may not go"));
+        if (goes) {
+            promises.safeWithout(pod, verdict);
+            world.delete(pod);
+        }
+        return goes;
+    }
+
+    private void lose(NodeState node) {
+        if (node.ready()) {
+            world.put(new Change.NodePut(node.notReady(world.now().getEpochSecond())));
+            world.podsOn(node)
+                    .forEach(pod ->
+                            world.put(new Change.PodPut(pod.with(fields -> fields.ready = false))));
+        }
+    }
+
+    private void replace(NodeState node) {
+        world.podsOn(node).forEach(world::delete);
+        world.put(new Change.NodeGone(node.name()));
+        world.heal(node.name() + "n");
+    }
+
+    // --- the database
+
+    private void scale(Database.Part part, int number) throws IOException {
+        if (stopped.isEmpty()) {
+            scale(part.name(), pick(part.sizes(), number));
+        }
+    }
+
+    private void scale(String name, int replicas) throws IOException {
+        StatefulSetState scaled = world.set(name).withReplicas(replicas);
+        Verdict verdict = judge(scaled, Caller.PERSON);
+        log.add(
+                "  %s to %d%s"
+                        .formatted(
+                                name,
+                                replicas,
+                                verdict instanceof Verdict.Refused ? " is refused" : ""));
+        if (verdict instanceof Verdict.Refused) {
+            return;
+        }
+        if (verdict instanceof Verdict.Allowed) {
+            promises.safeAfter(scaled);
+        }
+        world.put(new Change.StatefulSetPut(scaled));
+        world.members.values().removeIf(scaled::scalesAway);
+    }
+
+    private Verdict judge(StatefulSetState scaled, Caller caller) throws IOException {
+        return new ScaleDowns(world.api, world.api)
+                .judge(world.view(), NAMESPACE, scaled.name(), _ -> scaled, caller, world.now());
+    }
+
+    private void roll(StatefulSetState set) throws IOException {
+        Restarts restarts = new Restarts(world.guard, world.api, world.api);
+        for (int i = set.replicas() - 1; i >= 0; i--) {
+            PodState pod = world.view().pod(NAMESPACE, set.pod(i).name());
+            if (pod == null
+                    || !pod.ready()
+                    || !goes(
+                            pod,
+                            Guard.await(
+                                    restarts.judge(
+                                            world.view(),
+                                            NAMESPACE,
+                                            pod.name(),
+                                            CONTROLLER,
+                                            false)))) {
+                return;
+            }
+            world.settle();
+            if (!world.pods().stream().filter(set::owns).allMatch(PodState::ready)) {
+                return;
+            }
+        }
+    }
+
+    private void stop() throws IOException {
+        for (Database.Part part : parts) {
+            StatefulSetState set = world.set(part.name());
+            stopped.putIfAbsent(set.name(), set.replicas());
+            Verdict verdict = judge(set.withReplicas(0), OPERATOR);
+            Harm.unless(
+                    !(verdict instanceof Verdict.Refused),
+                    NOT_STUCK,
+                    "%s may not stop: %s",
+                    set.name(),
+                    verdict);
+            world.put(new Change.StatefulSetPut(set.withReplicas(0)));
+        }
+    }
+
+    private void start() {
+        stopped.forEach((name, replicas) ->
+                world.put(new Change.StatefulSetPut(world.set(name).withReplicas(replicas))));
+        stopped.clear();
+    }
+
+    /** Half of the time its claims stay, as after {@code helm uninstall}. */
+    private void delete(int number) throws IOException {
+        parts.forEach(part -> world.put(new Change.StatefulSetGone(NAMESPACE, part.name())));
+        world.pods().forEach(world::delete);
+        if (number % 2 == 0) {
+            log.add("  with its claims");
+            world.view()
+                    .claims(NAMESPACE)
+                    .forEach(claim -> world.put(new Change.ClaimGone(NAMESPACE, claim.name())));
+        }
+        world.members.clear();
+        stopped.clear();
+        world.settle();
+        Harm.unless(
+                world.view().kept(NAMESPACE).isEmpty(),
+                NO_MEMORY,
+                "the policy outlives its database");
+        create(number);
+    }
+
+    // --- advice
+
+    private void followAdvice(int number) throws IOException, Unanswerable {
+        // Else all volumes are too new for a move.
+        world.pass(number % 2 * 24 * 60 * 60);
+        world.settle();
+        Survive answer =
+                world.questions(world.view())
+                        .surviveBy(
+                                world.view().policies(NAMESPACE).stream()
+                                        .findFirst()
+                                        .map(it -> it.policy().key())
+                                        .orElse(""));
+        List<Suggestion> all =
+                answer.roles().stream()
+                        .flatMap(role -> role.advice().goals().stream())
+                        .flatMap(goal -> goal.suggestions().stream())
+                        .filter(one -> !one.commands().isEmpty())
+                        .toList();
+        if (all.isEmpty()) {
+            return;
+        }
+        Suggestion advice = pick(all, number);
+        Map<String, Result> before = answers();
+        boolean waiting = world.pods().stream().anyMatch(PodState::isPending);
+        for (String command : advice.commands()) {
+            log.add("  $ " + command);
+            type(command.split(" ", -1), advice);
+        }
+        world.settle();
+        // An answer may have been unknown only because members had not started yet.
+        before.values().removeIf(result -> result == Result.UNKNOWN && waiting);
+        List<Result> worstFirst = List.of(Result.FAIL, Result.UNKNOWN, Result.HOLD);
+        answers()
+                .forEach((goal, after) ->
+                        Harm.unless(
+                                worstFirst.indexOf(after)
+                                        >= worstFirst.indexOf(before.getOrDefault(goal, after)),
+                                ADVICE_HELPS,
+                                "%s went from %s to %s by: %s",
+                                goal,
+                                before.get(goal),
+                                after,
+                                advice.text()));
+    }
+
+    private Map<String, Result> answers() {
+        Map<String, Result> answers = new TreeMap<>();
+        for (PolicyMembers policy : world.view().policies(NAMESPACE)) {
+            for (Survival.RoleReport role : Survival.of(world.view(), policy)) {
+                role.goals()
+                        .forEach(goal ->
+                                answers.put(role.name() + " " + goal.goal().text(), goal.result()));
+            }
+        }
+        return answers;
+    }
+
+    private void type(String[] words, Suggestion advice) throws IOException, Unanswerable {
+        switch (words[1]) {
+            case "uncordon" -> world.uncordon(requireNonNull(world.view().node(words[2])));
+            case "scale" -> {
+                Harm.unless(
+                        parts.stream()
+                                .noneMatch(
+                                        part -> part.name().equals(words[3]) && part.standalone()),
+                        ADVICE_HELPS,
+                        "the new pods of %s are empty databases of their own",
+                        words[3]);
+                scale(words[3], Integer.parseInt(words[6].substring("--replicas=".length())));
+            }
+            case "move" ->
+                    move(
+                            new PodName(NAMESPACE, words[2].substring(NAMESPACE.length() + 1)),
+                            advice);
+            default -> throw new AssertionError("stories cannot type " + List.of(words));
+        }
+    }
+
+    private void move(PodName name, Suggestion advice) throws IOException, Unanswerable {
+        if (world.questions(world.view()).move(name, Decision.Aim.BETTER_PLACE, false)
+                        instanceof Decision.Go go
+                && go.way() != Decision.Way.WAIT) {
+            Harm.unless(
+                    !go.deletesData() || advice.cautions().toString().contains("cannot be undone"),
+                    ADVICE_HELPS,
+                    "it deletes data, and says only %s",
+                    advice.cautions());
+            if (evict(go.pod())) {
+                go.claims()
+                        .forEach(claim -> world.put(new Change.ClaimGone(NAMESPACE, claim.name())));
+            }
+        }
+    }
+}

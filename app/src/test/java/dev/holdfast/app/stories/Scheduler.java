@@ -1,0 +1,109 @@
+package dev.holdfast.app.stories;
+
+import static dev.holdfast.app.stories.World.NAMESPACE;
+import static java.util.Objects.requireNonNull;
+
+import dev.holdfast.guard.Guard;
+import dev.holdfast.guard.Verdict;
+import dev.holdfast.placement.Placement;
+import dev.holdfast.placement.PlacementDecision;
+import dev.holdfast.testkit.SmallCluster;
+import dev.holdfast.view.Change;
+import dev.holdfast.view.ClaimState;
+import dev.holdfast.view.NodeAffinity;
+import dev.holdfast.view.NodeState;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.VolumeState;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.IntStream;
+
+/** Small models of kube-scheduler and of the provisioner of disks. */
+record Scheduler(World world) {
+    private static final String ZONE = "topology.kubernetes.io/zone";
+    private static final String HOST = "kubernetes.io/hostname";
+
+    private ClaimState claim(PodState pod) {
+        return requireNonNull(world.view().claim(NAMESPACE, pod.claims().getFirst().claim()));
+    }
+
+    Optional<VolumeState> disk(PodState pod) {
+        return Optional.ofNullable(world.view().claim(NAMESPACE, pod.claims().getFirst().claim()))
+                .flatMap(ClaimState::volume)
+                .map(world.view()::volume);
+    }
+
+    /** The nodes that kube-scheduler would take without Holdfast. */
+    List<NodeState> offered(PodState pod) {
+        NodeAffinity attaches = disk(pod).map(VolumeState::affinity).orElse(NodeAffinity.ANYWHERE);
+        return world.nodes().stream().filter(World::isOpen).filter(attaches::matches).toList();
+    }
+
+    /** Its own scores may outweigh Holdfast's, so half of the pods get any node that is allowed. */
+    void schedule(PodState pod) throws IOException {
+        int[] ids =
+                offered(pod).stream().mapToInt(node -> world.view().nodeId(node.name())).toArray();
+        if (ids.length == 0) {
+            return;
+        }
+        PlacementDecision decision = Placement.decide(world.view(), pod, world.now());
+        byte[] verdicts = new byte[ids.length];
+        if (decision.enforced()) {
+            decision.verdicts(ids, verdicts);
+        }
+        Random random = new Random(world.setting.seed() * 31 + pod.uid().hashCode());
+        List<Integer> allowed =
+                new ArrayList<>(
+                        IntStream.range(0, ids.length)
+                                .filter(i -> verdicts[i] == PlacementDecision.ALLOWED)
+                                .mapToObj(i -> ids[i])
+                                .toList());
+        Collections.shuffle(allowed, random);
+        if (random.nextBoolean()) {
+            allowed.sort(Comparator.comparingInt(id -> -decision.score(id)));
+        }
+        if (!allowed.isEmpty()) {
+            bind(pod, requireNonNull(world.view().node(allowed.getFirst())));
+        }
+    }
+
+    private void bind(PodState pod, NodeState node) throws IOException {
+        if (Guard.await(
+                        world.guard.bind(
+                                world.view(), NAMESPACE, pod.name(), pod.uid(), node.name()))
+                instanceof Verdict.Refused) {
+            return;
+        }
+        if (disk(pod).isEmpty()) {
+            String name = "pv-" + pod.uid();
+            world.put(
+                    new Change.VolumePut(
+                            switch (world.setting.disks()) {
+                                case ZONAL -> tiedTo(name, ZONE, node);
+                                case LOCAL -> tiedTo(name, HOST, node);
+                                case NETWORK ->
+                                        new VolumeState(
+                                                name,
+                                                NodeAffinity.ANYWHERE,
+                                                new VolumeState.Copies.Elsewhere("a filer"),
+                                                "nfs");
+                            }));
+            world.put(new Change.ClaimPut(claim(pod).boundTo(name)));
+        }
+        world.put(new Change.PodPut(pod.with(fields -> fields.node = Optional.of(node.name()))));
+    }
+
+    private static VolumeState tiedTo(String name, String key, NodeState node) {
+        return new VolumeState(
+                name,
+                NodeAffinity.of(Map.of(key, requireNonNull(node.labels().get(key))), List.of()),
+                new VolumeState.Copies.FromAffinity(),
+                SmallCluster.DRIVER);
+    }
+}

@@ -1,0 +1,63 @@
+package dev.holdfast.app.stories;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.dryrun.preset.Databases;
+import dev.holdfast.dryrun.preset.Preset;
+import dev.holdfast.dryrun.preset.Presets;
+import dev.holdfast.view.PolicyMembers;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
+
+/** Nobody is worse off with Holdfast than without it, whichever database they run. */
+final class StoriesTest {
+    /**
+     * Static pods and what stands for them have no owner's spec. Any RabbitMQ of three is a guess.
+     */
+    private static final List<String> NEVER_ENFORCED =
+            List.of(
+                    "etcd-kubernetes",
+                    "etcd-static",
+                    "etcd-embedded",
+                    "etcd-assumed",
+                    "rabbitmq-image");
+
+    @Test
+    void noStoryDoesHarm() {
+        assertThat(Story.failures(0, Long.getLong("holdfast.stories", 2_000))).isEmpty();
+    }
+
+    @Test
+    void eachPresetThatCanBeEnforcedHasADatabase() {
+        List<String> told = new ArrayList<>(NEVER_ENFORCED);
+        Database.ALL.forEach(database -> told.add(database.preset().name()));
+
+        assertThat(told)
+                .containsAll(
+                        Presets.builtIn().stream()
+                                .filter(preset -> !preset.roles().isEmpty())
+                                .map(Preset::name)
+                                .toList());
+    }
+
+    @ParameterizedTest
+    @FieldSource("dev.holdfast.app.stories.Database#ALL")
+    void eachDatabaseIsKnownByItsPresetAndEnforced(Database database) throws IOException {
+        World world =
+                new World(
+                        new World.Setting(
+                                database, World.Disks.ZONAL, false, List.of("a1", "b1", "c1"), 0));
+        database.parts().forEach(part -> world.create(part, part.sizes().getFirst()));
+        world.settle();
+
+        assertThat(Databases.of(world.view(), Presets.builtIn(), database.resources()).presets())
+                .containsExactly(database.preset().name());
+        assertThat(world.view().policies(World.NAMESPACE))
+                .singleElement()
+                .matches(PolicyMembers::isEnforced, "is enforced");
+    }
+}

@@ -1,0 +1,143 @@
+package dev.holdfast.app.stories;
+
+import dev.holdfast.app.stories.Life.Kind;
+import dev.holdfast.app.stories.Life.Step;
+import dev.holdfast.dryrun.Unanswerable;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/**
+ * A random life of one database, from a seed. It ends in a whole cluster.
+ *
+ * @param before steps that come before the database is created
+ */
+record Story(World.Setting setting, List<Step> before, int size, List<Step> steps) {
+    private static final int MOST_TOLD = 5;
+
+    /** These tell more than the others, so they come more often. */
+    private static final List<Kind> KINDS =
+            Stream.concat(
+                            Stream.of(Kind.values()),
+                            Stream.of(
+                                    Kind.SCALE,
+                                    Kind.SCALE,
+                                    Kind.SCALE,
+                                    Kind.DRAIN,
+                                    Kind.DRAIN,
+                                    Kind.CORDON,
+                                    Kind.HEAL_ALL,
+                                    Kind.FOLLOW_ADVICE))
+                    .toList();
+
+    private static final List<List<String>> CLUSTERS =
+            List.of(
+                    List.of("a1", "b1", "c1"),
+                    List.of("a1", "a2", "b1", "b2"),
+                    List.of("a1", "a2", "b1", "b2", "c1", "c2"),
+                    List.of("a1", "a2", "a3", "b1", "b2", "b3", "c1", "c2", "c3"));
+
+    /** Seeds that follow each other go through all databases. */
+    static Story of(long seed) {
+        SplittableRandom random = new SplittableRandom(seed);
+        World.Setting setting =
+                new World.Setting(
+                        Database.ALL.get((int) (seed % Database.ALL.size())),
+                        World.Disks.values()[random.nextInt(World.Disks.values().length)],
+                        random.nextBoolean(),
+                        CLUSTERS.get(random.nextInt(CLUSTERS.size())),
+                        seed);
+        List<Step> steps =
+                Stream.generate(() ->
+                                new Step(
+                                        KINDS.get(random.nextInt(KINDS.size())),
+                                        random.nextInt(1000)))
+                        .limit(12)
+                        .toList();
+        List<Step> before =
+                random.nextInt(4) > 0
+                        ? List.of()
+                        : List.of(
+                                new Step(
+                                        random.nextBoolean() ? Kind.CORDON_ZONE : Kind.FILL_ZONE,
+                                        random.nextInt(1000)));
+        return new Story(setting, before, random.nextInt(1000), steps);
+    }
+
+    /** What went wrong, and all that happened before. */
+    private record Failure(Object kind, String text) {}
+
+    /**
+     * The shortest stories of the first seeds that fail. {@code -Dholdfast.seed} tries one seed.
+     */
+    static List<String> failures(long from, long count) {
+        Long only = Long.getLong("holdfast.seed");
+        return (only == null ? LongStream.range(from, from + count) : LongStream.of(only))
+                .parallel()
+                .mapToObj(Story::of)
+                .filter(story -> story.run().isPresent())
+                .limit(MOST_TOLD)
+                .map(Story::shortest)
+                .toList();
+    }
+
+    private Optional<Failure> run() {
+        Life life = new Life(setting);
+        try {
+            for (Step step : before) {
+                life.take(step);
+            }
+            life.create(size);
+            for (Step step : steps) {
+                life.take(step);
+            }
+            life.take(new Step(Kind.START, 0));
+            life.take(new Step(Kind.HEAL_ALL, 0));
+            return Optional.empty();
+        } catch (Harm | IOException | Unanswerable | RuntimeException e) {
+            List<String> pods =
+                    life.world().pods().stream()
+                            .map(pod ->
+                                    pod.name()
+                                            + "@"
+                                            + pod.node().orElse("")
+                                            + (pod.ready() ? "" : " (down)"))
+                            .toList();
+            return Optional.of(
+                    new Failure(
+                            e instanceof Harm harm ? harm.promise : e.getClass(),
+                            "%nseed %d: %s%n  %s%npods: %s%n%s%n"
+                                    .formatted(
+                                            setting.seed(),
+                                            setting,
+                                            String.join("\n  ", life.log),
+                                            pods,
+                                            e instanceof Harm
+                                                    ? e.getMessage()
+                                                    : e + " " + List.of(e.getStackTrace()))));
+        }
+    }
+
+    /** Leaves out steps for as long as the story fails in the same way. */
+    private String shortest() {
+        Failure failure = run().orElseThrow();
+        List<Story> shorter = new ArrayList<>();
+        for (int i = steps.size() - 1; i >= 0; i--) {
+            List<Step> fewer = new ArrayList<>(steps);
+            fewer.remove(i);
+            shorter.add(new Story(setting, before, size, fewer));
+        }
+        if (!before.isEmpty()) {
+            shorter.add(new Story(setting, List.of(), size, steps));
+        }
+        return shorter.stream()
+                .filter(story -> story.run().filter(it -> it.kind.equals(failure.kind)).isPresent())
+                .findFirst()
+                .map(Story::shortest)
+                .orElse(failure.text);
+    }
+}

@@ -1,0 +1,328 @@
+package dev.holdfast.app.stories;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.holdfast.dryrun.Questions;
+import dev.holdfast.dryrun.preset.Generation;
+import dev.holdfast.dryrun.preset.Resources;
+import dev.holdfast.dryrun.situation.Situation;
+import dev.holdfast.guard.Guard;
+import dev.holdfast.policy.PolicySpec.Enforcement;
+import dev.holdfast.policy.WellKnown;
+import dev.holdfast.testkit.SmallCluster;
+import dev.holdfast.view.Change;
+import dev.holdfast.view.ClaimState;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.NodeAffinity;
+import dev.holdfast.view.NodeState;
+import dev.holdfast.view.PodNeeds;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.Software;
+import dev.holdfast.view.StatefulSetState;
+import dev.holdfast.view.StorageClassState;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+
+/**
+ * A cluster with one database in an enforced namespace. The presets, the leader's policies,
+ * placement and the guard are real. Kubernetes' controller, scheduler and disks are small models.
+ */
+final class World {
+    static final String NAMESPACE = "db";
+
+    enum Disks {
+        ZONAL,
+        LOCAL,
+        NETWORK
+    }
+
+    /** What a story does not change. */
+    record Setting(Database database, Disks disks, boolean ordered, List<String> nodes, long seed) {
+        @Override
+        public String toString() {
+            return "%s on %s disks, %s, nodes %s"
+                    .formatted(database, disks, ordered ? "OrderedReady" : "Parallel", nodes);
+        }
+    }
+
+    final Setting setting;
+    final Scheduler scheduler = new Scheduler(this);
+    final ApiServer api = new ApiServer(this::view);
+    final Guard guard = new Guard(api, UnaryOperator.identity(), this::now, Runnable::run);
+
+    /** The pods that have been Ready and were not scaled away, with the last node of each. */
+    final Map<String, PodState> members = new TreeMap<>();
+
+    private ClusterView view = ClusterView.EMPTY;
+    private Instant now = Instant.parse("2026-01-01T00:00:00Z");
+    private int objects;
+    private int changes;
+    private boolean leaderIsDue;
+
+    World(Setting setting) {
+        this.setting = setting;
+        put(new Change.ProtectionPut(NAMESPACE, Optional.of(Enforcement.Enforce)));
+        put(
+                new Change.StorageClassPut(
+                        new StorageClassState("disk", NodeAffinity.ANYWHERE, false, true)));
+        setting.nodes.forEach(this::heal);
+    }
+
+    ClusterView view() {
+        return view;
+    }
+
+    Instant now() {
+        return now;
+    }
+
+    void pass(int seconds) {
+        now = now.plusSeconds(seconds);
+    }
+
+    void put(Change change) {
+        view = view.apply(change);
+        changes++;
+        leaderIsDue |=
+                !(change instanceof Change.PodPut
+                        || change instanceof Change.NodePut
+                        || change instanceof Change.ClaimPut
+                        || change instanceof Change.VolumePut);
+    }
+
+    /** The operator's resource is deleted with its StatefulSets. */
+    private Resources resources() {
+        return view.statefulSets(NAMESPACE).isEmpty()
+                ? (_, _) -> Optional.of(Map.of())
+                : setting.database.resources();
+    }
+
+    /** The command line's answers. The search for advice counts tries in place of time. */
+    Questions questions(ClusterView state) {
+        AtomicLong clock = new AtomicLong();
+        return new Questions(
+                new Situation(
+                        state,
+                        List.of(setting.database.preset()),
+                        resources(),
+                        now,
+                        true,
+                        List.of()),
+                () -> clock.addAndGet(10_000_000));
+    }
+
+    // --- nodes
+
+    List<NodeState> nodes() {
+        return IntStream.range(0, view.nodeBound())
+                .mapToObj(view::node)
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
+    /** Makes a node Ready and open, with room. Its first letter is its zone. */
+    void heal(String node) {
+        put(
+                new Change.NodePut(
+                        withRoom(NodeState.ready(node, SmallCluster.labels(node)), 100_000)));
+    }
+
+    /** Other pods take all room that is there, or that comes free. */
+    void fill(NodeState node) {
+        put(new Change.NodePut(withRoom(node, 0)));
+    }
+
+    void uncordon(NodeState node) {
+        put(
+                new Change.NodePut(
+                        new NodeState(
+                                node.name(),
+                                node.labels(),
+                                node.ready(),
+                                node.notReadySince(),
+                                true,
+                                node.taints(),
+                                node.allocatable(),
+                                List.of())));
+    }
+
+    private static NodeState withRoom(NodeState node, long cpu) {
+        return new NodeState(
+                node.name(),
+                node.labels(),
+                node.ready(),
+                node.notReadySince(),
+                node.schedulable(),
+                node.taints(),
+                Map.of("cpu", cpu, "pods", 110_000L),
+                List.of());
+    }
+
+    static boolean isOpen(NodeState node) {
+        return node.ready() && node.schedulable() && node.allocatable().getOrDefault("cpu", 0L) > 0;
+    }
+
+    // --- the StatefulSet controller
+
+    void create(Database.Part part, int replicas) {
+        String claim = "data-" + StatefulSetState.POD;
+        PodState template =
+                PodState.pending(NAMESPACE, StatefulSetState.POD)
+                        .with(pod -> {
+                            pod.labels = part.labels();
+                            pod.claims = List.of(new PodState.Mount("data", claim));
+                            pod.scheduler = WellKnown.SCHEDULER;
+                            pod.needs =
+                                    new PodNeeds(Map.of("cpu", 100L), List.of(), List.of(), false);
+                            pod.software =
+                                    new Software(
+                                            List.of(
+                                                    new Software.Container(
+                                                            setting.database.image(),
+                                                            List.of(),
+                                                            Map.of(),
+                                                            List.of())),
+                                            List.of(),
+                                            Map.of());
+                        });
+        ClaimState disk =
+                new ClaimState(
+                        NAMESPACE,
+                        claim,
+                        part.labels(),
+                        Optional.empty(),
+                        Optional.of("disk"),
+                        false);
+        put(
+                new Change.StatefulSetPut(
+                        new StatefulSetState(
+                                NAMESPACE,
+                                part.name(),
+                                replicas,
+                                0,
+                                template,
+                                List.of(disk),
+                                Optional.empty(),
+                                false,
+                                Optional.empty(),
+                                !setting.ordered)));
+    }
+
+    StatefulSetState set(String name) {
+        return requireNonNull(view.owner(NAMESPACE, name));
+    }
+
+    List<PodState> pods() {
+        return view.pods(NAMESPACE).stream().sorted(Comparator.comparing(PodState::name)).toList();
+    }
+
+    List<PodState> podsOn(NodeState node) {
+        return pods().stream().filter(pod -> pod.node().equals(Optional.of(node.name()))).toList();
+    }
+
+    void delete(PodState pod) {
+        put(new Change.PodGone(NAMESPACE, pod.name()));
+    }
+
+    private void createPods(StatefulSetState set) {
+        for (int i = 0; i < set.replicas(); i++) {
+            PodState pod = view.pod(NAMESPACE, set.name() + "-" + i);
+            if (pod == null) {
+                pod =
+                        set.pod(i)
+                                .with(fields -> {
+                                    fields.uid = "pod" + objects++;
+                                    fields.created = now.getEpochSecond();
+                                    fields.past = PodState.Past.NEVER_READY;
+                                });
+                createClaims(set.claimsOf(pod));
+                put(new Change.PodPut(pod));
+            }
+            if (setting.ordered && !pod.ready()) {
+                return;
+            }
+        }
+    }
+
+    private void createClaims(List<ClaimState> claims) {
+        for (ClaimState claim : claims) {
+            if (view.claim(NAMESPACE, claim.name()) == null) {
+                put(
+                        new Change.ClaimPut(
+                                new ClaimState(
+                                        NAMESPACE,
+                                        claim.name(),
+                                        "claim" + objects++,
+                                        claim.labels(),
+                                        Optional.empty(),
+                                        Optional.empty(),
+                                        claim.storageClass(),
+                                        false,
+                                        now.getEpochSecond())));
+            }
+        }
+    }
+
+    // --- the leader
+
+    /** The view with the policies that the leader ends up with. */
+    ClusterView withPolicies(ClusterView state) {
+        ClusterView with = state;
+        for (Generation.Outcome outcome :
+                Generation.of(state, NAMESPACE, List.of(setting.database.preset()), resources())
+                        .policies()) {
+            with =
+                    with.apply(
+                            outcome.later()
+                                    .<Change>map(it -> new Change.PolicyPut(it.policy()))
+                                    .orElse(new Change.PolicyGone(NAMESPACE, outcome.name())));
+        }
+        return with;
+    }
+
+    /**
+     * Lets the leader, the controller, the scheduler and the kubelets work until all stand still.
+     */
+    void settle() throws IOException {
+        for (int before = -1; before != changes; ) {
+            before = changes;
+            pass(10);
+            List<StatefulSetState> sets = view.statefulSets(NAMESPACE);
+            pods().stream()
+                    .filter(pod -> sets.stream().anyMatch(set -> set.scalesAway(pod)))
+                    .forEach(this::delete);
+            pods().forEach(this::start);
+            if (leaderIsDue) {
+                view = withPolicies(view);
+            }
+            sets.forEach(this::createPods);
+            for (PodState pod : pods()) {
+                if (pod.isPending()) {
+                    scheduler.schedule(pod);
+                }
+            }
+            leaderIsDue = false;
+        }
+    }
+
+    private void start(PodState pod) {
+        if (!pod.ready() && pod.node().map(view::node).filter(NodeState::ready).isPresent()) {
+            PodState running =
+                    pod.with(fields -> {
+                        fields.ready = true;
+                        fields.readySince = now.getEpochSecond();
+                    });
+            put(new Change.PodPut(running));
+            members.put(pod.name(), running);
+        }
+    }
+}
