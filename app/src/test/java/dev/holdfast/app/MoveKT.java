@@ -180,7 +180,7 @@ final class MoveKT extends GuardedCluster {
         in(namespace, "delete", "pod", name, "--force").orThrow();
         awaitStatus(namespace, "holdfast move " + namespace + "/" + name);
 
-        assertThat(holdfast("move", namespace + "/" + name, "--yes").err())
+        assertThat(holdfast("move", namespace + "/" + name, TRUST, "--yes").err())
                 .contains("add a PersistentVolume");
         cluster.addVolume(disk(firstOfZones.get(2)));
 

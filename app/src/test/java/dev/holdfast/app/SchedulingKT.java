@@ -78,10 +78,10 @@ class SchedulingKT {
         String namespace = namespaceWithPolicy(3);
         cordon("cordon");
         try {
-            scene.grown(members(namespace, 1), namespace, 2);
-
-            scene.awaitMessage(namespace, "db-1", "0/9 nodes are available: 3 HF1007: ");
-            assertThat(scene.messages(namespace, "db-1"))
+            // The first two are a quorum, and do not wait.
+            scene.grown(members(namespace, 1), namespace, 3);
+            scene.awaitMessage(namespace, "db-2", "0/9 nodes are available: 3 HF1007: ");
+            assertThat(scene.messages(namespace, "db-2"))
                     .contains(" the data survives more failures with the member on another node");
             assertThat(
                             scene.service()

@@ -6,6 +6,7 @@ import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.reason.Remedy;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
+import dev.holdfast.view.PolicyMembers;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -57,15 +58,14 @@ public record EvictionAnswer(
         return new EvictionAnswer(result, reasons.stream().map(change).toList(), outages, losses);
     }
 
-    /**
-     * This answer about these pods. Where it offers to edit a generated policy, it says what
-     * follows.
-     */
+    /** The same as {@link #under} the policies of these pods. */
     EvictionAnswer about(ClusterView view, Collection<PodState> pods) {
-        if (reasons.isEmpty()
-                || pods.stream()
-                        .flatMap(pod -> view.policiesOf(pod).stream())
-                        .allMatch(members -> members.policy().kept().isEmpty())) {
+        return under(pods.stream().flatMap(pod -> view.policiesOf(pod).stream()));
+    }
+
+    /** Where this answer offers to edit a generated policy, it says what follows from that. */
+    EvictionAnswer under(Stream<PolicyMembers> policies) {
+        if (reasons.isEmpty() || policies.allMatch(members -> members.policy().kept().isEmpty())) {
             return this;
         }
         return withReasons(reason ->

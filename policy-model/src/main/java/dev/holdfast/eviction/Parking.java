@@ -4,6 +4,7 @@ import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.policy.Role;
 import dev.holdfast.policy.Uncertainty;
 import dev.holdfast.policy.WellKnown;
+import dev.holdfast.reason.PolicyRemedy;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.reason.Remedy;
@@ -97,8 +98,12 @@ public final class Parking {
             }
             if (isOnlyWarned(view)) {
                 warnings.add(
-                        "the policy of %s only warns: Holdfast stops no member that the others need, and refuses nothing; set enforcement: Enforce"
-                                .formatted(statefulSet));
+                        "the policy of %s only warns: Holdfast stops no member that the others need, and refuses nothing; %s"
+                                .formatted(
+                                        statefulSet,
+                                        PolicyRemedy.toEnforce(
+                                                policies(view).stream().map(PolicyMembers::policy),
+                                                "set enforcement: Enforce")));
             } else if (policies(view).isEmpty() && view.pending(namespace).isEmpty()) {
                 warnings.add("no policy covers " + statefulSet + ", so no member is parked");
             }

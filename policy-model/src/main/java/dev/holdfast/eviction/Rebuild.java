@@ -50,7 +50,7 @@ public final class Rebuild {
             }
         }
         return covered
-                ? findings.answer()
+                ? findings.answer().about(view, List.of(pod))
                 : findings.answerWithoutPolicy(
                         "no policy covers " + pod.key(), UnknownRemedies.ofPolicy(view, pod));
     }

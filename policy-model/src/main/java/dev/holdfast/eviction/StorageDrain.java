@@ -283,7 +283,7 @@ public final class StorageDrain {
         }
         return policies.isEmpty()
                 ? findings.answerWithoutPolicy("there is no policy", UnknownRemedies.WRITE_POLICY)
-                : findings.answer();
+                : findings.answer().under(policies.stream());
     }
 
     /** The view once the storage system's pod on a node is gone, as far as one policy goes. */

@@ -1,12 +1,27 @@
 package dev.holdfast.reason;
 
+import dev.holdfast.policy.DataPlacementPolicy;
+import dev.holdfast.policy.WellKnown;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** A remedy that edits a policy, or offers that. */
 public interface PolicyRemedy extends Remedy {
     /** What whoever edits a generated policy must know, as a clause. */
     String TAKEOVER =
             "an edit makes this generated policy yours, so it no longer follows the database, until you delete it";
+
+    /**
+     * How to enforce policies that only warn.
+     *
+     * @param written the advice if people wrote them all
+     */
+    static String toEnforce(Stream<DataPlacementPolicy> policies, String written) {
+        return policies.allMatch(policy -> policy.kept().isEmpty())
+                ? written
+                : "label the namespace %s=Enforce; if the policy still only warns, correct it and set enforcement: Enforce (%s)"
+                        .formatted(WellKnown.PROTECT, TAKEOVER);
+    }
 
     /** Advice that no facts of the cluster go into. */
     record Edit(String action) implements PolicyRemedy {}

@@ -12,6 +12,7 @@ import dev.holdfast.replica.RoleContext;
 import dev.holdfast.status.Remark;
 import dev.holdfast.status.RoleGroups;
 import dev.holdfast.status.Stopped;
+import dev.holdfast.status.Survival;
 import dev.holdfast.status.Survival.GoalReport;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NamedPlaces;
@@ -28,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the advice that can be followed by what presets know. The engine knows no software. */
@@ -182,7 +184,10 @@ public final class Followable {
     private static List<Step> told(Databases databases, PolicyMembers policy, List<Step> steps) {
         List<Step> told = new ArrayList<>(steps);
         Map<StatefulSetState, Integer> added = new HashMap<>();
-        boolean byCommands = true;
+        // A new member may not be able to join while another is down.
+        boolean byCommands =
+                IntStream.range(0, policy.roles().size())
+                        .allMatch(role -> Survival.down(databases.view(), policy, role).isEmpty());
         for (int i = 0; i < steps.size(); i++) {
             Step step = steps.get(i);
             Optional<StatefulSetState> owner = growing(databases, policy, step);
@@ -210,7 +215,7 @@ public final class Followable {
     }
 
     /**
-     * @param now whether commands do all earlier steps. Else a new member may find no node.
+     * @param now whether all members run, and commands do all earlier steps
      */
     private static Step scaling(
             Databases databases, Step step, StatefulSetState owner, int count, boolean now) {
@@ -227,7 +232,7 @@ public final class Followable {
         }
         return now
                 ? step.by(Kubectl.scale(owner.namespace(), owner.name(), owner.replicas() + count))
-                : step.but("Do the steps in turn, and ask again before you add members.");
+                : step.but("Do the other steps first, and ask again once all members run.");
     }
 
     private static GoalAdvice only(

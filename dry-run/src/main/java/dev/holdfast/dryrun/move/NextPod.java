@@ -8,9 +8,11 @@ import dev.holdfast.dryrun.whatif.PodPlaces;
 import dev.holdfast.dryrun.whatif.PodPlaces.OfNode;
 import dev.holdfast.dryrun.whatif.WhatIf;
 import dev.holdfast.policy.WellKnown;
+import dev.holdfast.reason.PolicyRemedy;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
+import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.Schedulers;
 import java.time.Instant;
 import java.util.Comparator;
@@ -21,12 +23,14 @@ import java.util.function.Predicate;
 
 /** Where kube-scheduler may put the next pod of a member. */
 final class NextPod {
+    private final ClusterView view;
     private final PodState pod;
     private final PodPlaces places;
     private final boolean steered;
     private final List<OfNode> possible;
 
     NextPod(ClusterView view, NodeRoom room, PodState pod, Instant now) {
+        this.view = view;
         this.pod = pod;
         NodeRoom left = room.in(view, pod.namespace());
         PodState waiting = WhatIf.waiting(pod);
@@ -95,6 +99,10 @@ final class NextPod {
                         : Refused.of(
                                 Cause.UNSTEERED,
                                 why + ", since no policy is enforced for it",
-                                ToDo.of("give it a policy with enforcement: Enforce")));
+                                ToDo.of(
+                                        PolicyRemedy.toEnforce(
+                                                view.policiesOf(pod).stream()
+                                                        .map(PolicyMembers::policy),
+                                                "give it a policy with enforcement: Enforce"))));
     }
 }

@@ -19,6 +19,7 @@ import dev.holdfast.eviction.NodeDrain;
 import dev.holdfast.eviction.StorageDrain;
 import dev.holdfast.policy.document.Problem;
 import dev.holdfast.reason.Kubectl;
+import dev.holdfast.reason.PolicyRemedy;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
@@ -291,7 +292,12 @@ final class PlacementAnswer {
         objections.warnsOnly(
                 databases.known().keySet().containsAll(free.keySet())
                         ? "apply a policy with enforcement: Enforce; holdfast init prints one once the database has pods"
-                        : "set enforcement: Enforce in the policy");
+                        : PolicyRemedy.toEnforce(
+                                free.keySet().stream()
+                                        .flatMap(key ->
+                                                Databases.policy(databases.view(), key).stream())
+                                        .map(PolicyMembers::policy),
+                                "set enforcement: Enforce in the policy"));
     }
 
     /** A database that nobody knows may suffer. */

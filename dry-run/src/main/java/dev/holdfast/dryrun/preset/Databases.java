@@ -294,10 +294,8 @@ public record Databases(
                         .flatMap(members -> members.policy().spec().roles().stream())
                         .filter(Role::onlyWarns)
                         .map(role ->
-                                "Role %s only warns, because %s."
-                                        .formatted(
-                                                role.name(),
-                                                Printable.escape(Guesses.ofRole(role)))));
+                                "One role only warns, because %s."
+                                        .formatted(Printable.escape(Guesses.ofRole(role)))));
     }
 
     /** What to know about a database and those that it needs, in sentences. */
