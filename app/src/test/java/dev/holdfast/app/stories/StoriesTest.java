@@ -12,6 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nobody is worse off with Holdfast than without it, whichever database they run. */
 final class StoriesTest {
@@ -59,5 +60,12 @@ final class StoriesTest {
         assertThat(world.view().policies(World.NAMESPACE))
                 .singleElement()
                 .matches(PolicyMembers::isEnforced, "is enforced");
+    }
+
+    /** Advice to grow to two members, and to move a member with a role that only warns. */
+    @ParameterizedTest
+    @ValueSource(longs = {15_286, 17_579, 44_965, 58_415})
+    void rareStoriesDoNoHarm(long seed) {
+        assertThat(Story.failures(seed, 1)).isEmpty();
     }
 }

@@ -196,7 +196,7 @@ public final class Followable {
                 if (steps.stream()
                         .skip(i + 1L)
                         .noneMatch(later -> growing(databases, policy, later).equals(owner))) {
-                    told.set(i, scaling(databases, step, owner.get(), count, byCommands));
+                    told.set(i, scaling(databases, policy, step, owner.get(), count, byCommands));
                 }
             } else if (step.editsPolicy()) {
                 told.set(
@@ -218,7 +218,12 @@ public final class Followable {
      * @param now whether all members run, and commands do all earlier steps
      */
     private static Step scaling(
-            Databases databases, Step step, StatefulSetState owner, int count, boolean now) {
+            Databases databases,
+            PolicyMembers policy,
+            Step step,
+            StatefulSetState owner,
+            int count,
+            boolean now) {
         if (owner.ownerKind().isPresent()) {
             // An operator would undo kubectl scale.
             return step.but(
@@ -229,6 +234,12 @@ public final class Followable {
             return step.but(
                     "Add members as the manual of the database says: more replicas of StatefulSet %s may not join as copies."
                             .formatted(owner.name()));
+        }
+        // The search has judged one role, by the goals and the quorum of today's size.
+        if ((policy.policy().generated() || policy.rolesOf(owner.pod(0)).size() > 1)
+                && (owner.replicas() + count) % 2 == 0) {
+            return step.but(
+                    "If the database needs a majority, an even number of members can make it worse. Then add one more.");
         }
         return now
                 ? step.by(Kubectl.scale(owner.namespace(), owner.name(), owner.replicas() + count))

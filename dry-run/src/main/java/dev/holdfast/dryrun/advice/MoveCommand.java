@@ -24,6 +24,11 @@ final class MoveCommand {
                     ? step.but("Do the steps in turn, and ask again before each move.")
                     : step;
         }
+        if (before.policy().rolesOf(pod).stream()
+                .anyMatch(role -> before.policy().roles().get(role).role().onlyWarns())) {
+            return step.but(
+                    "One of its roles only warns, so the member may get a node that is worse for that role.");
+        }
         NodeRoom room = new NodeRoom(places.start()).in(before.view(), pod.namespace());
         return switch (new MoveCheck(before.view(), room, DisruptionBudgets.NONE, places.now())
                 .of(pod)) {
