@@ -15,13 +15,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A pending member that its database cannot work without does not wait for a better place. */
-public final class NeededMember {
+final class NeededMember {
     private NeededMember() {}
-
-    /** Whether some policy needs the pod. */
-    public static boolean isNeeded(ClusterView view, PodState pod) {
-        return view.policiesOf(pod).stream().anyMatch(policy -> isNeeded(view, policy, pod));
-    }
 
     /** A member that is still to get a disk waits, because the disk stays where it is made. */
     static boolean skipsWait(ClusterView view, PolicyMembers policy, PodState pod) {

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.eviction.Eviction;
 import dev.holdfast.eviction.StorageDrain;
 import dev.holdfast.eviction.StorageNode;
-import dev.holdfast.placement.NeededMember;
 import dev.holdfast.placement.Placement;
 import dev.holdfast.placement.PlacementDecision;
 import dev.holdfast.policy.DataPlacementPolicy;
@@ -80,7 +79,7 @@ final class ProductEngine implements Engine {
                 allowed.add(World.name(node));
             }
         }
-        if (!waited && !NeededMember.isNeeded(view, pod(view, world, pod))) {
+        if (!waited && !Placement.hasWaited(view, pod(view, world, pod), SOON)) {
             checkAllAtOnce(view, decision);
         }
         return allowed;
