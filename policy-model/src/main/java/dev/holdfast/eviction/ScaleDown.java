@@ -83,7 +83,12 @@ public final class ScaleDown {
         StatefulSetState statefulSet = staying(view, request.after());
         EvictionAnswer answer = judge(view, statefulSet, statefulSet.replicas(), leaving, now);
         if (answer.allowed()) {
-            return answer;
+            return answer.and(
+                    new EvictionAnswer(
+                            EvictionResult.ALLOWED,
+                            List.of(),
+                            List.of(),
+                            LeftClaims.warnings(view, request.after(), own)));
         }
         // A stop would need no quorum, so a no is not certain while it may be one.
         if (stop.filter(found -> found.result() == EvictionResult.UNKNOWN).isPresent()) {

@@ -8,6 +8,7 @@ import dev.holdfast.policy.Amount;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.Remedy;
 import dev.holdfast.testkit.SmallCluster;
+import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.StatefulSetState;
@@ -170,5 +171,28 @@ class ScaleDownTest {
 
         assertThat(moved(three, 3, 3).allowed()).isFalse();
         assertThat(moved(three, Integer.MAX_VALUE, Integer.MAX_VALUE).allowed()).isFalse();
+    }
+
+    @Test
+    void anAllowedScaleDownSaysThatItsClaimWillCountAsAMember() {
+        SmallCluster six =
+                cluster(ANY, "db-0@a1", "db-1@b1", "db-2@c1", "db-3@a2", "db-4@b2", "db-5@c2");
+        ClusterView view =
+                six.zonal("db-2", "c").zonal("db-5", "c").claimingOwner(false, "disk").view();
+        StatefulSetState five = requireNonNull(view.owner("ns", "db")).withReplicas(5);
+
+        EvictionAnswer answer =
+                ScaleDown.of(
+                        view, ScaleDown.Request.of(five), ScaleDown.leaving(view, five, 5), NOW);
+        ClusterView after =
+                view.apply(new Change.StatefulSetPut(five)).apply(new Change.PodGone("ns", "db-5"));
+
+        assertThat(answer.allowed()).isTrue();
+        assertThat(answer.warnings())
+                .singleElement()
+                .asString()
+                .startsWith("ns/p will count db-5 as down for as long as the claims stay");
+        assertThat(LeftClaims.of(after, "ns", List.of("db-4", "db-5")))
+                .contains(new Remedy.OnlyClaims(List.of("db-5"), List.of("data-db-5"), true));
     }
 }

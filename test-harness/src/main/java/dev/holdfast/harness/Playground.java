@@ -115,7 +115,7 @@ public final class Playground {
 
         Ready: nine nodes in the zones a, b and c. In another terminal:
 
-          export KUBECONFIG=%1$s PATH="%2$s:$PATH"
+          export KUBECONFIG=%1$s PATH="%2$s:%3$s:$PATH"
           kubectl get dpp                               # is my data safe?
           kubectl get pods -o wide                      # where the members are
           kubectl get pvc                               # their disks; each of cassandra's belongs to one zone
@@ -123,7 +123,7 @@ public final class Playground {
           kubectl drain a-0 --ignore-daemonsets         # its members move within the zone; then: kubectl uncordon a-0
           %3$s/scripts/playground lose a       # cut the power of zone a; heal a gives it back
           %3$s/scripts/playground fence a      # declare its nodes dead; after heal a, Holdfast moves postgres back
-          %3$s/holdfast survive                # the same question from the command line
+          holdfast survive                              # the same question from the command line
 
         The page and the dry-run API are at http://%5$s:%6$d; sign in with: kubectl create token viewer
         Simulated nodes have no kubectl port-forward, logs or exec.

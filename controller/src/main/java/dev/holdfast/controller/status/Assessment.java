@@ -2,6 +2,7 @@ package dev.holdfast.controller.status;
 
 import dev.holdfast.controller.report.PolicyReports;
 import dev.holdfast.controller.routing.Routes;
+import dev.holdfast.eviction.LeftClaims;
 import dev.holdfast.placement.Hold;
 import dev.holdfast.policy.DomainValue;
 import dev.holdfast.policy.PolicyStatus;
@@ -15,6 +16,7 @@ import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.policy.PolicyStatus.RoleStatus;
 import dev.holdfast.policy.check.Finding;
 import dev.holdfast.policy.check.PolicyValidator;
+import dev.holdfast.reason.Remedy;
 import dev.holdfast.reason.Severity;
 import dev.holdfast.replica.FormerMembers;
 import dev.holdfast.status.Condition;
@@ -219,8 +221,20 @@ final class Assessment {
             return ". All members run; \"holdfast advise -n %s\" says what helps"
                     .formatted(namespace);
         }
-        return ". Not running: %s; \"kubectl describe pod %s -n %s\" says why"
-                .formatted(Wording.names(down), down.iterator().next(), namespace);
+        String next =
+                LeftClaims.of(view, namespace, down)
+                        .map(Remedy::action)
+                        .or(() ->
+                                down.stream()
+                                        .filter(name -> view.pod(namespace, name) != null)
+                                        .findFirst()
+                                        .map(name ->
+                                                "\"kubectl describe pod %s -n %s\" says why"
+                                                        .formatted(name, namespace)))
+                        .orElse(
+                                "there is no pod, and \"kubectl get events -n %s\" may say why"
+                                        .formatted(namespace));
+        return ". Not running: %s; %s".formatted(Wording.names(down), next);
     }
 
     /** Then the pods are where the policy wants them, and advice about their places is no help. */

@@ -40,7 +40,11 @@ public final class AdviceText {
                                 + ". Remove one at a time, then ask again.");
             }
             if (!role.removal().isEmpty()) {
-                lines.add("  ", "To remove a member, take the first of these:");
+                lines.add(
+                        "  ",
+                        role.removal().stream().noneMatch(Removal::isRedundant)
+                                ? "No member can be removed with all goals known to hold. The least harmful comes first:"
+                                : "To remove a member, take the first of these:");
                 lines.table(
                         List.of("MEMBER", "NODE", "GOALS WITHOUT IT", "BECAUSE"),
                         3,

@@ -9,6 +9,7 @@ import dev.holdfast.dryrun.whatif.Unparking;
 import dev.holdfast.dryrun.whatif.WhatIf;
 import dev.holdfast.eviction.Eviction;
 import dev.holdfast.eviction.EvictionAnswer;
+import dev.holdfast.eviction.LeftClaims;
 import dev.holdfast.eviction.Rebuild;
 import dev.holdfast.policy.DomainValue;
 import dev.holdfast.reason.Kubectl;
@@ -148,13 +149,22 @@ final class MemberChanges {
         return Stream.concat(onBest(trial, pod, where).stream(), opened);
     }
 
+    /** Nothing starts a member that a scale-down removed. */
+    private static Step start(Trial trial, Step move, PodState pod) {
+        return LeftClaims.of(trial.view(), pod.namespace(), List.of(pod.name()))
+                .map(remedy -> move.but("But " + remedy.action() + "."))
+                .orElse(move);
+    }
+
     private Optional<Option> onBest(Trial trial, PodState pod, PodPlaces where) {
         return where.best()
                 .filter(to -> !isOn(pod, to))
                 .map(to -> {
                     Step move = step(trial, Action.Move, pod, to);
                     return run(
-                            pod.node().isEmpty() ? move : MoveCommand.of(move, trial, pod, places),
+                            pod.node().isEmpty()
+                                    ? start(trial, move, pod)
+                                    : MoveCommand.of(move, trial, pod, places),
                             pod,
                             to);
                 });

@@ -179,7 +179,8 @@ final class Warnings {
                 replication.witness().isPresent()
                         || replication.nonVoting().isPresent()
                         || replication.votes().isPresent();
-        if (owners.isEmpty() || weighted || role.members().isPresent()) {
+        // A stopped database keeps its factor.
+        if (replicas(owners) == 0 || weighted || role.members().isPresent()) {
             return;
         }
         int replicas = replicas(owners);

@@ -191,6 +191,8 @@ class PolicyValidatorTest {
                                 + " replicas give 5; if any 3 of them may hold a piece of data,"
                                 + " set by: Any");
         assertThat(findings(role("replication: {factor: 3, by: Any, rack: {}}"), five)).isEmpty();
+        ClusterFacts stopped = ownedBy(new ClusterFacts.Owner("StatefulSet", "db", 0));
+        assertThat(findings(role("replication: {by: All, factor: 3}"), stopped)).isEmpty();
         assertThat(findings(role("replication: {factor: 7, by: Any, rack: {}}"), five))
                 .singleElement()
                 .asString()
