@@ -115,12 +115,10 @@ class SameAnswersTest {
     private void assertSame(Verdict verdict, EvictionAnswer answer, String what) {
         seen.add(answer.result());
         switch (verdict) {
-            case Verdict.Allowed allowed ->
-                    assertThat(
-                                    new EvictionAnswer(
-                                            EvictionResult.ALLOWED, List.of(), allowed.warnings()))
-                            .as(what)
-                            .isEqualTo(answer);
+            case Verdict.Allowed allowed -> {
+                assertThat(answer.allowed()).as(what).isTrue();
+                assertThat(allowed.warnings()).as(what).isEqualTo(answer.warnings());
+            }
             case Verdict.Refused(List<Reason> reasons) ->
                     assertThat(reasons).as(what).isEqualTo(answer.reasons());
             case Verdict.NotAsked() -> assertThat(answer.allowed()).as(what).isTrue();

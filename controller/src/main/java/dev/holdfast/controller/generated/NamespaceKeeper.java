@@ -206,6 +206,8 @@ final class NamespaceKeeper {
                         wanted.get().policy(),
                         "PolicyChanged",
                         "The policy follows %s: %s.");
+                SmallerSize.warning(view, stored.get(), wanted.get().policy())
+                        .ifPresent(note -> warn(stored.get().name(), "ScaleDownFailsGoal", note));
             } else {
                 tools.store.delete(stored.get());
                 done(

@@ -160,6 +160,46 @@ final class GeneratedPoliciesIT {
     }
 
     @Test
+    void aSmallerSizeThatFailsAGoalGetsAWarning() {
+        List<String> nodes = List.of("a1", "b1", "c1", "a2", "b2");
+        for (int i = 0; i < nodes.size(); i++) {
+            cluster.pod("kv-" + i, nodes.get(i), ETCD)
+                    .local("kv-" + i, nodes.get(i))
+                    .change(
+                            "kv-" + i,
+                            pod ->
+                                    pod.owner =
+                                            Optional.of(new PodState.Owner("StatefulSet", "kv")));
+        }
+        cluster.owner("kv", 5, ETCD);
+        lead();
+
+        scaleDown(5, 3);
+        assertThat(reasons()).containsExactly("PolicyGenerated", "PolicyChanged");
+
+        scaleDown(3, 1);
+        assertThat(server.events)
+                .filteredOn(event -> event.path("type").asString().equals("Warning"))
+                .singleElement()
+                .satisfies(event -> {
+                    assertThat(event.path("reason").asString()).isEqualTo("ScaleDownFailsGoal");
+                    assertThat(event.path("note").asString())
+                            .contains(
+                                    "was scaled down. With factor 1,", "does not survive `lose 1 ");
+                });
+    }
+
+    private void scaleDown(int from, int to) {
+        cluster.owner("kv", to, ETCD);
+        for (int i = to; i < from; i++) {
+            cluster.put(new Change.PodGone("ns", "kv-" + i))
+                    .put(new Change.ClaimGone("ns", "data-kv-" + i));
+        }
+        lead();
+        assertThat(factor()).isEqualTo(to);
+    }
+
+    @Test
     void anAnnotationSwitchesMovingBackOnWhereThePolicyIsEnforced() {
         cluster.pod("kv-0", "a1", ETCD)
                 .change(
