@@ -31,6 +31,7 @@
     <module>app</module>
     <module>test-harness</module>
     <module>benchmarks</module>
+    <module>e2e</module>
   </modules>
 
   <properties>
@@ -131,6 +132,12 @@
         <groupId>dev.holdfast</groupId>
         <artifactId>holdfast-app</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.holdfast</groupId>
+        <artifactId>holdfast-app</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
       </dependency>
       <dependency>
         <groupId>dev.holdfast</groupId>

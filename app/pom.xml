@@ -28,12 +28,6 @@
     </dependency>
     <dependency>
       <groupId>dev.holdfast</groupId>
-      <artifactId>holdfast-reporters</artifactId>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.holdfast</groupId>
       <artifactId>holdfast-guard</artifactId>
     </dependency>
     <dependency>
@@ -136,6 +130,23 @@
             </manifest>
           </archive>
         </configuration>
+        <executions>
+          <execution>
+            <!-- What the end-to-end tests share with these. -->
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <includes>
+                <include>dev/holdfast/app/**/*.class</include>
+              </includes>
+              <excludes>
+                <exclude>**/*Test.class</exclude>
+                <exclude>**/*IT.class</exclude>
+              </excludes>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>

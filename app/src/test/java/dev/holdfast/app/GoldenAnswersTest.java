@@ -67,7 +67,7 @@ final class GoldenAnswersTest {
     }
 
     static Stream<String> commands() {
-        return HelpTest.commands();
+        return HelpExamples.commands();
     }
 
     @ParameterizedTest

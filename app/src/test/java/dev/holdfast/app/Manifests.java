@@ -10,12 +10,15 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** What {@code kubectl apply -k manifests/install} applies. */
-final class Manifests {
+public final class Manifests {
     /** For {@code kubectl apply -k}. */
-    static final String INSTALL = "../manifests/install";
+    public static final String INSTALL = "../manifests/install";
 
     /** Whom both containers of the installation's pods are to the API server. */
-    static final String ACCOUNT = "system:serviceaccount:holdfast:holdfast";
+    public static final String ACCOUNT = "system:serviceaccount:holdfast:holdfast";
+
+    /** For Helm. */
+    public static final String CHART = "../manifests/chart";
 
     private static final Path RENDERED = Path.of(INSTALL, "holdfast.yaml");
     private static final YAMLMapper YAML = new YAMLMapper();
@@ -23,14 +26,14 @@ final class Manifests {
     private Manifests() {}
 
     /** All objects of this kind that the chart makes. */
-    static List<JsonNode> all(String kind) {
+    public static List<JsonNode> all(String kind) {
         return objects(text()).stream()
                 .filter(object -> object.path("kind").asString().equals(kind))
                 .toList();
     }
 
     /** The object of this kind and name. */
-    static JsonNode the(String kind, String name) {
+    public static JsonNode the(String kind, String name) {
         return all(kind).stream()
                 .filter(object -> object.at("/metadata/name").asString().equals(name))
                 .findFirst()
@@ -38,7 +41,7 @@ final class Manifests {
     }
 
     /** The committed file. */
-    static String text() {
+    public static String text() {
         try {
             return Files.readString(RENDERED);
         } catch (IOException e) {
@@ -47,7 +50,7 @@ final class Manifests {
     }
 
     /** The objects of a text with several documents. */
-    static List<JsonNode> objects(String documents) {
+    public static List<JsonNode> objects(String documents) {
         return Arrays.stream(documents.split("(?m)^---$", -1))
                 .filter(document -> document.contains("kind:"))
                 .map(YAML::readTree)

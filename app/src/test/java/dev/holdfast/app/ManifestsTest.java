@@ -30,7 +30,7 @@ final class ManifestsTest {
     @Test
     void kubeSchedulerIsConfiguredAsSchedulerConfigPrints() {
         assertThat(YAML.readTree(data("holdfast-scheduler", "scheduler.yaml")))
-                .isEqualTo(YAML.readTree(Scene.printed()));
+                .isEqualTo(YAML.readTree(Run.of("scheduler-config").out()));
     }
 
     @Test
@@ -80,7 +80,7 @@ final class ManifestsTest {
 
     @Test
     void theChartHasTheVersionOfTheBuild() throws IOException {
-        JsonNode chart = YAML.readTree(Path.of(Helm.CHART, "Chart.yaml"));
+        JsonNode chart = YAML.readTree(Path.of(Manifests.CHART, "Chart.yaml"));
 
         assertThat(Files.readString(Path.of("../pom.xml")).replace("-SNAPSHOT", ""))
                 .contains("<revision>" + chart.path("version").asString() + "<")
@@ -91,7 +91,7 @@ final class ManifestsTest {
     void theChartHasCopiesOfTheDefinitions() {
         for (String kind : List.of("dataplacementpolicies", "datareports", "placementledgers")) {
             String name = kind + ".holdfast.dev.yaml";
-            assertThat(Path.of(Helm.CHART, "files", name))
+            assertThat(Path.of(Manifests.CHART, "files", name))
                     .as("after a change of a definition run manifests/render")
                     .hasSameTextualContentAs(Path.of("../manifests/crd", name));
         }
@@ -99,7 +99,7 @@ final class ManifestsTest {
 
     @Test
     void theReporterMayReadTheResourcesOfEveryPresetThatItAsks() throws IOException {
-        String rules = Files.readString(Path.of(Helm.CHART, "templates/reporters.yaml"));
+        String rules = Files.readString(Path.of(Manifests.CHART, "templates/reporters.yaml"));
         Pattern resource = Pattern.compile("group: ([\\w.-]+),?\\s+kind: \\w+,?\\s+plural: (\\w+)");
         Path presets = Path.of("../dry-run/src/main/resources/dev/holdfast/dryrun/preset");
         try (Stream<Path> files = Files.list(presets)) {
@@ -123,7 +123,7 @@ final class ManifestsTest {
     void everyAlertHasItsPage() throws IOException {
         Pattern alert = Pattern.compile("alert: (\\w+)|runbook: docs/alerts/(\\w+)\\.md");
         Set<String> named =
-                alert.matcher(Files.readString(Path.of(Helm.CHART, "files/alerts.yaml")))
+                alert.matcher(Files.readString(Path.of(Manifests.CHART, "files/alerts.yaml")))
                         .results()
                         .map(each -> each.group(1) == null ? each.group(2) : each.group(1))
                         .collect(Collectors.toSet());

@@ -94,6 +94,7 @@ final class ModuleDirectionsTest {
                     WEB);
     private static final Module TEST_HARNESS =
             new Module("test-harness", List.of("dev.holdfast.harness.."));
+    private static final Module E2E = new Module("e2e", List.of());
     private static final Module PACKAGING =
             new Module("packaging", List.of("dev.holdfast.packaging.."));
     private static final Module BENCHMARKS =
@@ -123,7 +124,8 @@ final class ModuleDirectionsTest {
                     APP,
                     TEST_HARNESS,
                     PACKAGING,
-                    BENCHMARKS);
+                    BENCHMARKS,
+                    E2E);
 
     /** A module may use its own packages and those of the modules that it names. */
     record Module(String directory, List<String> packages, Module... uses) {

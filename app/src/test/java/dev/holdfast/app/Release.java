@@ -1,18 +1,25 @@
 package dev.holdfast.app;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.policy.DataPlacementPolicy;
+import dev.holdfast.policy.document.Decoded;
+import dev.holdfast.policy.document.PolicyDecoder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** The fixtures of one release; the README beside their folders says what they are. */
 public record Release(Path folder) {
-    static List<Release> all() {
-        return list(Path.of("src/test/resources/releases")).stream()
+    public static List<Release> all() {
+        return list(Path.of("../app/src/test/resources/releases")).stream()
                 .filter(Files::isDirectory)
                 .map(Release::new)
                 .toList();
@@ -26,11 +33,18 @@ public record Release(Path folder) {
                 .flatMap(file -> new YAMLMapper().readTree(file).path("items").valueStream());
     }
 
-    Path file(String name) {
+    /** A stored policy, which must be readable. */
+    public static DataPlacementPolicy decoded(JsonNode stored) {
+        Decoded decoded = PolicyDecoder.decode(new JsonMapper().treeToValue(stored, Map.class));
+        assertThat(decoded).isInstanceOf(Decoded.Ok.class);
+        return ((Decoded.Ok) decoded).policy();
+    }
+
+    public Path file(String name) {
         return folder.resolve(name);
     }
 
-    String text(String name) {
+    public String text(String name) {
         try {
             return Files.readString(file(name));
         } catch (IOException e) {
@@ -39,7 +53,7 @@ public record Release(Path folder) {
     }
 
     /** The words of each line of a file, without comments; nothing if there is no such file. */
-    List<List<String>> rows(String name) {
+    public List<List<String>> rows(String name) {
         return (Files.exists(file(name)) ? text(name) : "")
                 .lines()
                 .filter(line -> !line.isBlank() && !line.startsWith("#"))
@@ -48,7 +62,7 @@ public record Release(Path folder) {
     }
 
     /** The files of a folder; none if there is no such folder. */
-    List<Path> files(String name) {
+    public List<Path> files(String name) {
         return Files.exists(file(name)) ? list(file(name)) : List.of();
     }
 

@@ -33,7 +33,7 @@ import picocli.CommandLine;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A program that was written against a release keeps working. {@link StabilityKT} has the rest. */
+/** A program that was written against a release keeps working. StabilityKT has the rest. */
 class StabilityIT {
     private static final String RELEASES = "dev.holdfast.app.Release#all";
     private static final JsonMapper JSON = new JsonMapper();
@@ -129,7 +129,7 @@ class StabilityIT {
         assertThat(narrowed).isEmpty();
     }
 
-    /** Rules in CEL cannot be compared; {@link StabilityKT} tries them on the stored objects. */
+    /** Rules in CEL cannot be compared; StabilityKT tries them on the stored objects. */
     private static void compare(String path, JsonNode old, JsonNode now, List<String> narrowed) {
         if (!old.path("type").equals(now.path("type")) || now.isMissingNode()) {
             narrowed.add(path);
@@ -184,7 +184,7 @@ class StabilityIT {
         assertThat(Release.stored("generated.yaml"))
                 .isNotEmpty()
                 .allSatisfy(stored -> {
-                    DataPlacementPolicy policy = StabilityKT.decoded(stored);
+                    DataPlacementPolicy policy = Release.decoded(stored);
 
                     assertThat(KeptMarks.annotations(policy, policy.kept().orElseThrow()))
                             .isEqualTo(

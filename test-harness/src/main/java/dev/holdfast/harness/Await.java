@@ -1,10 +1,18 @@
 package dev.holdfast.harness;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.dsl.Informable;
+import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** Polls until something holds; the one place where this module waits. */
+/** Waits until something holds; the one place where this module waits. */
 final class Await {
     /**
      * How long a test waits for what has to happen. Long, since the machine may have other work; a
@@ -12,6 +20,7 @@ final class Await {
      */
     static final Duration PATIENCE = Duration.ofMinutes(4);
 
+    private static final long PAGE = 1000;
     private static final int SHORTEST_MILLIS = 50;
     private static final int LONGEST_MILLIS = 500;
 
@@ -33,6 +42,65 @@ final class Await {
             }
             pause(Duration.ofNanos(System.nanoTime() - asked));
             asked = System.nanoTime();
+        }
+    }
+
+    /**
+     * Returns the objects as soon as {@code condition} holds for them. It follows a watch, also
+     * across a restart of the API server.
+     */
+    static <T extends HasMetadata> List<T> until(
+            Informable<T> objects,
+            Predicate<List<T>> condition,
+            Duration limit,
+            Function<List<T>, String> waitedFor) {
+        long deadline = System.nanoTime() + limit.toNanos();
+        var changes = new Changes<T>();
+        // Without a limit the first list may be older than what the test has just written.
+        try (var informer = objects.withLimit(PAGE).runnableInformer(0)) {
+            informer.exceptionHandler((_, _) -> true).addEventHandler(changes).run();
+            while (true) {
+                List<T> now = informer.getStore().list();
+                if (condition.test(now)) {
+                    return now;
+                }
+                if (!changes.await(deadline)) {
+                    throw new ControlPlaneException(
+                            "not within " + limit.toMillis() + " ms: " + waitedFor.apply(now));
+                }
+            }
+        }
+    }
+
+    private static final class Changes<T> implements ResourceEventHandler<T> {
+        private final Semaphore unseen = new Semaphore(0);
+
+        @Override
+        public void onAdd(T object) {
+            unseen.release();
+        }
+
+        @Override
+        public void onUpdate(T before, T object) {
+            unseen.release();
+        }
+
+        @Override
+        public void onDelete(T object, boolean unknown) {
+            unseen.release();
+        }
+
+        /** Whether something changed before the deadline. */
+        boolean await(long deadline) {
+            long left = deadline - System.nanoTime();
+            try {
+                return left > 0
+                        && unseen.tryAcquire(
+                                Math.max(1, unseen.availablePermits()), left, TimeUnit.NANOSECONDS);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new ControlPlaneException("interrupted while waiting", e);
+            }
         }
     }
 

@@ -1,8 +1,10 @@
 package dev.holdfast.harness;
 
 import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.Informable;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,11 +14,14 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
- * The control plane of a test class, with verbs in the words of a test. Verbs return when what they
- * say holds, or throw {@link ControlPlaneException}. Safe for concurrent use except that one
- * component is not to be stopped twice at once.
+ * The control plane of a test, with verbs in the words of a test. Verbs return when what they say
+ * holds, or throw {@link ControlPlaneException}. Safe for concurrent use except that one component
+ * is not to be stopped twice at once.
  */
 public final class Cluster {
     private final LocalRunner runner;
@@ -52,6 +57,30 @@ public final class Cluster {
         return kubectl(kubeconfig(), arguments);
     }
 
+    /** Runs kubectl as administrator on documents, as with {@code -f}. */
+    public CommandResult kubectlOn(String documents, String... arguments) {
+        String file = "--filename=" + runner.write(documents);
+        return kubectl(Stream.concat(Stream.of(arguments), Stream.of(file)).toArray(String[]::new));
+    }
+
+    /** Applies documents, which must succeed. A kind that was defined just now is waited for. */
+    public void apply(String documents, String... options) {
+        String[] command =
+                Stream.concat(Stream.of("apply"), Stream.of(options)).toArray(String[]::new);
+        await(
+                () -> {
+                    CommandResult result = kubectlOn(documents, command);
+                    return !result.errors().contains("no matches for kind")
+                            && result.orThrow().exitCode() == 0;
+                },
+                "the API server knows the kinds of " + documents);
+    }
+
+    /** The verbs within one namespace. */
+    public Namespaced in(String namespace) {
+        return new Namespaced(this, namespace);
+    }
+
     /** The program kubectl, for a test that gives it an environment of its own. */
     public String kubectlProgram() {
         return runner.kubectl();
@@ -83,6 +112,21 @@ public final class Cluster {
     /** This many ready nodes in a zone; returns their names. */
     public List<String> addNodes(String zone, int count) {
         return addNodes(NodeSpec.of(count).inZone(zone));
+    }
+
+    /** This many ready nodes in each of the zones a, b and c; returns their names in that order. */
+    public List<String> addZones(int nodesEach) {
+        return addZones(NodeSpec.of(nodesEach));
+    }
+
+    /** Such nodes in each of the zones a, b and c; returns their names in that order. */
+    public List<String> addZones(NodeSpec each) {
+        List<String> names =
+                Stream.of("a", "b", "c")
+                        .flatMap(zone -> runner.machines().provide(each.inZone(zone)).stream())
+                        .toList();
+        awaitReady(names, true);
+        return names;
     }
 
     /** Ready nodes as specified; returns their names. */
@@ -241,6 +285,29 @@ public final class Cluster {
         Await.until(condition, limit, () -> description);
     }
 
+    /**
+     * Returns the objects once they are like this. It follows a watch, for at most four minutes.
+     */
+    public <T extends HasMetadata> List<T> await(
+            Informable<T> objects,
+            Predicate<List<T>> condition,
+            Function<List<T>, String> description) {
+        return Await.until(objects, condition, Await.PATIENCE, description);
+    }
+
+    /** Fails unless {@code condition} holds all this time. */
+    public void staysSo(BooleanSupplier condition, Duration time, String description) {
+        long end = System.nanoTime() + time.toNanos();
+        await(
+                () -> {
+                    if (!condition.getAsBoolean()) {
+                        throw new ControlPlaneException("did not stay so: " + description);
+                    }
+                    return System.nanoTime() - end >= 0;
+                },
+                description);
+    }
+
     /** The events about a pod so far, in no particular order. */
     public List<Event> events(String namespace, String pod) {
         return objects.events(namespace, pod);
@@ -338,6 +405,18 @@ public final class Cluster {
     /** The log so far of a component, a scheduler by its process name, or "kwok". */
     public String logs(String component) {
         return runner.logs(component);
+    }
+
+    /**
+     * Deletes the nodes, volumes, StorageClasses and namespaces of earlier tests, and stops their
+     * provisioners and schedulers. Definitions, roles and the namespace {@code holdfast} stay.
+     */
+    public void clear() {
+        provisioners.forEach(ZonalDisks::close);
+        provisioners.clear();
+        runner.stopSchedulersOfTests();
+        lastOptions = SchedulerOptions.standard();
+        Leftovers.delete(client());
     }
 
     String logTails() {

@@ -13,6 +13,8 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -61,15 +63,16 @@ final class ClusterObjects {
     void awaitNodes(List<String> names, boolean ready, Duration limit) {
         Set<String> wanted = Set.copyOf(names);
         Await.until(
-                () ->
-                        client.nodes().list().getItems().stream()
+                client.nodes(),
+                nodes ->
+                        nodes.stream()
                                         .filter(node ->
                                                 wanted.contains(node.getMetadata().getName()))
                                         .filter(node -> ready ? isReady(node) : isUnreachable(node))
                                         .count()
                                 == wanted.size(),
                 limit,
-                () -> "nodes " + names + (ready ? " ready" : " unreachable"));
+                _ -> "nodes " + names + (ready ? " ready" : " unreachable"));
     }
 
     private static boolean isReady(Node node) {
@@ -116,9 +119,12 @@ final class ClusterObjects {
                         PatchContext.of(PatchType.STRATEGIC_MERGE),
                         """
                         {"status":{"conditions":[
-                          {"type":"Ready","status":"%s"},{"type":"ContainersReady","status":"%s"}]}}
+                          {"type":"Ready","status":"%s","lastTransitionTime":"%s"},{"type":"ContainersReady","status":"%s"}]}}
                         """
-                                .formatted(status, status));
+                                .formatted(
+                                        status,
+                                        Instant.now().truncatedTo(ChronoUnit.SECONDS),
+                                        status));
     }
 
     void addStorageClass(String name, String provisioner) {
@@ -167,8 +173,13 @@ final class ClusterObjects {
     }
 
     SortedMap<String, String> placement(String namespace, String statefulSet) {
+        return placement(
+                podsOf(statefulSet, client.pods().inNamespace(namespace).list().getItems()));
+    }
+
+    private static SortedMap<String, String> placement(List<Pod> pods) {
         var placement = new TreeMap<String, String>();
-        for (Pod pod : podsOf(namespace, statefulSet)) {
+        for (Pod pod : pods) {
             if (pod.getSpec().getNodeName() != null) {
                 placement.put(pod.getMetadata().getName(), pod.getSpec().getNodeName());
             }
@@ -177,17 +188,19 @@ final class ClusterObjects {
     }
 
     SortedMap<String, String> awaitPlacement(String namespace, String statefulSet, Duration limit) {
-        Await.until(
-                () -> placement(namespace, statefulSet).size() == replicas(namespace, statefulSet),
-                limit,
-                () ->
-                        "all pods of "
-                                + namespace
-                                + "/"
-                                + statefulSet
-                                + " placed; "
-                                + reasons(namespace, statefulSet));
-        return placement(namespace, statefulSet);
+        int replicas = replicas(namespace, statefulSet);
+        List<Pod> placed =
+                Await.until(
+                        client.pods().inNamespace(namespace),
+                        pods -> placement(podsOf(statefulSet, pods)).size() == replicas,
+                        limit,
+                        pods ->
+                                "all pods of %s/%s placed; %s"
+                                        .formatted(
+                                                namespace,
+                                                statefulSet,
+                                                whereOrWhyNot(podsOf(statefulSet, pods))));
+        return placement(podsOf(statefulSet, placed));
     }
 
     private int replicas(String namespace, String statefulSet) {
@@ -199,8 +212,8 @@ final class ClusterObjects {
         return found.getSpec().getReplicas();
     }
 
-    private String reasons(String namespace, String statefulSet) {
-        return podsOf(namespace, statefulSet).stream()
+    static String whereOrWhyNot(List<Pod> pods) {
+        return pods.stream()
                 .map(pod -> pod.getMetadata().getName() + ": " + whereOrWhyNot(pod))
                 .collect(Collectors.joining("; "));
     }
@@ -215,8 +228,8 @@ final class ClusterObjects {
                         .orElse("no scheduler has looked at it");
     }
 
-    private List<Pod> podsOf(String namespace, String statefulSet) {
-        return client.pods().inNamespace(namespace).list().getItems().stream()
+    private static List<Pod> podsOf(String statefulSet, List<Pod> pods) {
+        return pods.stream()
                 .filter(pod ->
                         pod.getMetadata().getOwnerReferences().stream()
                                 .anyMatch(owner ->

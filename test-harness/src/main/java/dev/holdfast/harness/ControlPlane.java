@@ -30,6 +30,13 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 public @interface ControlPlane {
 
+    /**
+     * Whether the JVM keeps the control plane for its next class, if that has an equal annotation.
+     * That class finds it {@link Cluster#clear cleared}. The logs stay where the first class has
+     * them.
+     */
+    boolean shared() default false;
+
     /** What the nodes are. */
     Nodes nodes() default Nodes.SIMULATED;
 

@@ -14,7 +14,8 @@ import org.junit.jupiter.api.extension.TestWatcher;
 import org.junit.platform.commons.support.AnnotationSupport;
 
 /**
- * What {@link ControlPlane} does; JUnit ends the control plane when it closes the class's store.
+ * What {@link ControlPlane} does; JUnit gives the control plane back when it closes the class's
+ * store.
  */
 final class ControlPlaneExtension
         implements ExecutionCondition,
@@ -27,6 +28,8 @@ final class ControlPlaneExtension
 
     private static final ConditionEvaluationResult ENABLED =
             ConditionEvaluationResult.enabled("the programs are there");
+
+    private static Optional<Shared> kept = Optional.empty();
 
     @Override
     public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
@@ -64,7 +67,8 @@ final class ControlPlaneExtension
     }
 
     private static void printLogs(ExtensionContext context, Shared shared) {
-        shared.failed = false;
+
+        shared.failed = true;
         System.err.println(context.getDisplayName() + " failed; " + shared.cluster.logTails());
     }
 
@@ -81,7 +85,7 @@ final class ControlPlaneExtension
     /** The control plane of the outermost annotated class; nested classes share it. */
     private static Shared shared(ExtensionContext context) {
         return context.getStore(NAMESPACE)
-                .computeIfAbsent(Shared.class, _ -> start(context), Shared.class);
+                .computeIfAbsent(Shared.class, _ -> obtain(context), Shared.class);
     }
 
     /** Empty when it never came up: then the exception has said why. */
@@ -96,8 +100,24 @@ final class ControlPlaneExtension
                 .orElseThrow(() -> new IllegalStateException(testClass + " lacks @ControlPlane"));
     }
 
-    private static Shared start(ExtensionContext context) {
+    private static synchronized Shared obtain(ExtensionContext context) {
         ControlPlane annotation = annotation(context);
+        Optional<Shared> last = kept;
+        kept = Optional.empty();
+        if (last.isPresent() && last.get().annotation.equals(annotation)) {
+            last.get().cluster.clear();
+            return last.get();
+        }
+        last.ifPresent(other -> other.cluster.close());
+        return start(context, annotation);
+    }
+
+    /** The end of the JVM ends the last one. */
+    private static synchronized void keep(Shared shared) {
+        kept = Optional.of(shared);
+    }
+
+    private static Shared start(ExtensionContext context, ControlPlane annotation) {
         Path logs = Path.of("target", "control-plane", context.getRequiredTestClass().getName());
         Settings settings = Settings.of(annotation, logs);
         LocalRunner runner =
@@ -105,21 +125,28 @@ final class ControlPlaneExtension
                     case SIMULATED -> LocalRunner.start(Binaries.search().orThrow(), settings);
                     case REAL -> LocalRunner.start(NodeKit.search().orThrow(), settings);
                 };
-        return new Shared(new Cluster(runner));
+        return new Shared(new Cluster(runner), annotation);
     }
 
     /** One control plane and whether a test of its class failed. */
     private static final class Shared implements AutoCloseable {
         final Cluster cluster;
+        final ControlPlane annotation;
         volatile boolean failed;
 
-        Shared(Cluster cluster) {
+        Shared(Cluster cluster, ControlPlane annotation) {
             this.cluster = cluster;
+            this.annotation = annotation;
         }
 
         @Override
         public void close() {
-            cluster.close();
+            // After a failure nobody knows what state it is in.
+            if (annotation.shared() && !failed) {
+                keep(this);
+            } else {
+                cluster.close();
+            }
         }
     }
 }

@@ -11,6 +11,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -155,6 +156,19 @@ final class LocalRunner implements AutoCloseable {
 
     Path kubeconfigFor(String user, List<String> groups) {
         return workspace.kubeconfigFor(user, groups);
+    }
+
+    /** A new file that goes with the control plane. */
+    Path write(String documents) {
+        return workspace.write("documents-" + UUID.randomUUID() + ".yaml", documents);
+    }
+
+    void stopSchedulersOfTests() {
+        boolean hasDefault = site.settings().scheduler() == Scheduler.DEFAULT;
+        schedulers.all().stream()
+                .map(ComponentProcess::name)
+                .filter(name -> !(hasDefault && name.equals(SchedulerOptions.DEFAULT_NAME)))
+                .forEach(schedulers::stop);
     }
 
     String kubectl() {

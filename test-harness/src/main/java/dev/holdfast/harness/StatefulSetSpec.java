@@ -25,6 +25,9 @@ public final class StatefulSetSpec {
      */
     public static final String MEMBER_RESOURCE = "holdfast.dev/member";
 
+    /** The label by which a set selects its pods. Its value is the name of the set. */
+    public static final String SET = "example.org/set";
+
     private final String namespace;
     private final String name;
     private final int replicas;
@@ -56,7 +59,7 @@ public final class StatefulSetSpec {
         return new StatefulSetSpec(new Draft(namespace, name, replicas));
     }
 
-    /** With one more label on the set and its pods. */
+    /** With a label on the set and its pods. Several sets may share a value of {@code app}. */
     public StatefulSetSpec labelled(String key, String value) {
         return changed(draft -> draft.labels.put(key, value));
     }
@@ -162,7 +165,7 @@ public final class StatefulSetSpec {
                 .withServiceName(name)
                 .withPodManagementPolicy(podManagementPolicy)
                 .withNewSelector()
-                .addToMatchLabels("app", name)
+                .addToMatchLabels(SET, name)
                 .endSelector()
                 .withVolumeClaimTemplates(claims)
                 .withNewTemplate()
@@ -215,6 +218,7 @@ public final class StatefulSetSpec {
             this.name = name;
             this.replicas = replicas;
             labels.put("app", name);
+            labels.put(SET, name);
         }
     }
 }

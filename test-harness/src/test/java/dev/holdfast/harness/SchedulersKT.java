@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("full")
 @ControlPlane(scheduler = Scheduler.MANUAL)
 class SchedulersKT {
     private static final String USER = "system:serviceaccount:holdfast:holdfast-scheduler";

@@ -1,10 +1,8 @@
 package dev.holdfast.app.service;
 
 import dev.holdfast.app.config.Configuration;
-import dev.holdfast.app.config.LeaderConfig;
 import dev.holdfast.app.config.Settings;
 import dev.holdfast.app.exit.CommandFailed;
-import dev.holdfast.serving.ListenAt;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -12,9 +10,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -52,37 +48,6 @@ public final class Running implements AutoCloseable {
     public static Running onCluster(Path kubeconfig, int extenderPort) throws CommandFailed {
         return ready(
                 settingsFor(kubeconfig).with("extender.listen.port", extenderPort).configuration());
-    }
-
-    /** On an API server, with the extender at this address; ready. */
-    public static Running onCluster(Path kubeconfig, ListenAt extender) throws CommandFailed {
-        Map<String, Object> listen =
-                new HashMap<>(Map.of("host", extender.host(), "port", extender.port()));
-        if (extender.tls().orElse(null) instanceof ListenAt.Tls files) {
-            Map<String, String> tls = new HashMap<>();
-            tls.put("certificate", files.certificate().toString());
-            tls.put("key", files.key().toString());
-            files.clientCa().ifPresent(file -> tls.put("clientCa", file.toString()));
-            listen.put("tls", tls);
-        }
-        return ready(settingsFor(kubeconfig).with("extender.listen", listen).configuration());
-    }
-
-    /** On an API server, on free ports, with another configuration of the leader; ready. */
-    public static Running leading(Path kubeconfig, LeaderConfig leader) throws CommandFailed {
-        Configuration usual = settingsFor(kubeconfig).configuration();
-        return ready(
-                new Configuration(
-                        usual.extender(),
-                        usual.probes(),
-                        usual.source(),
-                        usual.drain(),
-                        usual.warmUp(),
-                        leader,
-                        usual.admission(),
-                        usual.certificates(),
-                        usual.dryRun(),
-                        usual.protect()));
     }
 
     /** As configured, ready or not. */

@@ -1,0 +1,389 @@
+package dev.holdfast.e2e.commands;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.app.Main;
+import dev.holdfast.app.Run;
+import dev.holdfast.app.exit.ExitCode;
+import dev.holdfast.cluster.live.Listing;
+import dev.holdfast.harness.Cluster;
+import dev.holdfast.harness.ControlPlane;
+import dev.holdfast.harness.StatefulSetSpec;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The questions, asked of a running cluster with the rights of whoever asks. */
+@ControlPlane
+final class RunningClusterKT {
+
+    @TempDir private Path folder;
+
+    private final Cluster cluster;
+    private final String namespace;
+
+    RunningClusterKT(Cluster cluster) {
+        this.cluster = cluster;
+        this.namespace = cluster.namespace();
+    }
+
+    /** Three etcd members, each in a zone of its own; returns the node of the first. */
+    private String etcd() {
+        return members(
+                StatefulSetSpec.of(namespace, "store", 3)
+                        .labelled("app.kubernetes.io/name", "etcd")
+                        .labelled("app.kubernetes.io/instance", "store"));
+    }
+
+    private String members(StatefulSetSpec spec) {
+        for (String zone : List.of("a", "b", "c")) {
+            cluster.addNodes(zone + "-" + namespace, 1);
+        }
+        StatefulSet set = cluster.createStatefulSet(spec);
+        @Nullable String first = cluster.awaitPlacement(set).get("store-0");
+        cluster.await(() -> set(set).getStatus().getReadyReplicas() == 3, "three ready members");
+        return requireNonNull(first);
+    }
+
+    private StatefulSet set(StatefulSet set) {
+        return cluster.client().resource(set).get();
+    }
+
+    private static Run ask(Path kubeconfig, String... arguments) {
+        List<String> all = new ArrayList<>(List.of(arguments));
+        all.addAll(List.of("--kubeconfig", kubeconfig.toString()));
+        return Run.of(all.toArray(String[]::new));
+    }
+
+    private Path user(String name, String resources) {
+        cluster.kubectl("create", "clusterrole", name, "--verb=list", "--resource=" + resources)
+                .orThrow();
+        cluster.kubectl(
+                        "create",
+                        "clusterrolebinding",
+                        name,
+                        "--clusterrole=" + name,
+                        "--user=" + name)
+                .orThrow();
+        return cluster.kubeconfigFor(name);
+    }
+
+    @Test
+    void aDatabaseWithoutPolicyIsJudgedWhereItRuns() {
+        String node = etcd();
+
+        Run survive = ask(cluster.kubeconfig(), "survive", "-n", namespace);
+        Run drain = ask(cluster.kubeconfig(), "drain-check", node);
+        Run why = ask(cluster.kubeconfig(), "why", "store-0", "-n", namespace);
+
+        assertThat(survive.out())
+                .as(survive.err())
+                .startsWith(namespace + "/etcd-store: 3 members\n  etcd, no policy. Assumed:");
+        assertThat(survive.exitCode()).isEqualTo(ExitCode.OK);
+        assertThat(drain.out()).startsWith(node + " may be drained.\n").contains("store-0");
+        assertThat(drain.exitCode()).isEqualTo(ExitCode.OK);
+        assertThat(why.out()).as(why.err()).startsWith(namespace + "/store-0 may run on: ");
+    }
+
+    @Test
+    void theQuestionsNeedNoPermissionToWrite() {
+        String node = etcd();
+        Path reader = user("reader-" + namespace, "*.*");
+
+        for (String question : List.of("survive -n " + namespace, "drain-check " + node, "waves")) {
+            Run asReader = ask(reader, question.split(" ", -1));
+
+            assertThat(asReader.out()).as(asReader.err()).isNotEmpty();
+            assertThat(asReader).isEqualTo(ask(cluster.kubeconfig(), question.split(" ", -1)));
+        }
+    }
+
+    @Test
+    void aDumpAnswersAsTheClusterDoesForItsUser() throws IOException {
+        String node = etcd();
+        cluster.kubectl("annotate", "pods", "--all", "-n", namespace, "token=MARKER").orThrow();
+        cluster.kubectl(
+                        "create",
+                        "pdb",
+                        "store",
+                        "-n",
+                        namespace,
+                        "--selector=app.kubernetes.io/name=etcd",
+                        "--min-available=3")
+                .orThrow();
+        Path limited = user("dumper-" + namespace, "nodes,pods");
+
+        String all = dump(cluster.kubeconfig());
+        String one = dump(cluster.kubeconfig(), "-n", namespace);
+        String partial = dump(limited);
+
+        assertThat(Files.readString(Path.of(all)))
+                .contains("PodDisruptionBudget")
+                .doesNotContain("MARKER", "managedFields");
+        assertThat(Run.of("drain-check", node, "--state", all).out())
+                .startsWith(node + " may be drained");
+        assertThat(Run.of("survive", one).out())
+                .isEqualToIgnoringWhitespace(
+                        ask(cluster.kubeconfig(), "survive", "-n", namespace)
+                                .out()
+                                .replace("-A shows all namespaces.", "The cluster may have more."));
+        assertThat(Run.of("drain-check", node, "--state", one).exitCode())
+                .isEqualTo(ExitCode.CANNOT_TELL);
+        Run unknown = Run.of("drain-check", node, "--state", partial);
+        assertThat(unknown.out()).isEqualTo(ask(limited, "drain-check", node).out());
+        assertThat(unknown.exitCode()).isEqualTo(ExitCode.CANNOT_TELL);
+    }
+
+    private String dump(Path kubeconfig, String... options) throws IOException {
+        Run run =
+                ask(
+                        kubeconfig,
+                        Stream.concat(Stream.of("dump"), Stream.of(options))
+                                .toArray(String[]::new));
+        assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
+        return Files.writeString(Files.createTempFile(folder, "dump", ".yaml"), run.out())
+                .toString();
+    }
+
+    @Test
+    void whatTheOperatorsResourceSaysIsReadWithTheRightsOfTheUser() throws IOException {
+        members(
+                StatefulSetSpec.of(namespace, "store", 3)
+                        .labelled("strimzi.io/cluster", "store")
+                        .labelled("strimzi.io/name", "store-kafka")
+                        .labelled("strimzi.io/broker-role", "true"));
+        Run before = ask(cluster.kubeconfig(), "survive", "-n", namespace);
+        cluster.applyCrd(
+                """
+                apiVersion: apiextensions.k8s.io/v1
+                kind: CustomResourceDefinition
+                metadata: {name: kafkas.kafka.strimzi.io}
+                spec:
+                  group: kafka.strimzi.io
+                  names: {kind: Kafka, listKind: KafkaList, singular: kafka, plural: kafkas}
+                  scope: Namespaced
+                  versions:
+                  - name: v1
+                    served: true
+                    storage: true
+                    schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}
+                """);
+        Path kafka =
+                Files.writeString(
+                        folder.resolve("kafka.yaml"),
+                        """
+                        apiVersion: kafka.strimzi.io/v1
+                        kind: Kafka
+                        metadata: {name: store}
+                        spec: {kafka: {config: {default.replication.factor: 3, min.insync.replicas: 2}}}
+                        """);
+        cluster.kubectl("apply", "-n", namespace, "-f", kafka.toString()).orThrow();
+        Path viewer =
+                user(
+                        "viewer-" + namespace,
+                        "nodes,pods,pvc,pv,storageclasses.storage.k8s.io,statefulsets.apps");
+
+        Run all = ask(cluster.kubeconfig(), "survive", "-n", namespace, "-o", "json");
+        Run some = ask(viewer, "survive", "-n", namespace, "-o", "json");
+
+        assertThat(before.out())
+                .as(before.err())
+                .contains("Topics without a KafkaTopic")
+                .doesNotContain("could not list");
+        assertThat(all.out())
+                .as(all.err())
+                .contains(
+                        "Read from Kafka %s/store: replication factor 3, min.insync.replicas 2."
+                                .formatted(namespace),
+                        "\"hold\"");
+        assertThat(some.out())
+                .as(some.err())
+                .contains(
+                        "At best 3 copies of each partition",
+                        "You could not list kafkas.kafka.strimzi.io, which have the real settings.")
+                .doesNotContain("Read from", "you may not list kafkas");
+        assertThat(some.err()).doesNotContain("kafkas");
+    }
+
+    @Test
+    void changeIsToldWhileSomebodyWatches() throws InterruptedException {
+        etcd();
+        StringWriter out = new StringWriter();
+        Thread watching =
+                Thread.ofPlatform()
+                        .start(() ->
+                                Main.commandLine()
+                                        .setOut(new PrintWriter(out))
+                                        .execute(
+                                                "survive",
+                                                "--watch",
+                                                "-n",
+                                                namespace,
+                                                "--kubeconfig",
+                                                cluster.kubeconfig().toString()));
+        cluster.await(() -> out.toString().contains("etcd-store: 3 members\n"), "the first answer");
+
+        cluster.kubectl("scale", "statefulset/store", "--replicas=4", "-n", namespace).orThrow();
+
+        cluster.await(() -> out.toString().contains("etcd-store: 4 members"), "another answer");
+        watching.interrupt();
+        watching.join();
+    }
+
+    @Test
+    void aNamespaceWithoutDatabasesIsNamed() {
+        Run why = ask(cluster.kubeconfig(), "why", "kube-public/store-0");
+
+        assertThat(why.err()).contains("no DataPlacementPolicy was found in namespace kube-public");
+    }
+
+    /** A copy of a kubeconfig whose context names a namespace. */
+    private Path inContext(Path kubeconfig, String name) throws IOException {
+        Path copy = Files.copy(kubeconfig, folder.resolve("context-" + name));
+        cluster.kubectl(copy, "config", "set-context", "--current", "--namespace=" + name)
+                .orThrow();
+        return copy;
+    }
+
+    @Test
+    void answersSayThatTheyCoverOnlyTheNamespaceOfTheContext() throws IOException {
+        String node = etcd();
+        Path context = inContext(cluster.kubeconfig(), namespace);
+        String note = "This covers only namespace " + namespace + ". -A shows all namespaces.";
+
+        for (String question : List.of("survive", "advise", "init")) {
+            assertThat(ask(context, question).out()).as(question).contains("etcd-store", note);
+        }
+        assertThat(ask(context, "survive", "-o", "json").out().replaceAll("\\s", ""))
+                .contains("\"namespaces\":[\"" + namespace + "\"]");
+        assertThat(ask(context, "survive", "-A").out())
+                .contains("etcd-store")
+                .doesNotContain("covers only");
+        assertThat(ask(context, "why", "store-0").out())
+                .startsWith(namespace + "/store-0 may run on: ");
+        assertThat(ask(context, "drain-check", "store-0").out())
+                .startsWith(namespace + "/store-0 may be evicted");
+        assertThat(ask(context, "drain-check", node).out()).startsWith(node + " may be drained.");
+    }
+
+    @Test
+    void thePolicysOwnNamespaceIsReadWhateverTheContextNames() throws IOException {
+        etcd();
+        Path policy =
+                Files.writeString(
+                        folder.resolve("policy.yaml"),
+                        ask(cluster.kubeconfig(), "init", "-n", namespace).out());
+        Path elsewhere = inContext(cluster.kubeconfig(), "kube-public");
+
+        Run survive = ask(elsewhere, "survive", "--policy", policy.toString());
+        Run lint = ask(elsewhere, "lint", "--policy", policy.toString());
+
+        assertThat(survive.out())
+                .as(survive.err())
+                .contains(namespace + "/etcd-store: 3 members")
+                .doesNotContain("NO");
+        assertThat(lint.out())
+                .as(lint.err())
+                .contains("1 policy, 0 errors")
+                .doesNotContain("no pod");
+        assertThat(ask(elsewhere, "init").err())
+                .contains("in namespace kube-public (-A shows all namespaces)");
+    }
+
+    @Test
+    void theNamespaceOfTheCephClusterOfAVolumeIsReadAndNotShown() throws IOException {
+        etcd();
+        String ceph = "ceph-" + namespace;
+        Path objects =
+                Files.writeString(
+                        folder.resolve("ceph.yaml"),
+                        """
+                        ---
+                        {apiVersion: v1, kind: PersistentVolume, metadata: {name: %1$s},
+                         spec: {capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce],
+                           claimRef: {namespace: kube-public, name: data},
+                           csi: {driver: rook-ceph.rbd.csi.ceph.com, volumeHandle: h, volumeAttributes: {clusterID: %2$s}}}}
+                        """
+                                .formatted(ceph, namespace));
+        cluster.kubectl("apply", "-f", objects.toString()).orThrow();
+        cluster.undo(() -> cluster.kubectl("delete", "pv", ceph, "--wait=false").orThrow());
+
+        Listing listing = Listing.of(cluster.client(), List.of("kube-public"), List.of());
+        Run survive = ask(cluster.kubeconfig(), "survive", "-n", "kube-public");
+        Run init = ask(cluster.kubeconfig(), "init", "-n", "kube-public");
+
+        assertThat(listing.read().view().pod(namespace, "store-0")).isNotNull();
+        assertThat(survive.err()).contains("in namespace kube-public");
+        assertThat(survive.out() + init.out()).doesNotContain("store");
+    }
+
+    @Test
+    void whatClusterInfoDumpWritesIsReadInEachForm() throws IOException {
+        etcd();
+        List<Path> dumps = new ArrayList<>();
+        for (String format : List.of("json", "yaml")) {
+            String dump =
+                    "cluster-info dump --namespaces " + namespace + ",kube-system -o " + format;
+            Path directory = folder.resolve(format);
+            cluster.kubectl((dump + " --output-directory " + directory).split(" ")).orThrow();
+            dumps.add(directory);
+            dumps.add(
+                    Files.writeString(
+                            folder.resolve(format + ".txt"),
+                            cluster.kubectl(dump.split(" ")).orThrow().output()));
+        }
+
+        for (Path dump : dumps) {
+            Run run = Run.of("survive", dump.toString(), "-o", "json");
+
+            assertThat(run.err()).as(dump.toString()).isEmpty();
+            assertThat(run.out())
+                    .contains(
+                            "etcd-store",
+                            "cluster-info dump has no statefulsets.apps",
+                            "\"namespaces\"")
+                    .doesNotContain("\"hold\"", "\"fail\"");
+        }
+    }
+
+    @Test
+    void whatTheUserMayNotListMakesNothingHold() {
+        etcd();
+        Path little = user("little-" + namespace, "nodes,pods");
+
+        Run survive = ask(little, "survive", "-n", namespace, "-o", "json");
+        Run drain = ask(little, "drain-check", namespace + "/store-0");
+
+        assertThat(survive.err()).contains("statefulsets.apps cannot be listed");
+        assertThat(survive.out())
+                .contains("\"result\" : \"unknown\"", "you may not list statefulsets.apps")
+                .doesNotContain("\"hold\"");
+        assertThat(drain.exitCode()).isEqualTo(ExitCode.CANNOT_TELL);
+        assertThat(drain.out()).contains("is unknown", "you may not list statefulsets.apps");
+        for (String question : List.of("why store-0", "advise", "init")) {
+            assertThat(ask(little, (question + " -n " + namespace).split(" ")).err())
+                    .contains("you may not list", "so the answer could be wrong");
+        }
+    }
+
+    @Test
+    void withoutTheRightToListNodesNothingIsJudged() {
+        Path pods = user("pods-" + namespace, "pods");
+
+        Run run = ask(pods, "survive", "-n", namespace);
+
+        assertThat(run.exitCode()).isEqualTo(ExitCode.DATA);
+        assertThat(run.out()).isEmpty();
+        assertThat(run.err()).contains("without the right to list nodes and pods");
+    }
+}

@@ -1,0 +1,382 @@
+package dev.holdfast.e2e.installed;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.e2e.fixture.Holdfast;
+import dev.holdfast.e2e.fixture.Installed;
+import dev.holdfast.e2e.fixture.SharedInstallation;
+import dev.holdfast.harness.Cluster;
+import dev.holdfast.harness.Component;
+import dev.holdfast.harness.Namespaced;
+import dev.holdfast.harness.StatefulSetSpec;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code holdfast drain} as a process, with Holdfast as it is installed. */
+@SharedInstallation
+final class DrainKT {
+    private static final String ZONE = "topology.kubernetes.io/zone";
+
+    /**
+     * Notes the node, and gives it a new bootID as a reboot does. Files make it fail, block or
+     * delete the node.
+     */
+    private static final String REBOOT =
+            """
+            cd "$1"
+            test "$2" = "$HOLDFAST_NODE" || exit 9
+            test -e "fail-$2" && echo "no such host" && exit 3
+            while test -e "block-$2"; do touch "blocked-$2"; sleep 0.1; test -e abort && exit 1; done
+            echo "$2" >>rebooted
+            test -e "replace-$2" && exec "$KUBECTL" delete node "$2"
+            "$KUBECTL" patch node "$2" --subresource=status -p '{"status":{"nodeInfo":{"bootID":"'$$'"}}}'
+            """;
+
+    /** Two pods on two nodes, which take a while to start. */
+    private static final String INGRESS =
+            """
+            apiVersion: apps/v1
+            kind: Deployment
+            metadata: {name: ingress}
+            spec:
+              replicas: 2
+              selector: {matchLabels: {app: ingress}}
+              template:
+                metadata: {labels: {app: ingress}, annotations: {holdfast.dev/ready-after: 3s}}
+                spec: {containers: [{name: main, image: ingress, ports: [{containerPort: 80, hostPort: 80}]}]}
+            """;
+
+    private final List<Process> started = new ArrayList<>();
+    private final Cluster cluster;
+    private final Installed holdfast;
+    private final List<String> firstOfZones;
+    private final Path work;
+
+    DrainKT(Cluster cluster, @TempDir Path work) {
+        this.cluster = cluster;
+        this.holdfast = Installed.shared(cluster);
+        this.work = work;
+        List<String> nodes = cluster.addZones(3);
+        this.firstOfZones = List.of(nodes.get(0), nodes.get(3), nodes.get(6));
+    }
+
+    @BeforeEach
+    void everyNodeHasABootId() throws IOException {
+        Files.writeString(work.resolve("reboot.sh"), REBOOT);
+        Files.createFile(work.resolve("rebooted"));
+        for (Node node : nodes()) {
+            cluster.client()
+                    .nodes()
+                    .withName(node.getMetadata().getName())
+                    .subresource("status")
+                    .patch(
+                            PatchContext.of(PatchType.JSON_MERGE),
+                            "{\"status\":{\"nodeInfo\":{\"bootID\":\"first\"}}}");
+        }
+    }
+
+    @AfterEach
+    void leaveNothing() throws IOException {
+        Files.writeString(work.resolve("abort"), "");
+        started.forEach(Process::destroyForcibly);
+        cluster.client().leases().inNamespace("kube-system").withName("holdfast-drain").delete();
+    }
+
+    private record Run(Process process, Path log) {
+        String output() {
+            try {
+                return Files.readString(log);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+
+        String endsWith(int code) throws InterruptedException {
+            assertThat(process.waitFor(200, TimeUnit.SECONDS)).as(output()).isTrue();
+            assertThat(process.exitValue()).as(output()).isEqualTo(code);
+            return output();
+        }
+    }
+
+    private Run drain(String... arguments) throws IOException {
+        return drain(cluster.kubeconfig(), arguments);
+    }
+
+    private Run drain(Path kubeconfig, String... arguments) throws IOException {
+        List<String> command = new ArrayList<>(Holdfast.program());
+        command.addAll(List.of("drain", "--timeout=90s", "--kubeconfig=" + kubeconfig));
+        command.addAll(List.of(arguments));
+        command.addAll(
+                List.of("--", "sh", work.resolve("reboot.sh").toString(), work.toString(), "{}"));
+        Path log = Files.createTempFile(work, "drain", ".log");
+        ProcessBuilder builder =
+                new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
+        builder.environment().put("KUBECONFIG", cluster.kubeconfig().toString());
+        builder.environment().put("KUBECTL", cluster.kubectlProgram());
+        started.add(builder.start());
+        return new Run(started.getLast(), log);
+    }
+
+    private List<Node> nodes() {
+        return cluster.client().nodes().list().getItems();
+    }
+
+    private List<String> names() {
+        return nodes().stream().map(node -> node.getMetadata().getName()).toList();
+    }
+
+    private List<String> cordoned() {
+        return nodes().stream()
+                .filter(node -> Boolean.TRUE.equals(node.getSpec().getUnschedulable()))
+                .map(node -> node.getMetadata().getName())
+                .toList();
+    }
+
+    private List<String> rebooted() throws IOException {
+        return Files.readAllLines(work.resolve("rebooted"));
+    }
+
+    private void assertNothingIsLeft() {
+        assertThat(cordoned()).isEmpty();
+        assertThat(cluster.kubectl("get", "nodes", "-o=json").output())
+                .doesNotContain("holdfast.dev/drain");
+        assertThat(cluster.kubectl("get", "leases", "-n", "kube-system").output())
+                .doesNotContain("holdfast-drain");
+    }
+
+    private StatefulSet running(StatefulSetSpec spec, String namespace, int members) {
+        StatefulSet set = cluster.createStatefulSet(spec);
+        cluster.in(namespace).awaitServing(members);
+        return set;
+    }
+
+    private void awaitFile(String name, Run run) {
+        cluster.await(
+                () -> Files.exists(work.resolve(name)) || !run.process.isAlive(),
+                Duration.ofSeconds(120),
+                name + " is there");
+        assertThat(work.resolve(name)).as(run.output()).exists();
+    }
+
+    @Test
+    void zonesGoOneAfterTheOtherAndEveryMemberReturnsToItsOwn() throws Exception {
+        String namespace =
+                holdfast.namespaceWithRole(
+                        "replication: {factor: 9}, quorum: {read: 6, write: 6}, survive: [{lose: {node: 1}}]");
+        StatefulSet set = running(holdfast.members(namespace, "db", 9).parallel(), namespace, 9);
+        Map<String, String> before = Outages.zones(cluster, namespace);
+        assertThat(holdfast.membersByZone(set).values()).containsExactly(3L, 3L, 3L);
+
+        try (Outages outages = new Outages(cluster, namespace)) {
+            String output = drain("--all").endsWith(0);
+
+            assertThat(output)
+                    .contains("Done: 9 nodes in 3 waves")
+                    .doesNotContain("to move it back");
+            assertThat(outages.seen).isEmpty();
+        }
+        assertThat(Outages.zones(cluster, namespace)).isEqualTo(before);
+        assertThat(rebooted()).containsExactlyInAnyOrderElementsOf(names());
+        assertNothingIsLeft();
+    }
+
+    @Test
+    @Tag("full")
+    void membersWithoutAPolicyAreMovedBack() throws Exception {
+        String namespace = cluster.namespace();
+        StatefulSet set = running(StatefulSetSpec.of(namespace, "db", 9).parallel(), namespace, 9);
+        cluster.in(namespace)
+                .kubectl("annotate", "statefulset/db", "holdfast.dev/data=majority")
+                .orThrow();
+        assertThat(holdfast.membersByZone(set).values()).containsExactly(3L, 3L, 3L);
+
+        String output = drain("-l", ZONE + "=a").endsWith(0);
+
+        assertThat(output).contains("to move it back");
+        assertThat(holdfast.membersByZone(set).values()).containsExactly(3L, 3L, 3L);
+        assertNothingIsLeft();
+    }
+
+    @Test
+    void aWorkloadWhosePodsAreInOneWaveKeepsOneOfThemReady() throws Exception {
+        String namespace = cluster.namespace();
+        List<String> wave = names().subList(0, 2);
+        String others =
+                "--selector=kubernetes.io/hostname notin (%s)".formatted(String.join(",", wave));
+        cluster.kubectl("cordon", others).orThrow();
+        cluster.in(namespace).apply(INGRESS);
+        cluster.in(namespace).awaitServing(2);
+        cluster.kubectl("uncordon", others).orThrow();
+        var outage =
+                CompletableFuture.supplyAsync(
+                        () ->
+                                cluster.in(namespace)
+                                        .awaitPods(
+                                                pods -> pods.stream().noneMatch(Namespaced::serves),
+                                                "no pod serves"),
+                        Thread::startVirtualThread);
+
+        drain(wave.get(0), wave.get(1)).endsWith(0);
+
+        assertThat(outage).isNotDone();
+        assertThat(rebooted()).containsExactlyInAnyOrderElementsOf(wave);
+    }
+
+    @Test
+    void afterAKillTheSameCommandGoesOnAndRebootsEachNodeOnce() throws Exception {
+        List<String> three = firstOfZones;
+        Files.createFile(work.resolve("block-" + three.get(1)));
+        String[] arguments = {"--max=1", three.get(0), three.get(1), three.get(2)};
+        Run first = drain(arguments);
+        awaitFile("blocked-" + three.get(1), first);
+        List<ProcessHandle> commands = first.process.descendants().toList();
+        first.process.destroyForcibly().waitFor();
+        commands.forEach(ProcessHandle::destroyForcibly);
+        assertThat(cordoned()).containsExactly(three.get(1));
+        Files.delete(work.resolve("block-" + three.get(1)));
+
+        String output = drain(arguments).endsWith(0);
+
+        assertThat(output).contains("goes on where it stopped");
+        assertThat(rebooted()).containsExactlyInAnyOrderElementsOf(three);
+        assertNothingIsLeft();
+    }
+
+    @Test
+    @Tag("full")
+    void aCordonOfSomebodyElseStaysAndASecondDrainWaits() throws Exception {
+        String before = firstOfZones.get(0);
+        String during = firstOfZones.get(1);
+        String other = firstOfZones.get(2);
+        cluster.kubectl("cordon", before).orThrow();
+        Files.createFile(work.resolve("block-" + during));
+        Run first = drain(before, during);
+        awaitFile("blocked-" + during, first);
+        cluster.kubectl("uncordon", during).orThrow();
+        cluster.kubectl("cordon", during).orThrow();
+        Run second = drain(other);
+        cluster.await(
+                () -> second.output().contains("Waiting for the drain on"),
+                Duration.ofSeconds(120),
+                "the second drain waits");
+        assertThat(cordoned()).doesNotContain(other);
+
+        Files.delete(work.resolve("block-" + during));
+
+        assertThat(first.endsWith(0))
+                .contains("Still cordoned by somebody else: " + before + ", " + during);
+        second.endsWith(0);
+        assertThat(cordoned()).containsExactly(before, during);
+    }
+
+    @Test
+    void aCommandThatFailsEndsTheDrainAndNamesTheCordonedNode() throws Exception {
+        String failing = firstOfZones.getFirst();
+        Files.createFile(work.resolve("fail-" + failing));
+
+        String output = drain("--max=1", failing, firstOfZones.getLast()).endsWith(1);
+
+        assertThat(output)
+                .contains("[" + failing + "] no such host")
+                .contains("holdfast: the command for " + failing + " failed with exit code 3")
+                .contains("Still cordoned: " + failing);
+        assertThat(cordoned()).containsExactly(failing);
+        assertThat(rebooted()).isEmpty();
+    }
+
+    @Test
+    @Tag("full")
+    void anApiServerThatIsAwayIsWaitedFor() throws Exception {
+        String node = firstOfZones.getFirst();
+        Files.createFile(work.resolve("block-" + node));
+        Run run = drain(node);
+        awaitFile("blocked-" + node, run);
+
+        cluster.stop(Component.API_SERVER);
+        try {
+            cluster.await(
+                    () -> run.output().contains("Waiting for the API server"),
+                    Duration.ofSeconds(60),
+                    "the drain says that it waits");
+        } finally {
+            cluster.start(Component.API_SERVER);
+        }
+        Files.delete(work.resolve("block-" + node));
+
+        run.endsWith(0);
+        assertNothingIsLeft();
+    }
+
+    @Test
+    @Tag("full")
+    void aReplacedNodeIsDoneWhenAnotherHasTakenItsPlace() throws Exception {
+        String old = cluster.addNodes("d", 1).getFirst();
+        Files.createFile(work.resolve("replace-" + old));
+        Run run = drain("--replace", "-l", ZONE + "=d");
+        cluster.await(
+                () -> run.output().contains("for new nodes") || !run.process.isAlive(),
+                Duration.ofSeconds(120),
+                "the drain waits for a new node");
+
+        String fresh = cluster.addNodes("d", 1).getFirst();
+        try {
+            assertThat(run.endsWith(0)).contains("Gone: " + old).doesNotContain("fewer nodes");
+            assertThat(rebooted()).containsExactly(old);
+            assertNothingIsLeft();
+        } finally {
+            cluster.kubectl("delete", "node", fresh).orThrow();
+        }
+    }
+
+    @Test
+    @Tag("full")
+    void theRolesOfTheManualAreEnoughAndAMissingRightCordonsNothing() throws Exception {
+        String manual = Files.readString(Path.of("../docs/how-to/upgrade-nodes.md"));
+        Path roles =
+                Files.writeString(
+                        work.resolve("roles.yaml"),
+                        manual.split("```yaml\n", 2)[1].split("```", 2)[0]);
+        cluster.kubectl("apply", "-f", roles.toString()).orThrow();
+        cluster.kubectl(
+                        "create",
+                        "clusterrolebinding",
+                        "drain",
+                        "--clusterrole=holdfast-drain",
+                        "--user=ann")
+                .orThrow();
+        Path ann = cluster.kubeconfigFor("ann");
+
+        assertThat(drain(ann, firstOfZones.getFirst()).endsWith(69))
+                .contains("you may not create leases in kube-system");
+        assertNothingIsLeft();
+
+        cluster.kubectl(
+                        "create",
+                        "rolebinding",
+                        "drain",
+                        "-n",
+                        "kube-system",
+                        "--role=holdfast-drain",
+                        "--user=ann")
+                .orThrow();
+        drain(ann, firstOfZones.getFirst()).endsWith(0);
+        assertNothingIsLeft();
+    }
+}

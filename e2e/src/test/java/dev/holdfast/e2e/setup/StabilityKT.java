@@ -1,0 +1,327 @@
+package dev.holdfast.e2e.setup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.app.Manifests;
+import dev.holdfast.app.Release;
+import dev.holdfast.certs.Stored;
+import dev.holdfast.controller.certificate.SecretStore;
+import dev.holdfast.controller.ledger.PlacementLedger;
+import dev.holdfast.e2e.fixture.Helm;
+import dev.holdfast.e2e.fixture.Holdfast;
+import dev.holdfast.e2e.fixture.Installed;
+import dev.holdfast.harness.Cluster;
+import dev.holdfast.harness.ControlPlane;
+import dev.holdfast.harness.LocalPod;
+import dev.holdfast.harness.Scheduler;
+import dev.holdfast.policy.DataLocality;
+import dev.holdfast.policy.DataPlacementPolicy;
+import dev.holdfast.policy.WellKnown;
+import java.io.IOException;
+import java.nio.file.FileVisitOption;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.dataformat.yaml.YAMLMapper;
+
+/**
+ * What users stored with a release opens whole. Each release has a namespace of its name. The last
+ * test installs Holdfast over what the others have stored.
+ */
+@ControlPlane(scheduler = Scheduler.MANUAL)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class StabilityKT {
+    private static final String RELEASES = "dev.holdfast.app.Release#all";
+    private static final JsonMapper JSON = new JsonMapper();
+    private static final String OURS = "dpp,placementledgers";
+
+    /** A policy that no release's definition takes. */
+    private static final String TODAY =
+            """
+            apiVersion: holdfast.dev/v1alpha1
+            kind: DataPlacementPolicy
+            metadata: {name: today}
+            spec: {selector: {}, roles: [{replication: {factor: 1}, enforcement: Warn}]}
+            """;
+
+    /** The namespace of the release that has {@code by: Annotation} and names of any length. */
+    private static final String FIRST = "bcb35d9b";
+
+    /** They start in turn, so the extender has to refuse the zones of the earlier ones. */
+    private static final String MEMBERS =
+            """
+            apiVersion: apps/v1
+            kind: StatefulSet
+            metadata: {name: %1$s}
+            spec:
+              replicas: 3
+              selector: {matchLabels: {app: %1$s}}
+              template:
+                metadata: {labels: {app: %1$s}, annotations: {example.org/sets: "x, y"}}
+                spec: {containers: [{name: db, image: db}]}
+            """;
+
+    private final Cluster cluster;
+    private final Path folder;
+    private final Path today;
+
+    StabilityKT(Cluster cluster, @TempDir Path folder) throws IOException {
+        this.cluster = cluster;
+        this.folder = folder;
+        this.today = Files.writeString(folder.resolve("today.yaml"), TODAY);
+    }
+
+    @Order(1)
+    @ParameterizedTest
+    @MethodSource(RELEASES)
+    void storedObjectsSurviveTheUpgradeOfTheDefinitions(Release release) throws IOException {
+        String namespace = release.toString();
+        store(release);
+        Map<String, JsonNode> before = contents(namespace);
+
+        upgradeDefinitions();
+        // The API server drops unknown fields for good when it writes an object.
+        kubectl("annotate", "-n", namespace, "--all", OURS, "written=again");
+
+        assertThat(before).isNotEmpty();
+        assertThat(contents(namespace)).containsAllEntriesOf(before);
+        for (JsonNode object : objects(namespace, OURS + ",secrets")) {
+            switch (object.path("kind").asString()) {
+                case "PlacementLedger" -> opensLedger(namespace, object);
+                case "Secret" -> opensAuthority(namespace, object);
+                default -> opensPolicy(object);
+            }
+        }
+        kubectl("apply", "--dry-run=server", "--validate=strict", "-f", manifest(release));
+    }
+
+    private void opensLedger(String namespace, JsonNode stored) {
+        PlacementLedger read =
+                cluster.client()
+                        .resources(PlacementLedger.class)
+                        .inNamespace(namespace)
+                        .withName(name(stored))
+                        .require();
+
+        assertThat(JSON.readTree(JSON.writeValueAsString(read.members)))
+                .isEqualTo(stored.path("members"));
+        assertThat(JSON.readTree(JSON.writeValueAsString(read.claims)))
+                .containsExactlyInAnyOrderElementsOf(stored.path("claims"));
+    }
+
+    private void opensAuthority(String namespace, JsonNode secret) {
+        Map<String, String> data =
+                new SecretStore(cluster.client(), namespace, name(secret)).read().data();
+
+        assertThat(Stored.of(data))
+                .isInstanceOfSatisfying(
+                        Stored.Sound.class,
+                        sound -> assertThat(sound.authority().data()).containsAllEntriesOf(data));
+    }
+
+    private static void opensPolicy(JsonNode stored) {
+        DataPlacementPolicy policy = Release.decoded(stored);
+        for (int role = 0; role < policy.spec().roles().size(); role++) {
+            JsonNode converge = stored.at("/spec/roles/" + role + "/converge");
+            if (!converge.isMissingNode()) {
+                assertThat(policy.spec().roles().get(role).dataLocality())
+                        .isEqualTo(JSON.treeToValue(converge, DataLocality.class));
+            }
+        }
+    }
+
+    @Order(2)
+    @ParameterizedTest
+    @MethodSource(RELEASES)
+    void theChartTakesTheValuesOfARelease(Release release) throws IOException {
+        Helm helm = Helm.on(cluster, folder);
+        Path reused = copyOfChart();
+        for (Path values : release.files("values")) {
+            assertThat(template(helm, Manifests.CHART, values)).contains("kind: Deployment");
+            // With --reuse-values the defaults are those of the release, and new keys have none.
+            Files.writeString(reused.resolve("values.yaml"), release.text("values/defaults.yaml"));
+            assertThat(template(helm, reused.toString(), values)).contains("kind: Deployment");
+        }
+    }
+
+    private static String template(Helm helm, String chart, Path values) {
+        return helm.run("template", "holdfast", chart, "--kube-version=1.35.0", "-f=" + values);
+    }
+
+    private Path copyOfChart() throws IOException {
+        Path chart = Path.of(Manifests.CHART);
+        Path copy = folder.resolve("chart");
+        try (Stream<Path> files = Files.walk(chart, FileVisitOption.FOLLOW_LINKS)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, copy.resolve(chart.relativize(file)));
+            }
+        }
+        return copy;
+    }
+
+    @Order(3)
+    @Test
+    void anInstallationFollowsTheStoredPoliciesAndExportsTheMetrics() throws IOException {
+        List.of("a", "b", "c").forEach(zone -> cluster.addNodes(zone, 2));
+        for (Release release : Release.all()) {
+            store(release);
+        }
+        upgradeDefinitions();
+        Installed installed = Installed.oneOf(cluster, Manifests.INSTALL, Holdfast.program());
+        for (Release release : Release.all()) {
+            installed.awaitPolicies(release.toString());
+        }
+        assertThat(kubectl("get", "dpp", "-A", "-o=jsonpath={..conditions[*].message}"))
+                .contains("HF7020: converge is deprecated; rename it to dataLocality")
+                .doesNotContain("HF6000");
+
+        assertThat(placed("ring")).containsOnly("ring");
+        assertThat(placed("long")).allMatch(label -> label.startsWith("a-policy-whose-name-is"));
+
+        LocalPod pod = installed.pods().getFirst();
+        cluster.await(() -> missingMetrics(pod).isEmpty(), "the metrics " + missingMetrics(pod));
+    }
+
+    /** Gives an old policy three members, which get a zone each. Returns their policy's labels. */
+    private List<String> placed(String app) throws IOException {
+        Path file = Files.writeString(folder.resolve("members.yaml"), MEMBERS.formatted(app));
+        kubectl("create", "-n", FIRST, "-f", file.toString());
+        var members = cluster.client().apps().statefulSets().inNamespace(FIRST).withName(app);
+
+        assertThat(cluster.awaitPlacement(members.require()).values())
+                .map(node -> node.charAt(0))
+                .containsExactlyInAnyOrder('a', 'b', 'c');
+        return cluster
+                .client()
+                .pods()
+                .inNamespace(FIRST)
+                .withLabel("app", app)
+                .list()
+                .getItems()
+                .stream()
+                .map(pod -> pod.getMetadata().getLabels().getOrDefault(WellKnown.POLICY, ""))
+                .toList();
+    }
+
+    /** A line is {@code name{label,label}}. A metric may have gained labels. */
+    private static Set<String> missingMetrics(LocalPod pod) {
+        List<List<String>> exported =
+                pod.metrics("probes")
+                        .lines()
+                        .map(line -> words(line.replaceAll("=\"[^\"]*\"| .*", "")))
+                        .toList();
+        Set<String> missing = new TreeSet<>();
+        Release.all().forEach(release -> release.text("metrics.txt").lines().forEach(missing::add));
+        missing.removeIf(line -> exported.stream().anyMatch(now -> now.containsAll(words(line))));
+        return missing;
+    }
+
+    private static List<String> words(String metric) {
+        return Arrays.asList(metric.split("[{,}]"));
+    }
+
+    /** Stores the objects of a release under its own definitions, unless they are there. */
+    private void store(Release release) throws IOException {
+        if (cluster.client().namespaces().withName(release.toString()).get() != null) {
+            return;
+        }
+        kubectl("create", "namespace", release.toString());
+        kubectl("apply", "-f", release.file("recorded/crds.yaml").toString());
+        String manifest = manifest(release);
+        String[] apply = {"apply", "--validate=strict", "-f", manifest};
+
+        cluster.await(
+                () -> !servesToday() && cluster.kubectl(apply).exitCode() == 0,
+                "the objects are stored under the old definitions");
+    }
+
+    /** Returns when the API server serves by today's definitions. */
+    private void upgradeDefinitions() {
+        kubectl("apply", "-k", "../manifests/crd");
+        cluster.await(() -> servesToday() && hasLedgers(), "the new definitions are served");
+    }
+
+    private boolean servesToday() {
+        return cluster.kubectl("create", "--dry-run=server", "--validate=strict", "-f=" + today)
+                        .exitCode()
+                == 0;
+    }
+
+    private boolean hasLedgers() {
+        return cluster.kubectl("get", "placementledgers").exitCode() == 0;
+    }
+
+    /** The stored objects in the release's namespace, without what tied them to another cluster. */
+    private String manifest(Release release) throws IOException {
+        List<JsonNode> objects = new ArrayList<>();
+        for (Path file : release.files("stored")) {
+            JsonNode document = new YAMLMapper().readTree(file);
+            objects.addAll(
+                    document.has("items")
+                            ? document.path("items").valueStream().toList()
+                            : List.of(document));
+        }
+        // DocumentsTest reads what a drain has stored.
+        objects.removeIf(
+                object -> Set.of("Node", "Lease").contains(object.path("kind").asString()));
+        for (JsonNode object : objects) {
+            ((ObjectNode) object.path("metadata"))
+                    .retain("name")
+                    .put("namespace", release.toString());
+        }
+        Map<String, Object> list = Map.of("apiVersion", "v1", "kind", "List", "items", objects);
+        return Files.writeString(folder.resolve("stored.json"), JSON.writeValueAsString(list))
+                .toString();
+    }
+
+    /** Every value but those of metadata and status, by its path. New defaults add to them. */
+    private Map<String, JsonNode> contents(String namespace) {
+        Map<String, JsonNode> contents = new TreeMap<>();
+        for (JsonNode object : objects(namespace, hasLedgers() ? OURS : "dpp")) {
+            String key = object.path("kind").asString() + "/" + name(object);
+            add(key, ((ObjectNode) object).remove(List.of("metadata", "status")), contents);
+        }
+        return contents;
+    }
+
+    private static void add(String path, JsonNode value, Map<String, JsonNode> contents) {
+        if (value.isEmpty()) {
+            contents.put(path, value);
+        }
+        value.properties()
+                .forEach(each -> add(path + "." + each.getKey(), each.getValue(), contents));
+        for (int i = 0; value.isArray() && i < value.size(); i++) {
+            add(path + "." + i, value.get(i), contents);
+        }
+    }
+
+    private List<JsonNode> objects(String namespace, String resources) {
+        String list = kubectl("get", "-n", namespace, resources, "-o=json");
+        return JSON.readTree(list).path("items").valueStream().toList();
+    }
+
+    private static String name(JsonNode object) {
+        return object.at("/metadata/name").asString();
+    }
+
+    private String kubectl(String... arguments) {
+        return cluster.kubectl(arguments).orThrow().output();
+    }
+}
