@@ -136,11 +136,11 @@ spec:
         ports:
         - {name: probes, containerPort: 9440}
         startupProbe:
-          httpGet: {path: /healthz, port: probes}
+          httpGet: {path: /livez, port: probes}
           periodSeconds: 2
           failureThreshold: 60
         livenessProbe:
-          httpGet: {path: /healthz, port: probes}
+          httpGet: {path: /livez, port: probes}
           periodSeconds: 10
           timeoutSeconds: 5
           failureThreshold: 6

@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -185,7 +186,10 @@ final class ReportKT {
             System.out.println(
                     "a dead member reached the stored report in " + took.toMillis() + " ms");
             assertThat(took).isLessThan(Duration.ofSeconds(15));
-            assertThat(probe(log, "/readyz")).isNotEmpty();
+            assertThat(probedByTheChart()).hasSize(3);
+            for (String path : probedByTheChart()) {
+                assertThat(probe(log, path)).isNotEmpty();
+            }
             assertThat(probe(log, "/metrics")).contains("holdfast_reporter_");
 
             kubectl("annotate pod store-0 " + WellKnown.REPORT_TLS + "=perhaps");
@@ -203,6 +207,14 @@ final class ReportKT {
     private void await(String path, String value) {
         cluster.await(
                 () -> stored(path).matches(value), Duration.ofMinutes(2), path + " is " + value);
+    }
+
+    private static List<String> probedByTheChart() throws IOException {
+        return Pattern.compile("httpGet: \\{path: (/\\w+)")
+                .matcher(Files.readString(Path.of("../manifests/chart/templates/reporters.yaml")))
+                .results()
+                .map(match -> match.group(1))
+                .toList();
     }
 
     private static String probe(Path log, String path) throws IOException {
