@@ -50,3 +50,31 @@
   contains: [it is stopped, cluster-example-3]
   lacks: [check the selector]
   why: The cluster hibernates, and its three claims keep the data.
+- name: cnpg-replica-down
+  command: [survive, cnpg-replica-down.yaml]
+  exit: [0]
+  contains: [1 not running (cluster-example-3), with no copy to spare]
+  why: One standby is fenced. Replication is asynchronous, so either of the other two goes on alone.
+- name: cnpg-replica-down-may-go
+  command: [drain-check, p7/cluster-example-3, --state, cnpg-replica-down.yaml]
+  exit: [0]
+  why: The fenced standby serves nothing, and keeps its disk.
+- name: cnpg-two-in-one-zone
+  command: [survive, cnpg-two-in-one-zone.yaml]
+  survives: {zone: 'yes', node: 'yes'}
+  why: Two instances are in zone a. Replication is asynchronous, so the one in zone c goes on alone.
+- name: zalando-primary
+  command: [survive, zalando-primary.yaml]
+  survives: {zone: 'yes', node: 'yes'}
+  why: Each of the three instances has a zone of its own.
+- name: zalando-primary-has-the-operators-budget
+  command: [drain-check, z2/acid-minimal-cluster-0, --state, zalando-primary.yaml]
+  exit: [0]
+  contains: [postgres-acid-minimal-cluster-pdb]
+  lacks: [kubectl edit]
+  why: The database can spare its primary. The operator's budget covers it until the switchover, and must not be edited.
+- name: etcd-after-scale-down-under-a-policy-of-the-old-size
+  command: [advise, --state, etcd-after-scale-down.yaml, --policy, etcd-after-scale-down.own-policy.yaml]
+  exit: [0, 1]
+  contains: [a scale-down removed store-3, data-store-3]
+  why: A person's policy counts the claims as members, and nothing will start these.

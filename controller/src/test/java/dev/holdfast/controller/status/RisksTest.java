@@ -3,9 +3,11 @@ package dev.holdfast.controller.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.controller.Scene;
+import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
+import dev.holdfast.view.StatefulSetState;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -132,5 +134,28 @@ final class RisksTest extends StatusScene {
 
         at(20, withMembers("n-a", "n-a", "n-b"));
         assertThat(events).singleElement().asString().startsWith("db/db at risk");
+    }
+
+    @Test
+    void aMemberThatAScaleDownRemovedIsNamedWithItsClaim() {
+        ClusterView three =
+                new SmallCluster("db")
+                        .nodes("a1", "b1", "c1")
+                        .put(Scene.policy("Warn", "Off"))
+                        .db("db-0@a1", "db-1@b1", "db-2@c1")
+                        .zonal("db-0", "a")
+                        .zonal("db-1", "b")
+                        .zonal("db-2", "c")
+                        .claimingOwner(false, "disk")
+                        .view();
+        StatefulSetState two = Objects.requireNonNull(three.owner("db", "db")).withReplicas(2);
+
+        at(0, three.apply(new Change.StatefulSetPut(two)).apply(new Change.PodGone("db", "db-2")));
+
+        assertThat(events)
+                .singleElement()
+                .asString()
+                .contains("a scale-down removed db-2", "data-db-2")
+                .doesNotContain("kubectl describe");
     }
 }

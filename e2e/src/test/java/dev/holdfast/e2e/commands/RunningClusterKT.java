@@ -99,13 +99,25 @@ final class RunningClusterKT {
     void theQuestionsNeedNoPermissionToWrite() {
         String node = etcd();
         Path reader = user("reader-" + namespace, "*.*");
+        List<String> refusedBefore = refusedRequests();
 
         for (String question : List.of("survive -n " + namespace, "drain-check " + node, "waves")) {
             Run asReader = ask(reader, question.split(" ", -1));
-
             assertThat(asReader.out()).as(asReader.err()).isNotEmpty();
             assertThat(asReader).isEqualTo(ask(cluster.kubeconfig(), question.split(" ", -1)));
         }
+
+        assertThat(refusedRequests()).as("no write was even tried").isEqualTo(refusedBefore);
+    }
+
+    /** The API server's count of the requests that no role allowed. */
+    private List<String> refusedRequests() {
+        return cluster.client()
+                .raw("/metrics")
+                .lines()
+                .filter(line ->
+                        line.startsWith("authorization_attempts_total{result=\"no-opinion\""))
+                .toList();
     }
 
     @Test

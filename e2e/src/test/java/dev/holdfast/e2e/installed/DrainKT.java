@@ -7,7 +7,6 @@ import dev.holdfast.e2e.fixture.Installed;
 import dev.holdfast.e2e.fixture.SharedInstallation;
 import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.Component;
-import dev.holdfast.harness.Namespaced;
 import dev.holdfast.harness.StatefulSetSpec;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -21,7 +20,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -224,18 +222,12 @@ final class DrainKT {
         cluster.in(namespace).apply(INGRESS);
         cluster.in(namespace).awaitServing(2);
         cluster.kubectl("uncordon", others).orThrow();
-        var outage =
-                CompletableFuture.supplyAsync(
-                        () ->
-                                cluster.in(namespace)
-                                        .awaitPods(
-                                                pods -> pods.stream().noneMatch(Namespaced::serves),
-                                                "no pod serves"),
-                        Thread::startVirtualThread);
 
-        drain(wave.get(0), wave.get(1)).endsWith(0);
+        try (var serving = new FewestServing(cluster, namespace)) {
+            drain(wave.get(0), wave.get(1)).endsWith(0);
 
-        assertThat(outage).isNotDone();
+            assertThat(serving.fewest()).isOne();
+        }
         assertThat(rebooted()).containsExactlyInAnyOrderElementsOf(wave);
     }
 

@@ -87,8 +87,26 @@ class InstalledKT {
     @Test
     void aStatefulSetOfAnyChartGetsThreeZones() {
         String namespace = holdfast.namespaceWithRole(ONE_EACH);
-
-        var set = cluster.createStatefulSet(StatefulSetSpec.of(namespace, "db", 3));
+        var set = cluster.createStatefulSet(StatefulSetSpec.of(namespace, "db", 0));
+        // kube-scheduler alone would spread them, too, unless they prefer a zone.
+        cluster.in(namespace)
+                .kubectl(
+                        "patch",
+                        "statefulset/db",
+                        "-p",
+                        """
+                        spec:
+                          replicas: 3
+                          template:
+                            spec:
+                              affinity:
+                                nodeAffinity:
+                                  preferredDuringSchedulingIgnoredDuringExecution:
+                                  - weight: 100
+                                    preference:
+                                      matchExpressions: [{key: topology.kubernetes.io/zone, operator: In, values: [a]}]
+                        """)
+                .orThrow();
 
         assertThat(cluster.awaitPlacement(set)).hasSize(3);
         assertThat(zones(namespace)).containsExactlyInAnyOrder("a", "b", "c");
