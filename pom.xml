@@ -48,7 +48,7 @@
     <bouncycastle.version>1.87</bouncycastle.version>
     <jmh.version>1.37</jmh.version>
     <!-- Arguments of the JVM that runs tests. Huge pages save page faults; only Linux knows that option. -->
-    <test.jvm.arguments>-XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</test.jvm.arguments>
+    <test.jvm.arguments>--enable-native-access=ALL-UNNAMED -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</test.jvm.arguments>
     <!-- Tests end before the second compiler has paid for itself; benchmarks do not. -->
     <test.jvm.compilers>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m</test.jvm.compilers>
     <!-- Long proofs have the JUnit tag "full". -->

@@ -10,5 +10,6 @@ evictionHard: {memory.available: "0%", nodefs.available: "0%", nodefs.inodesFree
 imageGCHighThresholdPercent: 100
 imageGCLowThresholdPercent: 99
 resolvConf: ""
-# Nothing answers there. It stops the events MissingClusterDNS.
-clusterDNS: [10.0.0.2]
+# The hub knows the names of Services.
+clusterDNS: [10.200.0.1]
+clusterDomain: cluster.local

@@ -1,4 +1,4 @@
-# An etcd of three members on local disks, without a PodDisruptionBudget. Nodes have no DNS, so each member has a Service with a fixed address.
+# An etcd of three members on local disks, without a PodDisruptionBudget. Each member has a Service with a fixed address, by which the test reaches it.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata: {name: store, namespace: db}

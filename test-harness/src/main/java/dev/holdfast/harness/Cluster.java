@@ -419,6 +419,10 @@ public final class Cluster {
         Leftovers.delete(client());
     }
 
+    Site site() {
+        return runner.site();
+    }
+
     String logTails() {
         return runner.tails();
     }

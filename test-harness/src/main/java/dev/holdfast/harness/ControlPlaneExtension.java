@@ -105,8 +105,13 @@ final class ControlPlaneExtension
         Optional<Shared> last = kept;
         kept = Optional.empty();
         if (last.isPresent() && last.get().annotation.equals(annotation)) {
-            last.get().cluster.clear();
-            return last.get();
+            try {
+                last.get().cluster.clear();
+                return last.get();
+            } catch (RuntimeException e) {
+                last.get().cluster.close();
+                throw e;
+            }
         }
         last.ifPresent(other -> other.cluster.close());
         return start(context, annotation);

@@ -4,12 +4,9 @@ import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServicePort;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
-import io.fabric8.kubernetes.api.model.authentication.TokenRequestBuilder;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -17,7 +14,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -26,38 +22,30 @@ import java.util.stream.IntStream;
  * what kubelet and kube-proxy do on real nodes.
  */
 final class LocalPods implements AutoCloseable {
-    private static final Duration TOKEN_LIFE = Duration.ofDays(7);
-
-    private final Binaries binaries;
-    private final Workspace workspace;
-    private final Path logs;
-    private final Watchdog watchdog;
-    private final Supplier<KubernetesClient> client;
+    private final Site site;
     private final Probe kubelet = Probe.ofKubelet();
     private final Collection<LocalPod> all = new CopyOnWriteArrayList<>();
 
-    LocalPods(
-            Binaries binaries,
-            Workspace workspace,
-            Path logs,
-            Watchdog watchdog,
-            Supplier<KubernetesClient> client) {
-        this.binaries = binaries;
-        this.workspace = workspace;
-        this.logs = logs;
-        this.watchdog = watchdog;
-        this.client = client;
+    LocalPods(Site site) {
+        this.site = site;
     }
 
     /** Starts as many pods as the Deployment wants; returns when all are ready. */
     List<LocalPod> start(String namespace, String name, List<String> holdfast) {
         Deployment deployment =
-                client.get().apps().deployments().inNamespace(namespace).withName(name).get();
+                site.client()
+                        .get()
+                        .apps()
+                        .deployments()
+                        .inNamespace(namespace)
+                        .withName(name)
+                        .get();
         if (deployment == null) {
             throw new ControlPlaneException("no Deployment " + namespace + "/" + name);
         }
         PodTemplateSpec template = deployment.getSpec().getTemplate();
-        Path kubeconfig = kubeconfig(namespace, template.getSpec().getServiceAccountName());
+        Path kubeconfig =
+                site.kubeconfigOfAccount(namespace, template.getSpec().getServiceAccountName());
         int first = (int) all.stream().filter(pod -> pod.name().startsWith(name + "-")).count();
         List<LocalPod> pods =
                 IntStream.range(first, first + deployment.getSpec().getReplicas())
@@ -70,23 +58,6 @@ final class LocalPods implements AutoCloseable {
         return pods;
     }
 
-    private Path kubeconfig(String namespace, String account) {
-        String token =
-                client.get()
-                        .serviceAccounts()
-                        .inNamespace(namespace)
-                        .withName(account)
-                        .tokenRequest(
-                                new TokenRequestBuilder()
-                                        .withNewSpec()
-                                        .withExpirationSeconds(TOKEN_LIFE.toSeconds())
-                                        .endSpec()
-                                        .build())
-                        .getStatus()
-                        .getToken();
-        return workspace.kubeconfigOf(namespace, account, token);
-    }
-
     private LocalPod pod(
             String name,
             String namespace,
@@ -94,7 +65,7 @@ final class LocalPods implements AutoCloseable {
             Path kubeconfig,
             List<String> holdfast) {
         String address = unusedAddress();
-        Path folder = workspace.directory().resolve(namespace).resolve(name);
+        Path folder = site.workspace().directory().resolve(namespace).resolve(name);
         return new LocalPod(
                 name,
                 namespace,
@@ -102,14 +73,14 @@ final class LocalPods implements AutoCloseable {
                 template,
                 container -> {
                     var local = new LocalContainer(container, folder, address, kubeconfig);
-                    local.writeVolumes(client.get(), namespace, template.getSpec());
+                    local.writeVolumes(site.client().get(), namespace, template.getSpec());
                     return new ComponentProcess(
                             name + "-" + container.getName(),
-                            local.command(binaries, holdfast),
+                            local.command(site.binaries(), holdfast),
                             URI.create(""),
                             local.environment(name),
-                            logs,
-                            watchdog);
+                            site.logs(),
+                            site.watchdog());
                 },
                 kubelet);
     }
@@ -123,7 +94,7 @@ final class LocalPods implements AutoCloseable {
 
     /** A ready pod behind "CLUSTER-IP:PORT" of a Service; which one changes from call to call. */
     Optional<InetSocketAddress> route(String target) {
-        for (Service service : client.get().services().inAnyNamespace().list().getItems()) {
+        for (Service service : site.client().get().services().inAnyNamespace().list().getItems()) {
             for (ServicePort port : service.getSpec().getPorts()) {
                 if (target.equals(service.getSpec().getClusterIP() + ":" + port.getPort())) {
                     return readyPod(service)

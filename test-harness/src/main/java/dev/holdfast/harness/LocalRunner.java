@@ -150,6 +150,10 @@ final class LocalRunner implements AutoCloseable {
         return client;
     }
 
+    Site site() {
+        return site;
+    }
+
     Path kubeconfig() {
         return kubeconfig;
     }

@@ -44,6 +44,11 @@ public final class NodeImages {
         distribute(write(name, source.toAbsolutePath().toString(), target, List.of(entryPoint)));
     }
 
+    /** Loads the base with what a directory of this machine holds, at its root. */
+    void addFiles(String name, Path directory) {
+        add(name, directory, "/", "/bin/sh");
+    }
+
     /** Loads an image with this cluster's kube-scheduler on the PATH. */
     public void addScheduler(String name) {
         addProgram(name, Path.of(kit.binaries().of("kube-scheduler")));

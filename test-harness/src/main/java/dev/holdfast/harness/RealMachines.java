@@ -26,6 +26,7 @@ final class RealMachines implements Machines {
     private final Site site;
     private final Box hub;
     private final NodeImages images;
+    private final ServiceNames names;
 
     /** Its kubeconfigs name the API server as nodes reach it. */
     private final Workspace inside;
@@ -38,6 +39,7 @@ final class RealMachines implements Machines {
         this.site = site;
         this.hub = new Box(kit, site, "hub");
         Workspace workspace = site.workspace();
+        this.names = new ServiceNames(workspace.directory().resolve("names"));
         this.images = new NodeImages(kit, workspace.directory());
         this.inside =
                 new Workspace(
@@ -58,15 +60,13 @@ final class RealMachines implements Machines {
     }
 
     private void tunnel(int near, String address, int port) {
-        tunnels.add(
-                new Tunnel(
-                        near,
-                        hub.inside(
-                                List.of(
-                                        "socat",
-                                        "STDIO",
-                                        "TCP:%s:%d,nodelay,connect-timeout=2"
-                                                .formatted(address, port)))));
+        List<String> socat =
+                hub.inside(
+                        List.of(
+                                "socat",
+                                "STDIO",
+                                "TCP:%s:%d,nodelay,connect-timeout=2".formatted(address, port)));
+        tunnels.add(new Tunnel(near, () -> Tunnel.End.of(socat)));
     }
 
     @Override
@@ -76,7 +76,7 @@ final class RealMachines implements Machines {
                 .client("kube-apiserver", List.of("system:masters"))
                 .write(site.workspace().directory(), "kubelet-client");
         hub.switchOn();
-        hub.machine("hub");
+        hub.machine("hub", names.directory().toString());
     }
 
     @Override
@@ -105,8 +105,11 @@ final class RealMachines implements Machines {
         if (machines.size() + spec.count() > MOST_NODES) {
             throw new ControlPlaneException("a cluster has at most " + MOST_NODES + " real nodes");
         }
-        var names = new ArrayList<String>();
-        while (names.size() < spec.count()) {
+        if (machines.isEmpty()) {
+            names.follow(site.client().get());
+        }
+        var made = new ArrayList<String>();
+        while (made.size() < spec.count()) {
             String name = spec.name(machines.size());
             var machine =
                     new Machine(machines.size() + 1, new Box(kit, site, name), spec.allLabels());
@@ -116,9 +119,9 @@ final class RealMachines implements Machines {
                 // Without a Node of its name, kube-proxy waits for half a minute.
                 startProxy(hub, name);
             }
-            names.add(name);
+            made.add(name);
         }
-        return names;
+        return made;
     }
 
     private void boot(Machine machine) {

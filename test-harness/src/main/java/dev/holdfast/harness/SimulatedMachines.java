@@ -42,13 +42,7 @@ final class SimulatedMachines implements Machines {
         this.site = site;
         int port = Ports.free();
         this.kwok = site.process("kwok", kwok(site, port), "http://127.0.0.1:" + port + "/healthz");
-        this.pods =
-                new LocalPods(
-                        site.binaries(),
-                        site.workspace(),
-                        site.logs(),
-                        site.watchdog(),
-                        site.client());
+        this.pods = new LocalPods(site);
         this.services =
                 new ServiceNetwork(site.workspace().directory().resolve("services"), this::route);
     }

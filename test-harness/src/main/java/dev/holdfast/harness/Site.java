@@ -1,8 +1,10 @@
 package dev.holdfast.harness;
 
+import io.fabric8.kubernetes.api.model.authentication.TokenRequestBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -22,5 +24,23 @@ record Site(
         Supplier<KubernetesClient> client) {
     ComponentProcess process(String name, List<String> command, String health) {
         return new ComponentProcess(name, command, URI.create(health), logs, watchdog);
+    }
+
+    /** A kubeconfig with the rights of a service account. */
+    Path kubeconfigOfAccount(String namespace, String account) {
+        String token =
+                client.get()
+                        .serviceAccounts()
+                        .inNamespace(namespace)
+                        .withName(account)
+                        .tokenRequest(
+                                new TokenRequestBuilder()
+                                        .withNewSpec()
+                                        .withExpirationSeconds(Duration.ofDays(7).toSeconds())
+                                        .endSpec()
+                                        .build())
+                        .getStatus()
+                        .getToken();
+        return workspace.kubeconfigOf(namespace, account, token);
     }
 }

@@ -10,27 +10,55 @@ import java.net.Socket;
 import java.util.List;
 
 /**
- * A loopback port of this machine that leads into another network. Each connection is the standard
- * input and output of one process, so this machine needs no link and no route.
+ * A port that leads into another network. This JVM copies the bytes, so this machine needs no link
+ * and no route.
  */
 final class Tunnel implements AutoCloseable {
     private static final int BACKLOG = 128;
     private static final int BUFFER_BYTES = 16 * 1024;
 
-    private final ServerSocket server;
-    private final List<String> command;
+    /** The far end of one connection. */
+    record End(InputStream answers, OutputStream requests) {
+        static End of(Socket socket) throws IOException {
+            socket.setTcpNoDelay(true);
+            return new End(socket.getInputStream(), socket.getOutputStream());
+        }
 
-    /**
-     * @param command connects its standard input and output to the far end
-     */
-    Tunnel(int port, List<String> command) {
-        this.command = List.copyOf(command);
+        /** The standard output and input of a new process. */
+        static End of(List<String> command) throws IOException {
+            Process far =
+                    new ProcessBuilder(command)
+                            .redirectError(ProcessBuilder.Redirect.DISCARD)
+                            .start();
+            return new End(far.getInputStream(), far.getOutputStream());
+        }
+    }
+
+    /** Opens the far end for each caller. */
+    interface Way {
+        End open() throws IOException;
+    }
+
+    private final ServerSocket server;
+    private final Way way;
+
+    /** From a loopback port of this machine. */
+    Tunnel(int port, Way way) {
+        this(listen(port), way);
+    }
+
+    Tunnel(ServerSocket server, Way way) {
+        this.server = server;
+        this.way = way;
+        inBackground(this::accept);
+    }
+
+    private static ServerSocket listen(int port) {
         try {
-            this.server = new ServerSocket(port, BACKLOG, InetAddress.getLoopbackAddress());
+            return new ServerSocket(port, BACKLOG, InetAddress.getLoopbackAddress());
         } catch (IOException e) {
             throw new UncheckedIOException("cannot listen on port " + port, e);
         }
-        inBackground(this::accept);
     }
 
     private void accept() {
@@ -50,12 +78,9 @@ final class Tunnel implements AutoCloseable {
         try (caller) {
             caller.setTcpNoDelay(true);
             InputStream requests = caller.getInputStream();
-            Process far =
-                    new ProcessBuilder(command)
-                            .redirectError(ProcessBuilder.Redirect.DISCARD)
-                            .start();
-            inBackground(() -> copy(requests, far.getOutputStream()));
-            copy(far.getInputStream(), caller.getOutputStream());
+            End far = way.open();
+            inBackground(() -> copy(requests, far.requests()));
+            copy(far.answers(), caller.getOutputStream());
         } catch (IOException _) {
             // The caller sees a closed connection, as when nobody listens.
         }

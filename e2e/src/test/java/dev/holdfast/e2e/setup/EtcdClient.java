@@ -72,6 +72,21 @@ final class EtcdClient implements AutoCloseable {
         return wanted.size();
     }
 
+    /** A member whose node has just booted may still count as Ready from before. */
+    boolean allMembersAnswer() {
+        try {
+            for (int port : ports) {
+                var _ = values(port);
+            }
+            return true;
+        } catch (IOException _) {
+            return false;
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
     /** Over a new connection: the writer's may lead to an earlier life of that member. */
     private static Set<String> values(int port) throws IOException, InterruptedException {
         try (HttpClient reader = newClient()) {

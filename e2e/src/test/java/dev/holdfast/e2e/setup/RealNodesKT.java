@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.e2e.fixture.Attempts;
 import dev.holdfast.e2e.fixture.Helm;
+import dev.holdfast.e2e.fixture.Packaged;
 import dev.holdfast.e2e.fixture.Terminal;
 import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.CommandResult;
@@ -18,8 +19,6 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -63,7 +62,6 @@ class RealNodesKT {
     /** So many calls in a row do not all miss a dead instance by luck. */
     private static final int SURE = 20;
 
-    private static final String IMAGE = "nodes.test/holdfast";
     private static final String RESOURCES = "src/test/resources/real-nodes/";
     private static final String PROBE =
             """
@@ -77,6 +75,7 @@ class RealNodesKT {
     private final Cluster cluster;
     private final Terminal terminal;
     private final Helm helm;
+    private final Path chart;
     private final List<String> nodes = new ArrayList<>();
     private final EtcdClient etcd;
     private final KubernetesClient withoutRetries;
@@ -89,6 +88,7 @@ class RealNodesKT {
         this.helm = Helm.on(cluster, folder);
         Path release = terminal.installed("test-harness/binaries/old-holdfast");
         loadImages(release);
+        this.chart = Packaged.chartFor(cluster, terminal);
         cluster.addStorageClass("local");
         List.of("a", "b", "c").forEach(zone -> nodes.addAll(cluster.addNodes(zone, 1)));
         addDiskToEachNode("first");
@@ -99,7 +99,7 @@ class RealNodesKT {
                 "-n=holdfast",
                 "--create-namespace",
                 "--wait",
-                "--set=image.repository=" + IMAGE);
+                "--set=image.repository=" + Packaged.IMAGE);
         enforce("db");
         kubectl("apply", "-f", RESOURCES + "etcd.yaml");
         awaitMembers();
@@ -138,31 +138,11 @@ class RealNodesKT {
     private void loadImages(Path release) {
         Path old = terminal.folder().resolve("released");
         terminal.succeed(release.resolve("scripts/image"), old);
-        terminal.succeed(
-                Terminal.ROOT.resolve("scripts/package"),
-                "--out",
-                "package",
-                "--image",
-                IMAGE,
-                "--base",
-                "tar://" + cluster.images().base(),
-                "image",
-                "manifests");
-        cluster.images().add(IMAGE + ":0.2.0", old, "/opt/holdfast", "/opt/holdfast/bin/holdfast");
-        cluster.images().load(packaged(".tar"));
-        cluster.images()
-                .addScheduler(
-                        "registry.k8s.io/kube-scheduler:"
-                                + cluster.client().getKubernetesVersion().getGitVersion());
-        cluster.images().addEtcd("nodes.test/etcd:1");
-    }
 
-    private Path packaged(String ending) {
-        try (var files = Files.list(terminal.folder().resolve("package"))) {
-            return files.filter(file -> file.toString().endsWith(ending)).findFirst().orElseThrow();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        cluster.images()
+                .add(Packaged.IMAGE + ":0.2.0", old, "/opt/holdfast", "/opt/holdfast/bin/holdfast");
+
+        cluster.images().addEtcd("nodes.test/etcd:1");
     }
 
     /** Two dry runs. A refused eviction is an answer, and so is a pod that is gone. */
@@ -190,6 +170,7 @@ class RealNodesKT {
             throws IOException, InterruptedException {
         awaitMembers();
         Attempts.Period period = writes.endPeriod();
+        cluster.await(etcd::allMembersAnswer, "all members answer");
         int all = etcd.assertNothingIsLost();
         System.out.printf(
                 "%s: %d writes, longest pause %d ms; all %d so far are on each member%n",
@@ -215,7 +196,7 @@ class RealNodesKT {
         helm.run(
                 "upgrade",
                 "holdfast",
-                packaged(".tgz").toString(),
+                chart.toString(),
                 "-n=holdfast",
                 "--reset-then-reuse-values",
                 "--wait");

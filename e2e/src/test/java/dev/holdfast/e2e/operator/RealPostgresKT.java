@@ -1,0 +1,208 @@
+package dev.holdfast.e2e.operator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.app.Run;
+import dev.holdfast.e2e.fixture.Attempts;
+import dev.holdfast.e2e.fixture.Helm;
+import dev.holdfast.e2e.fixture.Packaged;
+import dev.holdfast.e2e.fixture.Terminal;
+import dev.holdfast.harness.CloudNativePg;
+import dev.holdfast.harness.Cluster;
+import dev.holdfast.harness.ControlPlane;
+import dev.holdfast.harness.LocalVolume;
+import dev.holdfast.harness.Namespaced;
+import dev.holdfast.harness.Nodes;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * CloudNativePG with real PostgreSQL under real kubelets: three synchronous instances on local
+ * disks, and a client that writes all the time. The same steps run without Holdfast, and then with
+ * the packaged chart. {@code -Dholdfast.seed=2} gives them another order.
+ */
+@Tag("full")
+@ControlPlane(
+        nodes = Nodes.REAL,
+        nodeMonitorGracePeriodSeconds = 50,
+        controllerManagerFlags = {"--node-monitor-period=5s", "--node-eviction-rate=0.1"})
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class RealPostgresKT {
+    private static final String IMAGE = "nodes.test/postgresql:18.6";
+
+    /** The image has no user for PostgreSQL, so it runs as nobody. */
+    private static final String SPEC =
+            """
+            imageName: %s
+            env: [{name: PATH, value: "%s/bin:/usr/bin"}]
+            postgresUID: 65534
+            postgresGID: 65534
+            postgresql: {synchronous: {method: any, number: 1}}
+            storage: {size: 1Gi, storageClass: local}
+            """;
+
+    /** So many writes in a row take some seconds: a step has no late effects then. */
+    private static final int STEADY = 100;
+
+    private enum Step {
+        SWITCHOVER,
+        DRAIN_ALL,
+        TWO_DRAINS,
+        STANDBY_BEHIND,
+        POWER_CUT
+    }
+
+    private final Cluster cluster;
+    private final Terminal terminal;
+    private final CloudNativePg operator;
+    private final Path server;
+    private final List<String> nodes;
+
+    RealPostgresKT(Cluster cluster, @TempDir Path folder) {
+        this.cluster = cluster;
+        this.terminal = Terminal.ofDeveloper(folder);
+        this.operator = CloudNativePg.forCluster(cluster);
+        this.server = terminal.installed("test-harness/servers/install", "postgres");
+        // Its programs run only at the path that they were installed to.
+        cluster.images().add(IMAGE, server, server.toString(), "postgres");
+        cluster.addStorageClass("local");
+        this.nodes = cluster.addZones(1);
+        operator.installOnRealNodes();
+    }
+
+    @Test
+    @Order(1)
+    @Timeout(value = 20, unit = TimeUnit.MINUTES)
+    void theOperatorAloneLosesNoWrite() throws Exception {
+        var _ = longestPauses(create("alone"), Maintenance::drainAllByKubectl, () -> {});
+
+        cluster.kubectl("delete", "namespace", "alone").orThrow();
+    }
+
+    @Test
+    @Order(2)
+    @Timeout(value = 20, unit = TimeUnit.MINUTES)
+    void withHoldfastNoWriteIsLostAndNoDrainPausesWritesForLongerThanASwitchover()
+            throws Exception {
+        Helm.on(cluster, terminal.folder())
+                .run(
+                        "install",
+                        "holdfast",
+                        Packaged.chartFor(cluster, terminal).toString(),
+                        "-n=holdfast",
+                        "--create-namespace",
+                        "--wait",
+                        "--set=reporters.enabled=true");
+        Database database = create("protected");
+        Namespaced here = cluster.in(database.namespace());
+        here.kubectl(
+                        "create",
+                        "role",
+                        "reporter",
+                        "--verb=get",
+                        "--resource=secrets",
+                        "--resource-name=pay-ca")
+                .orThrow();
+        here.kubectl(
+                        "create",
+                        "rolebinding",
+                        "reporter",
+                        "--role=reporter",
+                        "--serviceaccount=holdfast:holdfast-reporter")
+                .orThrow();
+
+        Map<Step, Duration> pauses =
+                longestPauses(
+                        database,
+                        Maintenance::drainAllByHoldfast,
+                        () -> awaitReportedYes(database));
+
+        // Switchovers differ by the operator's timers, and by the load of the machine.
+        Duration switchover = pauses.get(Step.SWITCHOVER);
+        assertThat(List.of(pauses.get(Step.DRAIN_ALL), pauses.get(Step.TWO_DRAINS)))
+                .allSatisfy(pause -> assertThat(pause).isLessThan(switchover.multipliedBy(2)));
+        assertThat(pauses.get(Step.STANDBY_BEHIND)).isLessThan(switchover);
+    }
+
+    private Database create(String namespace) {
+        cluster.addVolumes(
+                nodes.stream()
+                        .map(node -> LocalVolume.on(node, node + "-" + namespace, "local", "1Gi"))
+                        .toList());
+        Database database = Database.create(cluster, namespace, SPEC.formatted(IMAGE, server));
+        database.awaitHealthy(3);
+        return database;
+    }
+
+    private void awaitReportedYes(Database database) {
+        cluster.in("holdfast").awaitServing(3);
+        cluster.await(
+                () ->
+                        Run.of(
+                                                "survive",
+                                                "-n",
+                                                database.namespace(),
+                                                "--require=reported",
+                                                "--fail-on=unknown",
+                                                "--kubeconfig=" + cluster.kubeconfig())
+                                        .exitCode()
+                                == 0,
+                "the report says that the database survives");
+    }
+
+    /** Runs all steps, and asserts after each that no acknowledged write is lost. */
+    private Map<Step, Duration> longestPauses(
+            Database database, Consumer<Maintenance> drainAll, Runnable awaitRest)
+            throws IOException, SQLException {
+        var random = new Random(Integer.getInteger("holdfast.seed", 1));
+        List<Step> steps = new ArrayList<>(List.of(Step.values()));
+        Collections.shuffle(steps, random);
+        var maintenance = new Maintenance(database);
+        Map<Step, Duration> pauses = new EnumMap<>(Step.class);
+        try (var client = new PostgresClient(database);
+                var writes = new Attempts(Duration.ofMillis(50), client::write)) {
+            for (Step step : steps) {
+                awaitRest.run();
+                writes.endPeriod();
+                switch (step) {
+                    case SWITCHOVER -> maintenance.switchOver();
+                    case DRAIN_ALL -> drainAll.accept(maintenance);
+                    case TWO_DRAINS -> maintenance.drainTwoAtOnce(random);
+                    case STANDBY_BEHIND -> maintenance.drainWhileAStandbyIsBehind();
+                    case POWER_CUT -> maintenance.cutThePrimarysPower(operator);
+                }
+                database.awaitHealthy(3);
+                cluster.await(() -> writes.workedInARow() >= STEADY, "writes are steady");
+                Attempts.Period period = writes.endPeriod();
+                System.out.printf(
+                        "%s, %s: %d writes, longest pause %d ms%n",
+                        database.namespace(),
+                        step,
+                        period.worked(),
+                        period.longestPause().toMillis());
+                assertThat(client.lost()).as("lost by %s", step).isEmpty();
+                pauses.put(step, period.longestPause());
+            }
+        }
+        return pauses;
+    }
+}
