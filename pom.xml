@@ -55,6 +55,8 @@
     <it.excluded.tags>full</it.excluded.tags>
     <!-- Each class has a control plane, ports and directories of its own, and mostly waits. -->
     <it.forks>3</it.forks>
+    <!-- Several control planes share the cores. With one thread each, their Go programs take a quarter less processor time. 0: one for each core. -->
+    <it.go.threads>1</it.go.threads>
     <classes.directory>${project.build.directory}/classes</classes.directory>
     <test.classes.directory>${project.build.directory}/test-classes</test.classes.directory>
   </properties>
@@ -472,8 +474,7 @@
         <configuration>
           <argLine>${test.jvm.arguments} ${test.jvm.compilers}</argLine>
           <environmentVariables>
-            <!-- Several control planes share the cores. With one thread each, their Go programs take a quarter less processor time. -->
-            <GOMAXPROCS>1</GOMAXPROCS>
+            <GOMAXPROCS>${it.go.threads}</GOMAXPROCS>
           </environmentVariables>
           <forkCount>${it.forks}</forkCount>
           <excludedGroups>${it.excluded.tags}</excludedGroups>

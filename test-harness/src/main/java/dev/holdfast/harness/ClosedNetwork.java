@@ -42,13 +42,6 @@ final class ClosedNetwork implements AutoCloseable {
         run("ip", "route", "add", "local", "10.244.0.0/16", "dev", "lo");
     }
 
-    /** Whether this user may make one on this machine. */
-    static boolean isPossible() {
-        List<String> attempt =
-                List.of("sh", "-c", "command -v nsenter && unshare --net ip link set lo up");
-        return Commands.run(Await.PATIENCE, Map.of(), attempt).exitCode() == 0;
-    }
-
     /** The addresses for the pods of one node. */
     static String podRange(int node) {
         return "10.244.%d.0/24".formatted(node);

@@ -41,7 +41,6 @@ public final class CloudNativePg {
 
     private static final String DEPLOYMENT = "deployment/cnpg-controller-manager";
     private static final Duration BUILD_LIMIT = Duration.ofMinutes(30);
-    private static final int CANNOT_BE_HAD = 3;
 
     private final Cluster cluster;
     private final Path directory;
@@ -56,19 +55,20 @@ public final class CloudNativePg {
         Path script =
                 Binaries.inClone(Path.of(""), "test-harness/cloudnative-pg/build").orElseThrow();
         CommandResult built = Commands.run(BUILD_LIMIT, Map.of(), List.of(script.toString()));
-        assumeTrue(built.exitCode() != CANNOT_BE_HAD, built.errors());
-        return new CloudNativePg(cluster, Path.of(built.orThrow().output().strip()));
+        assumeTrue(built.exitCode() == 0, built.errors());
+        return new CloudNativePg(cluster, Path.of(built.output().strip()));
     }
 
     /**
-     * Runs the operator as a process in a closed network, and gives the pods of the present nodes
-     * addresses there. A stand-in answers for PostgreSQL. Without root, the test is skipped.
+     * Runs the operator as a process in a closed network, as long as the cluster lives. The pods of
+     * the present nodes get addresses there, and a stand-in answers for PostgreSQL. Returns when
+     * the webhooks answer.
      */
-    public SimulatedPostgres startBesideSimulatedPods() {
-        assumeTrue(
-                ClosedNetwork.isPossible(),
-                "CloudNativePG needs a network namespace: run as root on Linux, with unshare, nsenter and ip");
-        return new SimulatedPostgres(cluster, this);
+    public void startBesideSimulatedPods() {
+        var process = new OperatorProcess(cluster, this);
+        cluster.own(process);
+        process.start();
+        awaitWebhooks(process::requireRunning);
     }
 
     /** Runs the operator as a pod; returns when its webhooks answer. */
@@ -79,7 +79,7 @@ public final class CloudNativePg {
                 .filter(Deployment.class::isInstance)
                 .forEach(object -> adapt(((Deployment) object).getSpec().getTemplate().getSpec()));
         install(objects);
-        awaitWebhooks();
+        awaitWebhooks(() -> {});
     }
 
     /** Starts the operator's pod anew on another node than this one; returns when it answers. */
@@ -103,7 +103,7 @@ public final class CloudNativePg {
                                 .formatted(node))
                 .orThrow();
         home.kubectl("rollout", "status", DEPLOYMENT).orThrow();
-        awaitWebhooks();
+        awaitWebhooks(() -> {});
     }
 
     private static void adapt(PodSpec pod) {
@@ -148,7 +148,7 @@ public final class CloudNativePg {
         objects.forEach(object -> cluster.client().resource(object).create());
     }
 
-    void awaitWebhooks() {
+    private void awaitWebhooks(Runnable check) {
         String probe =
                 """
                 apiVersion: postgresql.cnpg.io/v1
@@ -157,7 +157,10 @@ public final class CloudNativePg {
                 spec: {instances: 1, storage: {size: 1Gi}}
                 """;
         cluster.await(
-                () -> cluster.kubectlOn(probe, "create", "--dry-run=server").exitCode() == 0,
+                () -> {
+                    check.run();
+                    return cluster.kubectlOn(probe, "create", "--dry-run=server").exitCode() == 0;
+                },
                 "the webhooks of CloudNativePG answer");
     }
 

@@ -16,6 +16,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -27,6 +28,7 @@ public final class Cluster {
     private final LocalRunner runner;
     private final ClusterObjects objects;
     private final List<ZonalDisks> provisioners = new CopyOnWriteArrayList<>();
+    private final List<OperatorProcess> operators = new CopyOnWriteArrayList<>();
     private volatile SchedulerOptions lastOptions = SchedulerOptions.standard();
 
     Cluster(LocalRunner runner) {
@@ -423,11 +425,18 @@ public final class Cluster {
         return runner.site();
     }
 
+    /** It ends with the cluster. */
+    void own(OperatorProcess operator) {
+        operators.add(operator);
+    }
+
     String logTails() {
-        return runner.tails();
+        return runner.tails()
+                + operators.stream().map(OperatorProcess::tail).collect(Collectors.joining());
     }
 
     void close() {
+        operators.forEach(OperatorProcess::close);
         provisioners.forEach(ZonalDisks::close);
         runner.close();
     }

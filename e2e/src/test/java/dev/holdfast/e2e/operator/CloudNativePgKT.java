@@ -7,12 +7,10 @@ import dev.holdfast.e2e.fixture.Installed;
 import dev.holdfast.harness.CloudNativePg;
 import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.ControlPlane;
-import dev.holdfast.harness.SimulatedPostgres;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -46,7 +44,7 @@ class CloudNativePgKT {
             """;
 
     private final Cluster cluster;
-    private final SimulatedPostgres operator;
+
     private final Installed holdfast;
     private final Database database;
 
@@ -57,14 +55,9 @@ class CloudNativePgKT {
                 .flatMap(zone -> cluster.addNodes(zone, 1).stream())
                 .forEach(node -> cluster.apply(FILLER.formatted(node)));
         cluster.addZonalDisks("disk", Duration.ZERO);
-        this.operator = CloudNativePg.forCluster(cluster).startBesideSimulatedPods();
-        this.holdfast = Installed.oneInto(cluster);
+        CloudNativePg.forCluster(cluster).startBesideSimulatedPods();
+        this.holdfast = Installed.singleInstance(cluster);
         this.database = Database.create(cluster, NAMESPACE, SPEC + SYNCHRONOUS);
-    }
-
-    @AfterAll
-    void end() {
-        operator.close();
     }
 
     @Test
@@ -93,6 +86,9 @@ class CloudNativePgKT {
         assertThat(drain.exitCode()).as(drain.out() + drain.err()).isZero();
         assertThat(database.primary().getMetadata().getName())
                 .isNotEqualTo(primary.getMetadata().getName());
+        cluster.in(NAMESPACE).awaitMessage("pay", "switching over");
+        assertThat(cluster.events(NAMESPACE, "pay"))
+                .noneMatch(event -> event.getReason().equals("FailingOver"));
         database.awaitHealthy(3);
         assertThat(database.zones()).containsExactlyInAnyOrder("a", "b", "c");
     }
@@ -112,6 +108,7 @@ class CloudNativePgKT {
         assertThat(drain.out() + drain.err()).contains(standbys.getFirst());
         assertThat(cluster.client().nodes().list().getItems())
                 .noneMatch(node -> Boolean.TRUE.equals(node.getSpec().getUnschedulable()));
+        holdfast.awaitStatus(NAMESPACE, "Not running: " + standbys.getFirst());
         assertThat(holdfast.tryEviction(NAMESPACE, standbys.getLast()).errors()).contains("HF4001");
         assertThat(database.primary().getMetadata().getUid())
                 .isEqualTo(primary.getMetadata().getUid());
@@ -131,14 +128,14 @@ class CloudNativePgKT {
                     .isEqualTo(size == 4 ? 0 : 1);
         }
 
-        assertThat(
-                        cluster.in(NAMESPACE)
-                                .kubectl(
-                                        "get",
-                                        "events",
-                                        "--field-selector=reason=ScaleDownFailsGoal")
-                                .output())
-                .contains("postgres-pay");
+        cluster.await(
+                cluster.client()
+                        .v1()
+                        .events()
+                        .inNamespace(NAMESPACE)
+                        .withField("reason", "ScaleDownFailsGoal"),
+                events -> !events.isEmpty(),
+                _ -> "a warning about the size");
     }
 
     @Test

@@ -113,10 +113,17 @@ record Database(Cluster cluster, String namespace) {
                 .orThrow();
     }
 
-    /** A value that ends in {@code -} removes the annotation. */
+    /** A key that ends in {@code -} removes the annotation. */
     void annotate(String annotation) {
         cluster.in(namespace)
                 .kubectl("annotate", "--overwrite", "clusters.postgresql.cnpg.io/pay", annotation)
                 .orThrow();
+    }
+
+    /** Grows with each switchover and failover. */
+    int timeline() {
+        return awaitStatus(status -> status.has("timelineID"), "a timeline")
+                .path("timelineID")
+                .asInt();
     }
 }

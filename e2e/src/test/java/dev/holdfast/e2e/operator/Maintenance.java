@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.app.Run;
 import dev.holdfast.harness.CloudNativePg;
 import dev.holdfast.harness.Cluster;
+import dev.holdfast.harness.Namespaced;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
 import java.time.Instant;
@@ -74,20 +75,37 @@ final class Maintenance {
         instances.stream().map(this::startDrain).toList().forEach(CompletableFuture::join);
     }
 
-    /** One standby stays Ready, but receives nothing. Meanwhile the other one's node is drained. */
-    void drainWhileAStandbyIsBehind() {
-        List<Pod> standbys = database.standbys();
-        String receiver =
-                execute(
-                                standbys.getFirst(),
-                                "psql -At -U postgres -c 'select pid from pg_stat_wal_receiver'")
-                        .strip();
-        execute(standbys.getFirst(), "kill -STOP " + receiver);
+    /**
+     * One standby stays Ready, but receives nothing. Meanwhile the other one's node is drained.
+     *
+     * @return whether the other one stayed until the first went on
+     */
+    boolean drainWhileAStandbyIsBehind() {
+        Pod behind = database.standbys().getFirst();
+        Pod other = database.standbys().getLast();
+        cluster.await(() -> !receiver(behind).isEmpty(), "the standby streams");
+        String receiver = receiver(behind);
+        execute(behind, "kill -STOP " + receiver);
         pause(BEHIND_BEFORE_THE_DRAIN);
-        CompletableFuture<Void> drain = startDrain(standbys.getLast());
+        CompletableFuture<Void> drain = startDrain(other);
         pause(BEHIND_DURING_THE_DRAIN);
-        execute(standbys.getFirst(), "kill -CONT " + receiver);
+        List<String> serving =
+                database.instances().stream()
+                        .filter(Namespaced::serves)
+                        .map(pod -> pod.getMetadata().getUid())
+                        .toList();
+        execute(behind, "kill -CONT " + receiver);
         drain.join();
+        assertThat(serving)
+                .as("the standby that is behind is Ready")
+                .contains(behind.getMetadata().getUid());
+        return serving.contains(other.getMetadata().getUid());
+    }
+
+    /** The process id of a standby's WAL receiver; empty if it has none. */
+    private String receiver(Pod standby) {
+        return execute(standby, "psql -At -U postgres -c 'select pid from pg_stat_wal_receiver'")
+                .strip();
     }
 
     /** The operator is on another node. The power is back after the failover. */

@@ -19,12 +19,9 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -49,7 +46,10 @@ import org.junit.jupiter.api.io.TempDir;
 class RealPostgresKT {
     private static final String IMAGE = "nodes.test/postgresql:18.6";
 
-    /** The image has no user for PostgreSQL, so it runs as nobody. */
+    /**
+     * The image has no user for PostgreSQL, so it runs as nobody. Without a request, any pod that
+     * starts beside it would take its processor.
+     */
     private static final String SPEC =
             """
             imageName: %s
@@ -57,11 +57,20 @@ class RealPostgresKT {
             postgresUID: 65534
             postgresGID: 65534
             postgresql: {synchronous: {method: any, number: 1}}
+            resources: {requests: {cpu: 750m}}
             storage: {size: 1Gi, storageClass: local}
             """;
 
-    /** So many writes in a row take some seconds: a step has no late effects then. */
+    /** The operator alone needs about 10 s. The rest is for a busy machine. */
+    private static final Duration SWITCHOVER = Duration.ofSeconds(20);
+
+    /** While the primary stays, a write may fail once, and the client then connects again. */
+    private static final Duration RETRY = Duration.ofSeconds(5);
+
+    /** So many writes take some seconds. */
     private static final int STEADY = 100;
+
+    private record Outcome(Step step, Duration longestPause, boolean primaryChanged) {}
 
     private enum Step {
         SWITCHOVER,
@@ -93,7 +102,7 @@ class RealPostgresKT {
     @Order(1)
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void theOperatorAloneLosesNoWrite() throws Exception {
-        var _ = longestPauses(create("alone"), Maintenance::drainAllByKubectl, () -> {});
+        var _ = runSteps(create("alone"), false);
 
         cluster.kubectl("delete", "namespace", "alone").orThrow();
     }
@@ -130,17 +139,13 @@ class RealPostgresKT {
                         "--serviceaccount=holdfast:holdfast-reporter")
                 .orThrow();
 
-        Map<Step, Duration> pauses =
-                longestPauses(
-                        database,
-                        Maintenance::drainAllByHoldfast,
-                        () -> awaitReportedYes(database));
+        List<Outcome> outcomes = runSteps(database, true);
 
-        // Switchovers differ by the operator's timers, and by the load of the machine.
-        Duration switchover = pauses.get(Step.SWITCHOVER);
-        assertThat(List.of(pauses.get(Step.DRAIN_ALL), pauses.get(Step.TWO_DRAINS)))
-                .allSatisfy(pause -> assertThat(pause).isLessThan(switchover.multipliedBy(2)));
-        assertThat(pauses.get(Step.STANDBY_BEHIND)).isLessThan(switchover);
+        assertThat(outcomes)
+                .filteredOn(outcome -> outcome.step() != Step.POWER_CUT)
+                .allSatisfy(outcome ->
+                        assertThat(outcome.longestPause())
+                                .isLessThan(outcome.primaryChanged() ? SWITCHOVER : RETRY));
     }
 
     private Database create(String namespace) {
@@ -170,39 +175,60 @@ class RealPostgresKT {
     }
 
     /** Runs all steps, and asserts after each that no acknowledged write is lost. */
-    private Map<Step, Duration> longestPauses(
-            Database database, Consumer<Maintenance> drainAll, Runnable awaitRest)
+    private List<Outcome> runSteps(Database database, boolean withHoldfast)
             throws IOException, SQLException {
         var random = new Random(Integer.getInteger("holdfast.seed", 1));
         List<Step> steps = new ArrayList<>(List.of(Step.values()));
         Collections.shuffle(steps, random);
-        var maintenance = new Maintenance(database);
-        Map<Step, Duration> pauses = new EnumMap<>(Step.class);
+        List<Outcome> outcomes = new ArrayList<>();
         try (var client = new PostgresClient(database);
                 var writes = new Attempts(Duration.ofMillis(50), client::write)) {
+            awaitSteady(writes);
             for (Step step : steps) {
-                awaitRest.run();
-                writes.endPeriod();
-                switch (step) {
-                    case SWITCHOVER -> maintenance.switchOver();
-                    case DRAIN_ALL -> drainAll.accept(maintenance);
-                    case TWO_DRAINS -> maintenance.drainTwoAtOnce(random);
-                    case STANDBY_BEHIND -> maintenance.drainWhileAStandbyIsBehind();
-                    case POWER_CUT -> maintenance.cutThePrimarysPower(operator);
+                if (withHoldfast) {
+                    awaitReportedYes(database);
                 }
+                int timeline = database.timeline();
+                writes.endPeriod();
+                take(step, new Maintenance(database), random, withHoldfast);
                 database.awaitHealthy(3);
-                cluster.await(() -> writes.workedInARow() >= STEADY, "writes are steady");
+                awaitSteady(writes);
                 Attempts.Period period = writes.endPeriod();
+                var outcome =
+                        new Outcome(step, period.longestPause(), database.timeline() != timeline);
                 System.out.printf(
-                        "%s, %s: %d writes, longest pause %d ms%n",
-                        database.namespace(),
-                        step,
-                        period.worked(),
-                        period.longestPause().toMillis());
+                        "%s: %s, %d writes%n", database.namespace(), outcome, period.worked());
                 assertThat(client.lost()).as("lost by %s", step).isEmpty();
-                pauses.put(step, period.longestPause());
+                outcomes.add(outcome);
             }
         }
-        return pauses;
+        return outcomes;
+    }
+
+    private void take(Step step, Maintenance maintenance, Random random, boolean withHoldfast) {
+        switch (step) {
+            case SWITCHOVER -> maintenance.switchOver();
+            case DRAIN_ALL -> {
+                if (withHoldfast) {
+                    maintenance.drainAllByHoldfast();
+                } else {
+                    maintenance.drainAllByKubectl();
+                }
+            }
+            case TWO_DRAINS -> maintenance.drainTwoAtOnce(random);
+            case STANDBY_BEHIND ->
+                    assertThat(maintenance.drainWhileAStandbyIsBehind())
+                            .as("the drain waited")
+                            .isEqualTo(withHoldfast);
+            case POWER_CUT -> maintenance.cutThePrimarysPower(operator);
+        }
+    }
+
+    /** Waits for further writes, so that late effects count for their own step. */
+    private void awaitSteady(Attempts writes) {
+        int before = writes.worked();
+        cluster.await(
+                () -> writes.worked() >= before + STEADY && writes.workedInARow() >= STEADY,
+                "writes are steady");
     }
 }

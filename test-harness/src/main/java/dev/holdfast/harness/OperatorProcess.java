@@ -15,14 +15,14 @@ import java.util.Map;
  * CloudNativePG as a process beside simulated pods. The operator calls the addresses of pods, so it
  * runs in a closed network, where {@link InstanceManagers} answer.
  */
-public final class SimulatedPostgres implements AutoCloseable {
+final class OperatorProcess implements AutoCloseable {
     private static final int WEBHOOK_PORT = 9443;
 
     private final ClosedNetwork network = new ClosedNetwork();
-    private final InstanceManagers instances;
     private final ComponentProcess operator;
+    private final InstanceManagers instances;
 
-    SimulatedPostgres(Cluster cluster, CloudNativePg built) {
+    OperatorProcess(Cluster cluster, CloudNativePg built) {
         Site site = cluster.site();
         giveAddresses(cluster);
         network.letOut(cluster.client().getMasterUrl().getPort());
@@ -49,9 +49,23 @@ public final class SimulatedPostgres implements AutoCloseable {
                                 site.workspace().directory().toString()),
                         site.logs(),
                         site.watchdog());
-        operator.start();
-        built.awaitWebhooks();
         this.instances = new InstanceManagers(cluster, network.listen(InstanceManagers.PORT));
+    }
+
+    void start() {
+        operator.start();
+    }
+
+    /** Fails at once if the process has ended. */
+    void requireRunning() {
+        if (!operator.isRunning()) {
+            throw new ControlPlaneException(
+                    "CloudNativePG has ended; its log ends:\n" + operator.tail());
+        }
+    }
+
+    String tail() {
+        return operator.tailWithName();
     }
 
     private static void giveAddresses(Cluster cluster) {
