@@ -77,6 +77,7 @@ class RealNodesKT {
     private final Helm helm;
     private final Path chart;
     private final List<String> nodes = new ArrayList<>();
+    private final List<String> withoutPower = new ArrayList<>();
     private final EtcdClient etcd;
     private final KubernetesClient withoutRetries;
     private final Attempts writes;
@@ -168,6 +169,9 @@ class RealNodesKT {
     @AfterEach
     void noWriteIsLostAndNoPauseIsLongerThanAnElection(TestInfo test)
             throws IOException, InterruptedException {
+        // Also after a failure, so that the next tests do not wait for a dead node.
+        withoutPower.forEach(cluster::healNode);
+        withoutPower.clear();
         awaitMembers();
         Attempts.Period period = writes.endPeriod();
         cluster.await(etcd::allMembersAnswer, "all members answer");
@@ -303,7 +307,7 @@ class RealNodesKT {
         CommandResult drain =
                 cluster.kubectl("drain", survivor, "--pod-selector=app=store", "--timeout=3s");
         kubectl("uncordon", survivor);
-        cluster.healNode(node);
+
         assertThat(drain.exitCode()).isNotZero();
         assertThat(drain.errors()).contains("HF4001");
     }
@@ -320,13 +324,12 @@ class RealNodesKT {
         cluster.await(() -> instancesAreReadyOn(1), "both instances run on one node");
 
         cutPower(node, () -> others.forEach(other -> kubectl("uncordon", other)));
-
-        cluster.healNode(node);
     }
 
     /** Returns when two instances answer on the other nodes. */
     private void cutPower(String node, Runnable meanwhile) {
         calls.endPeriod();
+        withoutPower.add(node);
         long cut = System.nanoTime();
         var noticed =
                 CompletableFuture.runAsync(
