@@ -93,7 +93,8 @@ public final class Watchdog implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException("the watchdog of the control plane is gone", e);
         }
-        if (!Commands.endsWithin(shell, Duration.ofSeconds(60))) {
+        // The disks of real nodes take long to remove.
+if (!Commands.endsWithin(shell, Await.PATIENCE)) {
             throw new ControlPlaneException("the watchdog did not end; pid " + shell.pid());
         }
     }
