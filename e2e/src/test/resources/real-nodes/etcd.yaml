@@ -24,6 +24,8 @@ spec:
         - --advertise-client-urls=http://10.0.0.1$(INDEX):2379
         - --initial-advertise-peer-urls=http://10.0.0.1$(INDEX):2380
         - --initial-cluster=store-0=http://10.0.0.10:2380,store-1=http://10.0.0.11:2380,store-2=http://10.0.0.12:2380
+        # Without a request, any pod that starts beside it would take its processor.
+        resources: {requests: {cpu: 750m}}
         readinessProbe: {httpGet: {path: /health, port: 2379}, periodSeconds: 2, timeoutSeconds: 2}
         volumeMounts: [{name: data, mountPath: /data}]
   volumeClaimTemplates:
