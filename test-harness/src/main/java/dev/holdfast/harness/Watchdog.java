@@ -5,7 +5,6 @@ import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -94,7 +93,7 @@ public final class Watchdog implements AutoCloseable {
             throw new UncheckedIOException("the watchdog of the control plane is gone", e);
         }
         // The disks of real nodes take long to remove.
-if (!Commands.endsWithin(shell, Await.PATIENCE)) {
+        if (!Commands.endsWithin(shell, Await.PATIENCE)) {
             throw new ControlPlaneException("the watchdog did not end; pid " + shell.pid());
         }
     }
