@@ -74,7 +74,7 @@
   lacks: [kubectl edit]
   why: The database can spare its primary. The operator's budget covers it until the switchover, and must not be edited.
 - name: etcd-after-scale-down-under-a-policy-of-the-old-size
-  command: [advise, --state, etcd-after-scale-down.yaml, --policy, etcd-after-scale-down.own-policy.yaml]
+  command: [advise, --state, etcd-after-scale-down.yaml, --state, etcd-after-scale-down.own-policy.yaml]
   exit: [0, 1]
   contains: [a scale-down removed store-3, data-store-3]
   why: A person's policy counts the claims as members, and nothing will start these.
