@@ -18,6 +18,7 @@
   <modules>
     <module>packaging</module>
     <module>policy-model</module>
+    <module>presets</module>
     <module>dry-run</module>
     <module>certs</module>
     <module>cluster-view</module>
@@ -77,6 +78,17 @@
       <dependency>
         <groupId>dev.holdfast</groupId>
         <artifactId>holdfast-reporters</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>dev.holdfast</groupId>
+        <artifactId>holdfast-presets</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.holdfast</groupId>
+        <artifactId>holdfast-presets</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
       </dependency>

@@ -51,10 +51,9 @@
       <artifactId>jackson-dataformat-yaml</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- A test holds the status and the guard to the answers that people get. -->
     <dependency>
       <groupId>dev.holdfast</groupId>
-      <artifactId>holdfast-dry-run</artifactId>
+      <artifactId>holdfast-presets</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.holdfast</groupId>

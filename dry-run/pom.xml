@@ -22,10 +22,15 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
-    <!-- Presets are YAML files. -->
     <dependency>
-      <groupId>org.snakeyaml</groupId>
-      <artifactId>snakeyaml-engine</artifactId>
+      <groupId>dev.holdfast</groupId>
+      <artifactId>holdfast-presets</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.holdfast</groupId>
+      <artifactId>holdfast-presets</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>tools.jackson.core</groupId>

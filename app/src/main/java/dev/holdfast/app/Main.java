@@ -25,7 +25,7 @@ import dev.holdfast.app.move.UnparkCommand;
 import dev.holdfast.app.report.ReportCommand;
 import dev.holdfast.cluster.storage.Profiles;
 import dev.holdfast.dryrun.Unanswerable;
-import dev.holdfast.dryrun.preset.Presets;
+import dev.holdfast.presets.Presets;
 import dev.holdfast.policy.document.Printable;
 import dev.holdfast.serving.log.LogQueue;
 import java.io.PrintWriter;

@@ -101,7 +101,7 @@ final class ManifestsTest {
     void theReporterMayReadTheResourcesOfEveryPresetThatItAsks() throws IOException {
         String rules = Files.readString(Path.of(Manifests.CHART, "templates/reporters.yaml"));
         Pattern resource = Pattern.compile("group: ([\\w.-]+),?\\s+kind: \\w+,?\\s+plural: (\\w+)");
-        Path presets = Path.of("../dry-run/src/main/resources/dev/holdfast/dryrun/preset");
+        Path presets = Path.of("../presets/src/main/resources/dev/holdfast/presets");
         try (Stream<Path> files = Files.list(presets)) {
             for (Path file : files.filter(each -> each.toString().endsWith(".yaml")).toList()) {
                 // The reporter reads no pools.

@@ -1,7 +1,7 @@
 package dev.holdfast.dryrun;
 
 import dev.holdfast.dryrun.Unanswerable.Cause;
-import dev.holdfast.dryrun.whatif.WhatIf;
+import dev.holdfast.whatif.WhatIf;
 import dev.holdfast.policy.document.Nearest;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.ClusterView;

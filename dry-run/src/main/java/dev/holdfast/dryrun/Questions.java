@@ -6,23 +6,23 @@ import dev.holdfast.dryrun.advice.Budget;
 import dev.holdfast.dryrun.drain.DrainCheck;
 import dev.holdfast.dryrun.drain.NodeTable;
 import dev.holdfast.dryrun.lint.Lint;
-import dev.holdfast.dryrun.move.Decision;
-import dev.holdfast.dryrun.move.MoveCheck;
-import dev.holdfast.dryrun.move.ParkCheck;
+import dev.holdfast.move.check.Decision;
+import dev.holdfast.move.check.MoveCheck;
+import dev.holdfast.move.check.ParkCheck;
 import dev.holdfast.dryrun.overview.Overview;
 import dev.holdfast.dryrun.plan.Manifests;
 import dev.holdfast.dryrun.plan.PlacementReview;
-import dev.holdfast.dryrun.preset.Databases;
-import dev.holdfast.dryrun.preset.EmbeddedEtcd;
-import dev.holdfast.dryrun.preset.Evidence;
-import dev.holdfast.dryrun.preset.Init;
+import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.presets.recognition.EmbeddedEtcd;
+import dev.holdfast.presets.discovery.Evidence;
+import dev.holdfast.presets.generate.Init;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.dryrun.situation.Situation.Unread;
 import dev.holdfast.dryrun.survive.Dependence;
 import dev.holdfast.dryrun.survive.Survive;
 import dev.holdfast.dryrun.waves.WaveOptions;
 import dev.holdfast.dryrun.waves.Waves;
-import dev.holdfast.dryrun.whatif.NodeRoom;
+import dev.holdfast.whatif.NodeRoom;
 import dev.holdfast.dryrun.why.Why;
 import dev.holdfast.eviction.StorageNode;
 import dev.holdfast.policy.PolicySpec.Enforcement;
@@ -282,7 +282,7 @@ public final class Questions {
         List<String> causes = new ArrayList<>(situation.causes());
         if (!situation.everyPod()) {
             String ofADump =
-                    Situation.hasEveryPod(situation.view()) ? SOME_NAMESPACES : OTHER_NAMESPACES;
+                    situation.view().hasEveryPod() ? SOME_NAMESPACES : OTHER_NAMESPACES;
             causes.add(whyPodsAreMissing == null ? ofADump : whyPodsAreMissing);
         }
         return causes;

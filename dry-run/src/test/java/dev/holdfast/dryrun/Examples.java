@@ -1,11 +1,13 @@
 package dev.holdfast.dryrun;
 
+import dev.holdfast.presets.testkit.ProtectedNamespace;
+import dev.holdfast.presets.Presets;
 import static dev.holdfast.testkit.Answers.NOW;
 
 import dev.holdfast.dryrun.advice.Advice;
 import dev.holdfast.dryrun.advice.Budget;
-import dev.holdfast.dryrun.preset.Databases;
-import dev.holdfast.dryrun.preset.Resources;
+import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.presets.format.Resources;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.dryrun.survive.Survive;
 import dev.holdfast.policy.Role;
@@ -75,5 +77,10 @@ public final class Examples {
     /** All of a cluster, without presets and budgets. */
     public static Situation situation(SmallCluster cluster) {
         return new Situation(cluster.view(), List.of(), Resources.NONE, NOW, true, List.of());
+    }
+
+    /** What people would ask about a protected namespace. */
+    static Questions about(ProtectedNamespace db) {
+        return new Questions(new Situation(db.cluster.view(), Presets.builtIn(), db.resources, NOW, true, List.of()), () -> 0);
     }
 }

@@ -4,7 +4,7 @@ import static dev.holdfast.testkit.Answers.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.holdfast.dryrun.preset.Resources;
+import dev.holdfast.presets.format.Resources;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.dryrun.text.Lines;
 import dev.holdfast.testkit.SmallCluster;

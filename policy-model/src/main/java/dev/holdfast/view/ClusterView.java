@@ -243,6 +243,12 @@ public final class ClusterView {
         return parts.policies.get(namespace, name);
     }
 
+    /** The policy with a key, {@code namespace/name}. */
+    public Optional<PolicyMembers> policy(String key) {
+        int slash = key.indexOf('/');
+        return Optional.ofNullable(policy(key.substring(0, slash), key.substring(slash + 1)));
+    }
+
     /** The key ({@code namespace/name}) of the claim bound to a volume, or null. */
     public @Nullable String claimOf(String volume) {
         @Nullable ClaimState claim = parts.claimByVolume.get(volume);
@@ -298,6 +304,11 @@ public final class ClusterView {
     /** The pods of a namespace that a selector selects, in no order. */
     public List<PodState> pods(String namespace, LabelSelector selector) {
         return parts.pods(namespace, selector);
+    }
+
+    /** Whether it has pods of kube-system, as each cluster has them: then none was left out. */
+    public boolean hasEveryPod() {
+        return parts.pods.size("kube-system") > 0;
     }
 
     /** Every pod of every namespace, in no order. */

@@ -2,8 +2,8 @@ package dev.holdfast.web;
 
 import dev.holdfast.cluster.Dump;
 import dev.holdfast.cluster.document.UnreadableDocumentException;
-import dev.holdfast.dryrun.preset.Presets;
-import dev.holdfast.dryrun.preset.Resources;
+import dev.holdfast.presets.Presets;
+import dev.holdfast.presets.format.Resources;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.serving.Limits;
 import dev.holdfast.serving.ListenAt;
@@ -49,7 +49,7 @@ public final class ServedPage implements AutoCloseable {
                                 Presets.builtIn(),
                                 Resources.NONE,
                                 read.newest().orElseGet(Instant::now),
-                                Situation.hasEveryPod(read.view()),
+                                read.view().hasEveryPod(),
                                 List.of()));
         Routes routes = WebRoutes.page(access, () -> snapshot, Duration.ZERO);
         AnswerEndpoints.addTo(routes, access, () -> snapshot, new LongAnswers());

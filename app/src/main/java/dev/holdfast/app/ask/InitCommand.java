@@ -4,7 +4,7 @@ import dev.holdfast.app.exit.CommandFailed;
 import dev.holdfast.app.exit.ExitCode;
 import dev.holdfast.dryrun.Questions;
 import dev.holdfast.dryrun.Unanswerable;
-import dev.holdfast.dryrun.preset.Init;
+import dev.holdfast.presets.generate.Init;
 import dev.holdfast.dryrun.situation.Coverage;
 import dev.holdfast.policy.PolicySpec.Enforcement;
 import dev.holdfast.policy.document.Printable;

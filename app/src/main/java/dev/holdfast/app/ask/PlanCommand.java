@@ -14,7 +14,7 @@ import dev.holdfast.dryrun.plan.PlacementReview.Spec;
 import dev.holdfast.dryrun.plan.PlacementReview.Status;
 import dev.holdfast.dryrun.plan.PlacementReview.Subject;
 import dev.holdfast.dryrun.plan.PlacementReview.Verdict;
-import dev.holdfast.dryrun.preset.Presets;
+import dev.holdfast.presets.Presets;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.policy.document.Problem;
 import dev.holdfast.status.Wording;

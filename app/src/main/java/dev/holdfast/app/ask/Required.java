@@ -1,6 +1,6 @@
 package dev.holdfast.app.ask;
 
-import dev.holdfast.dryrun.preset.Evidence;
+import dev.holdfast.presets.discovery.Evidence;
 import dev.holdfast.web.api.Demands;
 import java.util.Map;
 import picocli.CommandLine.Option;

@@ -10,8 +10,8 @@ import dev.holdfast.cluster.bundle.Gap;
 import dev.holdfast.cluster.document.ObjectSink;
 import dev.holdfast.cluster.document.UnreadableDocumentException;
 import dev.holdfast.cluster.storage.StorageProfile;
-import dev.holdfast.dryrun.preset.Preset;
-import dev.holdfast.dryrun.preset.ReadSettings;
+import dev.holdfast.presets.format.Preset;
+import dev.holdfast.presets.dump.ReadSettings;
 import dev.holdfast.dryrun.situation.Coverage;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.dryrun.situation.Situation.Unread;
@@ -73,7 +73,7 @@ final class StateFiles {
                 Optional.empty(),
                 unread,
                 read.only().isEmpty()
-                        && (Situation.hasEveryPod(read.view())
+                        && (read.view().hasEveryPod()
                                 || read.infos().stream().anyMatch(DumpInfo::everyPod)),
                 read.budgets(),
                 read.only()

@@ -7,7 +7,7 @@ import dev.holdfast.cluster.storage.InvalidProfileException;
 import dev.holdfast.cluster.storage.Profiles;
 import dev.holdfast.cluster.storage.StorageProfile;
 import dev.holdfast.dryrun.PodName;
-import dev.holdfast.dryrun.preset.Preset;
+import dev.holdfast.presets.format.Preset;
 import dev.holdfast.view.PodState;
 import java.io.PrintWriter;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package dev.holdfast.app.ask;
 import dev.holdfast.app.exit.CommandFailed;
 import dev.holdfast.app.exit.ExitCode;
 import dev.holdfast.dryrun.Unanswerable;
-import dev.holdfast.dryrun.preset.ReportUse;
+import dev.holdfast.presets.discovery.ReportUse;
 import java.io.Console;
 import java.io.PrintWriter;
 import java.io.StringWriter;

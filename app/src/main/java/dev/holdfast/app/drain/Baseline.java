@@ -1,8 +1,8 @@
 package dev.holdfast.app.drain;
 
 import dev.holdfast.dryrun.Questions;
-import dev.holdfast.dryrun.preset.Databases;
-import dev.holdfast.dryrun.whatif.WhatIf;
+import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.whatif.WhatIf;
 import dev.holdfast.eviction.Lag;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.status.Survival;
@@ -149,7 +149,7 @@ record Baseline(
 
     /** The same role as it is now; empty when it is gone. */
     Optional<Baseline> now(ClusterView view) {
-        return Databases.policy(view, policy)
+        return view.policy(policy)
                 .flatMap(found -> index(found).map(index -> of(view, found, index, Set.of())));
     }
 
@@ -162,7 +162,7 @@ record Baseline(
 
     /** What its members lack now, and did not lack before. */
     List<Lag> awaited(ClusterView view) {
-        Optional<PolicyMembers> found = Databases.policy(view, policy);
+        Optional<PolicyMembers> found = view.policy(policy);
         Optional<Integer> index = found.flatMap(this::index);
         List<Lag> now = new ArrayList<>();
         Set<String> present = new HashSet<>();
@@ -229,7 +229,7 @@ record Baseline(
     boolean hasNodeNear(String member, ClusterView view) {
         @Nullable Place was = places.get(member);
         return was != null
-                && Databases.policy(view, policy).stream()
+                && view.policy(policy).stream()
                         .anyMatch(found ->
                                 WhatIf.nodes(view).stream()
                                         .anyMatch(node ->

@@ -1,14 +1,15 @@
 package dev.holdfast.app.drain;
 
+import dev.holdfast.presets.format.ReportSection.Place;
 import dev.holdfast.app.drain.Progress.Event;
 import dev.holdfast.app.exit.CommandFailed;
 import dev.holdfast.app.exit.ExitCode;
 import dev.holdfast.dryrun.PodName;
 import dev.holdfast.dryrun.Questions;
 import dev.holdfast.dryrun.Unanswerable;
-import dev.holdfast.dryrun.preset.Databases;
-import dev.holdfast.dryrun.whatif.NodeRoom;
-import dev.holdfast.dryrun.whatif.WhatIf;
+import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.whatif.NodeRoom;
+import dev.holdfast.whatif.WhatIf;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.move.Moves;
 import dev.holdfast.move.Stay;
@@ -71,7 +72,7 @@ final class Repair {
             if (worse.isEmpty()) {
                 return state;
             }
-            PolicyMembers policy = Databases.policy(view, before.policy()).orElseThrow();
+            PolicyMembers policy = view.policy(before.policy()).orElseThrow();
             Moves moves = new Moves(view, policy, new NodeRoom(view)::takes, view.time());
             List<Candidate> candidates = candidates(view, policy, moves, now.orElseThrow());
             Optional<Candidate> chosen = Optional.empty();

@@ -2,8 +2,8 @@ package dev.holdfast.app.move;
 
 import dev.holdfast.app.exit.CommandFailed;
 import dev.holdfast.app.exit.ExitCode;
-import dev.holdfast.dryrun.move.Decision.Aim;
-import dev.holdfast.dryrun.move.Decision.Go;
+import dev.holdfast.move.check.Decision.Aim;
+import dev.holdfast.move.check.Decision.Go;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;

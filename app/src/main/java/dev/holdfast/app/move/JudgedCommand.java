@@ -6,7 +6,7 @@ import dev.holdfast.app.exit.ExitCode;
 import dev.holdfast.dryrun.PodName;
 import dev.holdfast.dryrun.Questions;
 import dev.holdfast.dryrun.Unanswerable;
-import dev.holdfast.dryrun.move.Decision;
+import dev.holdfast.move.check.Decision;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.PrintWriter;
 import java.util.Map;

@@ -7,7 +7,7 @@ import dev.holdfast.app.move.Member.Pod;
 import dev.holdfast.dryrun.PodName;
 import dev.holdfast.dryrun.Questions;
 import dev.holdfast.dryrun.Unanswerable;
-import dev.holdfast.dryrun.move.Decision.Go;
+import dev.holdfast.move.check.Decision.Go;
 import dev.holdfast.reason.HoldfastCommand;
 import java.util.List;
 import java.util.Optional;

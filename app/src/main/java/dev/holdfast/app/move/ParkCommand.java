@@ -4,7 +4,7 @@ import dev.holdfast.app.exit.CommandFailed;
 import dev.holdfast.dryrun.PodName;
 import dev.holdfast.dryrun.Questions;
 import dev.holdfast.dryrun.Unanswerable;
-import dev.holdfast.dryrun.move.Decision;
+import dev.holdfast.move.check.Decision;
 import java.io.PrintWriter;
 import picocli.CommandLine.Command;
 

@@ -3,7 +3,7 @@ package dev.holdfast.app.move;
 import dev.holdfast.app.exit.CommandFailed;
 import dev.holdfast.app.exit.ExitCode;
 import dev.holdfast.cluster.live.Kinds;
-import dev.holdfast.dryrun.move.Decision.Go;
+import dev.holdfast.move.check.Decision.Go;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.authorization.v1.SelfSubjectAccessReviewBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;

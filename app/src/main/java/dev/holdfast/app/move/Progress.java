@@ -1,6 +1,6 @@
 package dev.holdfast.app.move;
 
-import dev.holdfast.dryrun.move.Decision.Aim;
+import dev.holdfast.move.check.Decision.Aim;
 import dev.holdfast.policy.WellKnown;
 import java.util.Map;
 import java.util.Optional;

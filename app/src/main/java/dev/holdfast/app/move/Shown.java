@@ -4,9 +4,9 @@ import dev.holdfast.app.exit.CommandFailed;
 import dev.holdfast.app.exit.ExitCode;
 import dev.holdfast.dryrun.PodName;
 import dev.holdfast.dryrun.Questions;
-import dev.holdfast.dryrun.move.Decision;
-import dev.holdfast.dryrun.move.Decision.Go;
-import dev.holdfast.dryrun.move.Decision.Refused;
+import dev.holdfast.move.check.Decision;
+import dev.holdfast.move.check.Decision.Go;
+import dev.holdfast.move.check.Decision.Refused;
 import dev.holdfast.dryrun.survive.SurviveText;
 import dev.holdfast.dryrun.text.Lines;
 import dev.holdfast.policy.Domain;
@@ -37,7 +37,7 @@ final class Shown {
             case Refused refused -> {
                 Lines lines = new Lines().command("", "%s cannot be %s now:".formatted(pod, done));
                 refused.why().forEach(why -> lines.add("  - ", why));
-                refused.toDo().forEach(toDo -> toDo.addTo(lines));
+                refused.toDo().forEach(lines::toDo);
                 throw CommandFailed.ofLines(
                         refused.unknown() ? ExitCode.CANNOT_TELL : ExitCode.NO,
                         lines.text().lines().toList());

@@ -2,7 +2,7 @@ package dev.holdfast.app.move;
 
 import dev.holdfast.app.exit.CommandFailed;
 import dev.holdfast.dryrun.Questions;
-import dev.holdfast.dryrun.move.Decision;
+import dev.holdfast.move.check.Decision;
 
 /** What a command needs besides the member: the cluster as a whole, and the user. */
 interface Surroundings {

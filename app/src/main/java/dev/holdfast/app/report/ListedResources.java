@@ -2,7 +2,7 @@ package dev.holdfast.app.report;
 
 import dev.holdfast.cluster.live.Listing;
 import dev.holdfast.cluster.object.ApiResource;
-import dev.holdfast.dryrun.preset.Resources;
+import dev.holdfast.presets.format.Resources;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.HashMap;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.holdfast.app.report;
 
 import dev.holdfast.cluster.live.Kinds;
 import dev.holdfast.cluster.live.Listing;
-import dev.holdfast.dryrun.preset.Preset;
+import dev.holdfast.presets.format.Preset;
 import dev.holdfast.report.DataReport;
 import dev.holdfast.reporters.target.Target;
 import io.fabric8.kubernetes.client.KubernetesClient;

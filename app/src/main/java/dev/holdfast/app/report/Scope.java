@@ -1,7 +1,7 @@
 package dev.holdfast.app.report;
 
 import dev.holdfast.app.kubeconfig.Kubeconfig;
-import dev.holdfast.dryrun.preset.Preset;
+import dev.holdfast.presets.format.Preset;
 import java.util.List;
 
 /**

@@ -1,6 +1,6 @@
 package dev.holdfast.app.report;
 
-import dev.holdfast.dryrun.report.Askable;
+import dev.holdfast.presets.report.Askable;
 import dev.holdfast.policy.document.ValuePath;
 import dev.holdfast.reporters.target.Access;
 import dev.holdfast.reporters.target.Pod;

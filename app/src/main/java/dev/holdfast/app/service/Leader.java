@@ -31,7 +31,7 @@ import dev.holdfast.controller.routing.Routing;
 import dev.holdfast.controller.status.PolicyStatuses;
 import dev.holdfast.controller.webhook.HookProbe;
 import dev.holdfast.controller.webhook.WebhookConfigurations;
-import dev.holdfast.dryrun.preset.Presets;
+import dev.holdfast.presets.Presets;
 import dev.holdfast.view.Schedulers;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.micrometer.core.instrument.MeterRegistry;

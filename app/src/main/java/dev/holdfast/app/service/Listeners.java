@@ -7,7 +7,7 @@ import dev.holdfast.app.config.DryRunConfig;
 import dev.holdfast.cluster.live.ClusterClient;
 import dev.holdfast.cluster.storage.Profiles;
 import dev.holdfast.controller.certificate.OwnCertificates;
-import dev.holdfast.dryrun.preset.Presets;
+import dev.holdfast.presets.Presets;
 import dev.holdfast.serving.Endpoint;
 import dev.holdfast.serving.ListenAt;
 import dev.holdfast.serving.Routes;

@@ -2,9 +2,9 @@ package dev.holdfast.app.service;
 
 import dev.holdfast.cluster.live.ClusterClient;
 import dev.holdfast.cluster.live.Listing;
-import dev.holdfast.dryrun.preset.Preset;
-import dev.holdfast.dryrun.preset.Presets;
-import dev.holdfast.dryrun.preset.Resources;
+import dev.holdfast.presets.format.Preset;
+import dev.holdfast.presets.Presets;
+import dev.holdfast.presets.format.Resources;
 import dev.holdfast.dryrun.situation.Coverage;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.view.ClusterView;
@@ -65,7 +65,7 @@ final class ServedClusters implements Snapshot.Source {
 
     private Snapshot dumped(ClusterView view, Instant now) {
         return Snapshot.of(
-                situation(view, Resources.NONE, now, Situation.hasEveryPod(view), List.of()), "");
+                situation(view, Resources.NONE, now, view.hasEveryPod(), List.of()), "");
     }
 
     private Snapshot watched(ClusterView view, Instant now, boolean everyPod) {

@@ -9,9 +9,9 @@ import dev.holdfast.dryrun.Questions;
 import dev.holdfast.dryrun.Unanswerable;
 import dev.holdfast.dryrun.lint.Lint;
 import dev.holdfast.dryrun.overview.Overview;
-import dev.holdfast.dryrun.preset.Init;
-import dev.holdfast.dryrun.preset.Preset;
-import dev.holdfast.dryrun.preset.Presets;
+import dev.holdfast.presets.generate.Init;
+import dev.holdfast.presets.format.Preset;
+import dev.holdfast.presets.Presets;
 import dev.holdfast.dryrun.survive.Health;
 import dev.holdfast.dryrun.survive.Survive;
 import dev.holdfast.policy.PolicySpec.Enforcement;
@@ -43,7 +43,7 @@ final class FieldPoliciesTest {
     private static final List<Result> WORST_FIRST =
             List.of(Result.FAIL, Result.UNKNOWN, Result.HOLD);
     private static final Path EXAMPLES =
-            Path.of("../dry-run/src/test/resources/dev/holdfast/dryrun/preset/databases.yaml");
+            Path.of("../presets/src/test/resources/dev/holdfast/presets/testkit/databases.yaml");
 
     private static final PrintWriter QUIET = new PrintWriter(Writer.nullWriter());
 

@@ -10,7 +10,7 @@ import dev.holdfast.cluster.storage.CopyIndex.Trust;
 import dev.holdfast.cluster.storage.Profiles;
 import dev.holdfast.cluster.storage.StorageProfile;
 import dev.holdfast.cluster.storage.StorageReader;
-import dev.holdfast.dryrun.preset.Databases;
+import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.dryrun.why.VolumeCopies;
 import dev.holdfast.dryrun.why.Why;
 import dev.holdfast.placement.Placement;

@@ -3,7 +3,7 @@ package dev.holdfast.app.fuzz;
 import dev.holdfast.app.ask.ReviewObjects;
 import dev.holdfast.cluster.Dump;
 import dev.holdfast.dryrun.plan.AnswerFields;
-import dev.holdfast.dryrun.preset.Resources;
+import dev.holdfast.presets.format.Resources;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.serving.Reply;
 import dev.holdfast.web.api.PlacementReviews;

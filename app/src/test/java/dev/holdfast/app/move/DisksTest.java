@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.app.exit.CommandFailed;
-import dev.holdfast.dryrun.move.Decision.Aim;
-import dev.holdfast.dryrun.move.Decision.Go;
-import dev.holdfast.dryrun.move.Decision.Way;
+import dev.holdfast.move.check.Decision.Aim;
+import dev.holdfast.move.check.Decision.Go;
+import dev.holdfast.move.check.Decision.Way;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.NodeAffinity;

@@ -2,8 +2,8 @@ package dev.holdfast.app.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.dryrun.preset.Presets;
-import dev.holdfast.dryrun.preset.Resources;
+import dev.holdfast.presets.Presets;
+import dev.holdfast.presets.format.Resources;
 import dev.holdfast.reporters.target.Access;
 import dev.holdfast.reporters.target.Target;
 import java.util.List;

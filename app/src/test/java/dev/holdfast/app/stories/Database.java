@@ -2,9 +2,9 @@ package dev.holdfast.app.stories;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.holdfast.dryrun.preset.Preset;
-import dev.holdfast.dryrun.preset.Presets;
-import dev.holdfast.dryrun.preset.Resources;
+import dev.holdfast.presets.format.Preset;
+import dev.holdfast.presets.Presets;
+import dev.holdfast.presets.format.Resources;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

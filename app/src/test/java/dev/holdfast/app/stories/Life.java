@@ -9,7 +9,7 @@ import static java.util.Objects.requireNonNull;
 import dev.holdfast.dryrun.PodName;
 import dev.holdfast.dryrun.Unanswerable;
 import dev.holdfast.dryrun.advice.Suggestion;
-import dev.holdfast.dryrun.move.Decision;
+import dev.holdfast.move.check.Decision;
 import dev.holdfast.dryrun.survive.Survive;
 import dev.holdfast.eviction.Caller;
 import dev.holdfast.guard.Guard;

@@ -3,8 +3,8 @@ package dev.holdfast.app.stories;
 import static java.util.Objects.requireNonNull;
 
 import dev.holdfast.dryrun.Questions;
-import dev.holdfast.dryrun.preset.Generation;
-import dev.holdfast.dryrun.preset.Resources;
+import dev.holdfast.presets.generate.Generation;
+import dev.holdfast.presets.format.Resources;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.guard.Guard;
 import dev.holdfast.policy.PolicySpec.Enforcement;

@@ -2,7 +2,7 @@ package dev.holdfast.controller.generated;
 
 import dev.holdfast.cluster.live.ClusterClient;
 import dev.holdfast.cluster.live.Kinds;
-import dev.holdfast.dryrun.preset.GeneratedPolicy;
+import dev.holdfast.presets.generate.GeneratedPolicy;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.policy.document.Decoded;

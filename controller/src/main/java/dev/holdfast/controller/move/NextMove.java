@@ -1,9 +1,9 @@
 package dev.holdfast.controller.move;
 
 import dev.holdfast.controller.move.Step.Wait;
-import dev.holdfast.dryrun.move.Decision;
-import dev.holdfast.dryrun.move.MoveCheck;
-import dev.holdfast.dryrun.whatif.NodeRoom;
+import dev.holdfast.move.check.Decision;
+import dev.holdfast.move.check.MoveCheck;
+import dev.holdfast.whatif.NodeRoom;
 import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.eviction.Lag;
 import dev.holdfast.move.Move;

@@ -1,7 +1,7 @@
 package dev.holdfast.controller.status;
 
-import dev.holdfast.dryrun.move.MoveCheck;
-import dev.holdfast.dryrun.whatif.NodeRoom;
+import dev.holdfast.move.check.MoveCheck;
+import dev.holdfast.whatif.NodeRoom;
 import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.eviction.Rebuild;
 import dev.holdfast.reason.HoldfastCommand;

@@ -2,7 +2,7 @@ package dev.holdfast.controller.webhook;
 
 import static dev.holdfast.controller.webhook.Cel.condition;
 
-import dev.holdfast.dryrun.preset.NewPods;
+import dev.holdfast.presets.generate.NewPods;
 import dev.holdfast.policy.PolicySpec.Enforcement;
 import dev.holdfast.policy.WellKnown;
 import io.fabric8.kubernetes.api.model.LabelSelectorBuilder;

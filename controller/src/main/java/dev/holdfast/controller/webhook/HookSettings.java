@@ -1,7 +1,7 @@
 package dev.holdfast.controller.webhook;
 
 import dev.holdfast.cluster.storage.StorageProfile;
-import dev.holdfast.dryrun.preset.NewPods;
+import dev.holdfast.presets.generate.NewPods;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.controller.LeaderTask;
 import dev.holdfast.controller.event.GenerationEvents;
-import dev.holdfast.dryrun.preset.Presets;
+import dev.holdfast.presets.Presets;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.MoveBack;
 import dev.holdfast.policy.PolicySpec.Enforcement;

@@ -2,9 +2,9 @@ package dev.holdfast.controller.webhook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.dryrun.preset.NewPods;
-import dev.holdfast.dryrun.preset.Preset;
-import dev.holdfast.dryrun.preset.Presets;
+import dev.holdfast.presets.generate.NewPods;
+import dev.holdfast.presets.format.Preset;
+import dev.holdfast.presets.Presets;
 import dev.holdfast.policy.DataPlacementPolicy;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;

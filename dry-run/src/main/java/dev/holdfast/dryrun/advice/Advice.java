@@ -1,8 +1,8 @@
 package dev.holdfast.dryrun.advice;
 
-import dev.holdfast.dryrun.preset.Databases;
-import dev.holdfast.dryrun.preset.Evidence;
-import dev.holdfast.dryrun.preset.ReportUse;
+import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.presets.discovery.Evidence;
+import dev.holdfast.presets.discovery.ReportUse;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PolicyMembers;
 import java.time.Instant;
@@ -56,7 +56,7 @@ public record Advice(
             if (databases.reported().repeats(role.policy, role.name)) {
                 continue;
             }
-            PolicyMembers policy = Databases.policy(databases.view(), role.policy).orElseThrow();
+            PolicyMembers policy = databases.view().policy(role.policy).orElseThrow();
             int index =
                     policy.roles().stream()
                             .map(its -> its.role().name())

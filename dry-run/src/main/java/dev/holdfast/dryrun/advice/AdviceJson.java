@@ -1,7 +1,7 @@
 package dev.holdfast.dryrun.advice;
 
-import dev.holdfast.dryrun.preset.Evidence;
-import dev.holdfast.dryrun.preset.ReportUse;
+import dev.holdfast.presets.discovery.Evidence;
+import dev.holdfast.presets.discovery.ReportUse;
 import dev.holdfast.dryrun.situation.Coverage;
 import dev.holdfast.status.Remark;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.holdfast.dryrun.advice;
 
 import dev.holdfast.dryrun.advice.Trial.Option;
-import dev.holdfast.dryrun.whatif.WhatIf;
+import dev.holdfast.whatif.WhatIf;
 import dev.holdfast.report.DataReport;
 import dev.holdfast.report.Group;
 import dev.holdfast.report.Member;

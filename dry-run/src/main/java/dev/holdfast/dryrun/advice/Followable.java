@@ -1,7 +1,7 @@
 package dev.holdfast.dryrun.advice;
 
-import dev.holdfast.dryrun.preset.Databases;
-import dev.holdfast.dryrun.preset.Databases.Known;
+import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.presets.discovery.Databases.Known;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.policy.Uncertainty;

@@ -4,9 +4,9 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.holdfast.dryrun.advice.Step.Action;
 import dev.holdfast.dryrun.advice.Trial.Option;
-import dev.holdfast.dryrun.whatif.PodPlaces;
-import dev.holdfast.dryrun.whatif.Unparking;
-import dev.holdfast.dryrun.whatif.WhatIf;
+import dev.holdfast.whatif.PodPlaces;
+import dev.holdfast.whatif.Unparking;
+import dev.holdfast.whatif.WhatIf;
 import dev.holdfast.eviction.Eviction;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.LeftClaims;

@@ -1,9 +1,9 @@
 package dev.holdfast.dryrun.advice;
 
 import dev.holdfast.dryrun.advice.Step.Action;
-import dev.holdfast.dryrun.move.Decision;
-import dev.holdfast.dryrun.move.MoveCheck;
-import dev.holdfast.dryrun.whatif.NodeRoom;
+import dev.holdfast.move.check.Decision;
+import dev.holdfast.move.check.MoveCheck;
+import dev.holdfast.whatif.NodeRoom;
 import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.reason.HoldfastCommand;
 import dev.holdfast.view.PodState;

@@ -2,7 +2,7 @@ package dev.holdfast.dryrun.advice;
 
 import dev.holdfast.dryrun.advice.Step.Action;
 import dev.holdfast.dryrun.advice.Trial.Option;
-import dev.holdfast.dryrun.whatif.WhatIf;
+import dev.holdfast.whatif.WhatIf;
 import dev.holdfast.policy.Amount;
 import dev.holdfast.policy.Goal;
 import dev.holdfast.policy.Replication;

@@ -1,7 +1,7 @@
 package dev.holdfast.dryrun.advice;
 
-import dev.holdfast.dryrun.whatif.NodeRoom;
-import dev.holdfast.dryrun.whatif.PodPlaces;
+import dev.holdfast.whatif.NodeRoom;
+import dev.holdfast.whatif.PodPlaces;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;

@@ -1,9 +1,9 @@
 package dev.holdfast.dryrun.drain;
 
 import dev.holdfast.dryrun.lint.Lint;
-import dev.holdfast.dryrun.preset.Databases;
-import dev.holdfast.dryrun.preset.Evidence;
-import dev.holdfast.dryrun.preset.ReportUse;
+import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.presets.discovery.Evidence;
+import dev.holdfast.presets.discovery.ReportUse;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.dryrun.text.Lines;
 import dev.holdfast.dryrun.text.NodeNames;

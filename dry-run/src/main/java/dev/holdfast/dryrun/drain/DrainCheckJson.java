@@ -1,8 +1,8 @@
 package dev.holdfast.dryrun.drain;
 
 import dev.holdfast.dryrun.lint.Lint;
-import dev.holdfast.dryrun.preset.Evidence;
-import dev.holdfast.dryrun.preset.ReportUse;
+import dev.holdfast.presets.discovery.Evidence;
+import dev.holdfast.presets.discovery.ReportUse;
 import dev.holdfast.reason.Reason;
 import java.util.List;
 import java.util.Locale;

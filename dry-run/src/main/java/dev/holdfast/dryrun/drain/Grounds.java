@@ -1,8 +1,8 @@
 package dev.holdfast.dryrun.drain;
 
-import dev.holdfast.dryrun.preset.Databases;
-import dev.holdfast.dryrun.preset.Evidence;
-import dev.holdfast.dryrun.preset.Needs.Need;
+import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.presets.discovery.Evidence;
+import dev.holdfast.presets.discovery.Needs.Need;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.dryrun.situation.Situation.Unread;
 import dev.holdfast.dryrun.survive.Dependence;
@@ -100,7 +100,7 @@ public final class Grounds {
                         Optional.ofNullable(databases.known().get(policy))
                                 .filter(Databases.Known::isUnknownWorkload)
                                 .isPresent())
-                .flatMap(policy -> Databases.policy(databases.view(), policy).stream())
+                .flatMap(policy -> databases.view().policy(policy).stream())
                 .flatMap(policy -> StorageDrain.members(policy).stream())
                 .map(UnknownWorkload::annotate)
                 .distinct()

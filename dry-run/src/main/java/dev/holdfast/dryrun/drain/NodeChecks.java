@@ -1,7 +1,7 @@
 package dev.holdfast.dryrun.drain;
 
 import dev.holdfast.dryrun.lint.Lint;
-import dev.holdfast.dryrun.preset.Databases;
+import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.JointDrain;

@@ -1,7 +1,7 @@
 package dev.holdfast.dryrun.drain;
 
-import dev.holdfast.dryrun.preset.Databases;
-import dev.holdfast.dryrun.preset.ReportedRoles;
+import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.presets.discovery.ReportedRoles;
 import dev.holdfast.eviction.ControlPlane;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;

@@ -1,10 +1,11 @@
 package dev.holdfast.dryrun.drain;
 
+import dev.holdfast.policy.document.Printable;
 import dev.holdfast.dryrun.lint.Lint;
-import dev.holdfast.dryrun.preset.Evidence;
+import dev.holdfast.presets.discovery.Evidence;
 import dev.holdfast.dryrun.text.Lines;
 import dev.holdfast.dryrun.text.Lines.Cell;
-import dev.holdfast.dryrun.whatif.WhatIf;
+import dev.holdfast.whatif.WhatIf;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.reason.Reason;
@@ -143,7 +144,7 @@ public record NodeTable(List<Row> rows, boolean replace) {
         if (all.isEmpty()) {
             return "";
         }
-        List<String> parts = Lines.wrapped(all.getFirst(), SHORT);
+        List<String> parts = Printable.wrapped(all.getFirst(), SHORT);
         return before
                 + parts.getFirst()
                 + (parts.size() > 1 ? " ..." : "")

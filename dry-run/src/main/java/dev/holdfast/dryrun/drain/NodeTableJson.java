@@ -1,7 +1,7 @@
 package dev.holdfast.dryrun.drain;
 
 import dev.holdfast.dryrun.lint.Lint;
-import dev.holdfast.dryrun.preset.Evidence;
+import dev.holdfast.presets.discovery.Evidence;
 import dev.holdfast.policy.PolicyStatus.Result;
 import java.util.List;
 import java.util.Optional;

@@ -2,9 +2,9 @@ package dev.holdfast.dryrun.drain;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.holdfast.dryrun.whatif.NodeRoom;
-import dev.holdfast.dryrun.whatif.PodPlaces;
-import dev.holdfast.dryrun.whatif.WhatIf;
+import dev.holdfast.whatif.NodeRoom;
+import dev.holdfast.whatif.PodPlaces;
+import dev.holdfast.whatif.WhatIf;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;

@@ -1,6 +1,6 @@
 package dev.holdfast.dryrun.lint;
 
-import dev.holdfast.dryrun.preset.Databases;
+import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.dryrun.text.Lines;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.policy.check.Finding;
@@ -55,7 +55,7 @@ public record Lint(List<Item> items) {
                 judging.stream()
                         .map(PolicyMembers::policy)
                         .filter(policy -> !policy.generated())
-                        .flatMap(policy -> Databases.policy(written, policy.key()).stream())
+                        .flatMap(policy -> written.policy(policy.key()).stream())
                         .toList());
     }
 

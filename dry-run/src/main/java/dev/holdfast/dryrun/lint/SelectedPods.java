@@ -1,6 +1,6 @@
 package dev.holdfast.dryrun.lint;
 
-import dev.holdfast.dryrun.preset.EmptyStatefulSets;
+import dev.holdfast.presets.recognition.EmptyStatefulSets;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.policy.check.Finding;

@@ -1,9 +1,9 @@
 package dev.holdfast.dryrun.overview;
 
 import dev.holdfast.dryrun.drain.DrainCheck;
-import dev.holdfast.dryrun.preset.Databases;
-import dev.holdfast.dryrun.preset.Evidence;
-import dev.holdfast.dryrun.preset.Needs.Need;
+import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.presets.discovery.Evidence;
+import dev.holdfast.presets.discovery.Needs.Need;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.dryrun.situation.Situation.Unread;
 import dev.holdfast.dryrun.survive.Health;

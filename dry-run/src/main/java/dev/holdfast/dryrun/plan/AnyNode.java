@@ -1,8 +1,8 @@
 package dev.holdfast.dryrun.plan;
 
-import dev.holdfast.dryrun.whatif.NodeRoom;
-import dev.holdfast.dryrun.whatif.Obstacle;
-import dev.holdfast.dryrun.whatif.WhatIf;
+import dev.holdfast.whatif.NodeRoom;
+import dev.holdfast.whatif.Obstacle;
+import dev.holdfast.whatif.WhatIf;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;

@@ -2,8 +2,8 @@ package dev.holdfast.dryrun.plan;
 
 import dev.holdfast.dryrun.plan.PlacementReview.GoalChange;
 import dev.holdfast.dryrun.plan.PlacementReview.GoalState;
-import dev.holdfast.dryrun.preset.Databases;
-import dev.holdfast.dryrun.preset.EmptyStatefulSets;
+import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.presets.recognition.EmptyStatefulSets;
 import dev.holdfast.dryrun.survive.Dependence;
 import dev.holdfast.dryrun.survive.Results;
 import dev.holdfast.policy.PolicyStatus.Result;

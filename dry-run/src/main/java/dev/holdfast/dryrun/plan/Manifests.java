@@ -1,6 +1,6 @@
 package dev.holdfast.dryrun.plan;
 
-import dev.holdfast.dryrun.preset.Resources;
+import dev.holdfast.presets.format.Resources;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.Rollout;
 import java.util.List;

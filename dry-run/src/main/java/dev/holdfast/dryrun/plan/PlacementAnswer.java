@@ -7,12 +7,12 @@ import dev.holdfast.dryrun.plan.PlacementReview.Member;
 import dev.holdfast.dryrun.plan.PlacementReview.Move;
 import dev.holdfast.dryrun.plan.PlacementReview.Spec;
 import dev.holdfast.dryrun.plan.PlacementReview.Verdict;
-import dev.holdfast.dryrun.preset.Databases;
-import dev.holdfast.dryrun.preset.EmptyStatefulSets;
-import dev.holdfast.dryrun.preset.ReportedRoles;
+import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.presets.recognition.EmptyStatefulSets;
+import dev.holdfast.presets.discovery.ReportedRoles;
 import dev.holdfast.dryrun.situation.Situation;
-import dev.holdfast.dryrun.text.ToDo;
-import dev.holdfast.dryrun.whatif.WhatIf;
+import dev.holdfast.reason.ToDo;
+import dev.holdfast.whatif.WhatIf;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.EvictionResult;
 import dev.holdfast.eviction.NodeDrain;
@@ -295,7 +295,7 @@ final class PlacementAnswer {
                         : PolicyRemedy.toEnforce(
                                 free.keySet().stream()
                                         .flatMap(key ->
-                                                Databases.policy(databases.view(), key).stream())
+                                                databases.view().policy(key).stream())
                                         .map(PolicyMembers::policy),
                                 "set enforcement: Enforce in the policy"));
     }

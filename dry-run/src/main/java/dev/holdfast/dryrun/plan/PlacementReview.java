@@ -1,6 +1,6 @@
 package dev.holdfast.dryrun.plan;
 
-import dev.holdfast.dryrun.preset.ReportUse;
+import dev.holdfast.presets.discovery.ReportUse;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.policy.Doc;
 import dev.holdfast.policy.PolicyStatus;

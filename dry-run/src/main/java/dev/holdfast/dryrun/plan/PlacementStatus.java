@@ -1,5 +1,6 @@
 package dev.holdfast.dryrun.plan;
 
+import dev.holdfast.presets.discovery.Databases.Known;
 import static dev.holdfast.policy.PolicyStatus.Result.FAIL;
 import static dev.holdfast.policy.PolicyStatus.Result.UNKNOWN;
 
@@ -13,16 +14,16 @@ import dev.holdfast.dryrun.plan.PlacementReview.GoalState;
 import dev.holdfast.dryrun.plan.PlacementReview.Member;
 import dev.holdfast.dryrun.plan.PlacementReview.Move;
 import dev.holdfast.dryrun.plan.PlacementReview.Spec;
-import dev.holdfast.dryrun.preset.Databases;
-import dev.holdfast.dryrun.preset.Evidence;
-import dev.holdfast.dryrun.preset.Needs.Need;
+import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.presets.discovery.Evidence;
+import dev.holdfast.presets.discovery.Needs.Need;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.dryrun.survive.Dependence;
 import dev.holdfast.dryrun.survive.Health;
 import dev.holdfast.dryrun.survive.Remaining;
 import dev.holdfast.dryrun.survive.StorageNote;
-import dev.holdfast.dryrun.text.ToDo;
-import dev.holdfast.dryrun.whatif.WhatIf;
+import dev.holdfast.reason.ToDo;
+import dev.holdfast.whatif.WhatIf;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.view.ClusterView;
@@ -101,7 +102,7 @@ record PlacementStatus(
                         } else {
                             objections.judge(policy, health, spec.lose(), stuck(after, policy));
                             if (health.failover()) {
-                                Databases.policy(databases.view(), policy)
+                                databases.view().policy(policy)
                                         .flatMap(its ->
                                                 StorageNote.ofFailover(databases.view(), its))
                                         .ifPresent(note -> objections.note(note.text()));
@@ -118,7 +119,7 @@ record PlacementStatus(
         }
 
         policies.stream()
-                .flatMap(policy -> Databases.policy(databases.view(), policy).stream())
+                .flatMap(policy -> databases.view().policy(policy).stream())
                 .map(databases::evidence)
                 .reduce(Evidence::and)
                 .ifPresent(objections::evidence);
@@ -226,7 +227,7 @@ record PlacementStatus(
     /** The members of a policy that a failover cannot count on. */
     private Set<String> stuck(ClusterView view, String policy) {
         Set<String> stuck = new TreeSet<>();
-        Databases.policy(view, policy).map(PolicyMembers::policy).stream()
+        view.policy(policy).map(PolicyMembers::policy).stream()
                 .flatMap(its -> view.pods(its.namespace(), its.spec().selector()).stream())
                 .forEach(pod -> {
                     @Nullable Member member = members.get(pod.key());

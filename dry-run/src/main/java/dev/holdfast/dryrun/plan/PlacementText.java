@@ -10,7 +10,7 @@ import dev.holdfast.dryrun.plan.PlacementReview.Member;
 import dev.holdfast.dryrun.plan.PlacementReview.Status;
 import dev.holdfast.dryrun.text.Lines;
 import dev.holdfast.dryrun.text.Lines.Cell;
-import dev.holdfast.dryrun.text.ToDo;
+import dev.holdfast.reason.ToDo;
 import dev.holdfast.policy.PolicyStatus.Result;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +33,7 @@ public final class PlacementText {
         if (more.size() > MOST_REASONS) {
             lines.add("", "-o json lists all reasons.");
         }
-        status.next().ifPresent(next -> new ToDo(next, status.commands()).addTo(lines));
+        status.next().ifPresent(next -> lines.toDo(new ToDo(next, status.commands())));
         status.notes().forEach(note -> lines.add("", "Note: " + note));
         if (!status.members().isEmpty()) {
             lines.gap()

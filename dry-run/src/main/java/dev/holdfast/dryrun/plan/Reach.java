@@ -1,7 +1,7 @@
 package dev.holdfast.dryrun.plan;
 
-import dev.holdfast.dryrun.preset.ReportedRoles;
-import dev.holdfast.dryrun.whatif.WhatIf;
+import dev.holdfast.presets.discovery.ReportedRoles;
+import dev.holdfast.whatif.WhatIf;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.status.Stopped;
 import dev.holdfast.view.ClaimState;

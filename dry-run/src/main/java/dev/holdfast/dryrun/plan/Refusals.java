@@ -1,8 +1,8 @@
 package dev.holdfast.dryrun.plan;
 
 import dev.holdfast.dryrun.plan.PlacementReview.Refusal;
-import dev.holdfast.dryrun.whatif.Obstacle;
-import dev.holdfast.dryrun.whatif.PodPlaces;
+import dev.holdfast.whatif.Obstacle;
+import dev.holdfast.whatif.PodPlaces;
 import dev.holdfast.reason.Reason;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,10 +1,11 @@
 package dev.holdfast.dryrun.plan;
 
-import dev.holdfast.dryrun.preset.Databases;
-import dev.holdfast.dryrun.preset.Generation;
-import dev.holdfast.dryrun.preset.ReportedRoles;
+import dev.holdfast.presets.discovery.Databases.Known;
+import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.presets.generate.Generation;
+import dev.holdfast.presets.discovery.ReportedRoles;
 import dev.holdfast.dryrun.situation.Situation;
-import dev.holdfast.dryrun.whatif.WhatIf;
+import dev.holdfast.whatif.WhatIf;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.ScaleDown;
 import dev.holdfast.policy.PolicySpec.Enforcement;

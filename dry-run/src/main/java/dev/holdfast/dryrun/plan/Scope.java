@@ -2,7 +2,7 @@ package dev.holdfast.dryrun.plan;
 
 import dev.holdfast.dryrun.plan.PlacementReview.Spec;
 import dev.holdfast.dryrun.plan.PlacementReview.Subject;
-import dev.holdfast.dryrun.whatif.WhatIf;
+import dev.holdfast.whatif.WhatIf;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.policy.document.Problem;
 import dev.holdfast.view.Change;

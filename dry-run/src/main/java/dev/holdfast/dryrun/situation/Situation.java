@@ -1,11 +1,11 @@
 package dev.holdfast.dryrun.situation;
 
-import dev.holdfast.dryrun.preset.Databases;
-import dev.holdfast.dryrun.preset.Evidence;
-import dev.holdfast.dryrun.preset.Judging;
-import dev.holdfast.dryrun.preset.Needs.Need;
-import dev.holdfast.dryrun.preset.Preset;
-import dev.holdfast.dryrun.preset.Resources;
+import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.presets.discovery.Evidence;
+import dev.holdfast.presets.discovery.Judging;
+import dev.holdfast.presets.discovery.Needs.Need;
+import dev.holdfast.presets.format.Preset;
+import dev.holdfast.presets.format.Resources;
 import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.view.Change;
@@ -195,10 +195,6 @@ public record Situation(
                 new Judging(judging.generates(), required));
     }
 
-    /** Whether a view has pods of kube-system, as each cluster has them: then none was left out. */
-    public static boolean hasEveryPod(ClusterView view) {
-        return !view.pods("kube-system").isEmpty();
-    }
 
     /** Another state of the cluster, with policies of presets where it has none. */
     public Databases databases(ClusterView state) {

@@ -1,9 +1,9 @@
 package dev.holdfast.dryrun.survive;
 
-import dev.holdfast.dryrun.preset.Databases;
-import dev.holdfast.dryrun.preset.EmptyStatefulSets;
-import dev.holdfast.dryrun.preset.Needs.Need;
-import dev.holdfast.dryrun.whatif.WhatIf;
+import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.presets.recognition.EmptyStatefulSets;
+import dev.holdfast.presets.discovery.Needs.Need;
+import dev.holdfast.whatif.WhatIf;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.policy.Goal;
@@ -145,7 +145,7 @@ public final class Dependence {
     private Answer ask(Question question, GoalReport own) {
         Need need = question.need();
         Optional<DataPlacementPolicy> policy =
-                Databases.policy(view, need.policy()).map(PolicyMembers::policy);
+                view.policy(need.policy()).map(PolicyMembers::policy);
         if (policy.isEmpty()
                 || !question.domains().stream().allMatch(domain -> has(policy.get(), domain))) {
             return unknown(
@@ -157,7 +157,7 @@ public final class Dependence {
                                 WhatIf.withGoals(
                                         policy.get(),
                                         role -> asking(need, role, question.goal()))));
-        PolicyMembers members = Databases.policy(asked, need.policy()).orElseThrow();
+        PolicyMembers members = asked.policy(need.policy()).orElseThrow();
         Optional<GoalReport> worst =
                 IntStream.range(0, members.roles().size())
                         .filter(role ->
@@ -236,7 +236,7 @@ public final class Dependence {
         return left.computeIfAbsent(
                 new Left(need, after),
                 _ -> {
-                    if (Databases.policy(view, need.policy()).isEmpty()) {
+                    if (view.policy(need.policy()).isEmpty()) {
                         return Health.unknown(List.of(need.text() + ": no policy judges it"));
                     }
                     Health its = after.of(view, need.policy(), need::has);

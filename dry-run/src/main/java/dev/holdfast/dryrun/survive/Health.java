@@ -1,6 +1,6 @@
 package dev.holdfast.dryrun.survive;
 
-import dev.holdfast.dryrun.preset.Needs.Need;
+import dev.holdfast.presets.discovery.Needs.Need;
 import dev.holdfast.policy.Goal.Operation;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.status.Remark;

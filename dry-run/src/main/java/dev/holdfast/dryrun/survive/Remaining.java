@@ -1,9 +1,9 @@
 package dev.holdfast.dryrun.survive;
 
 import dev.holdfast.dryrun.advice.Advice;
-import dev.holdfast.dryrun.preset.Databases;
-import dev.holdfast.dryrun.preset.EmptyStatefulSets;
-import dev.holdfast.dryrun.whatif.WhatIf;
+import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.presets.recognition.EmptyStatefulSets;
+import dev.holdfast.whatif.WhatIf;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.policy.Goal;
@@ -80,9 +80,9 @@ public enum Remaining {
 
     /** What is left of some roles of one database, by their names. */
     Health of(ClusterView view, String key, Predicate<String> roles) {
-        DataPlacementPolicy policy = Databases.policy(view, key).orElseThrow().policy();
+        DataPlacementPolicy policy = view.policy(key).orElseThrow().policy();
         ClusterView asked = view.apply(new Change.PolicyPut(asking(policy)));
-        PolicyMembers members = Databases.policy(asked, key).orElseThrow();
+        PolicyMembers members = asked.policy(key).orElseThrow();
         return of(
                 asked,
                 members,

@@ -1,6 +1,6 @@
 package dev.holdfast.dryrun.survive;
 
-import dev.holdfast.dryrun.preset.Evidence;
+import dev.holdfast.presets.discovery.Evidence;
 import dev.holdfast.dryrun.text.Lines;
 import dev.holdfast.dryrun.text.Lines.Cell;
 import dev.holdfast.policy.Domain;

@@ -2,9 +2,9 @@ package dev.holdfast.dryrun.survive;
 
 import dev.holdfast.dryrun.advice.AdviceJson;
 import dev.holdfast.dryrun.lint.Lint;
-import dev.holdfast.dryrun.preset.Basis;
-import dev.holdfast.dryrun.preset.Needs.Need;
-import dev.holdfast.dryrun.preset.ReportUse;
+import dev.holdfast.presets.discovery.Basis;
+import dev.holdfast.presets.discovery.Needs.Need;
+import dev.holdfast.presets.discovery.ReportUse;
 import dev.holdfast.dryrun.situation.Coverage;
 import dev.holdfast.policy.DomainValue;
 import dev.holdfast.policy.Goal.Operation;

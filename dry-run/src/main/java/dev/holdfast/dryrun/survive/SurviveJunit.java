@@ -1,6 +1,6 @@
 package dev.holdfast.dryrun.survive;
 
-import dev.holdfast.dryrun.preset.Evidence;
+import dev.holdfast.presets.discovery.Evidence;
 import dev.holdfast.dryrun.situation.Coverage;
 import dev.holdfast.dryrun.situation.Situation.Unread;
 import dev.holdfast.policy.PolicyStatus.Result;

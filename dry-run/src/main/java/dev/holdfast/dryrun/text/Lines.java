@@ -1,5 +1,6 @@
 package dev.holdfast.dryrun.text;
 
+import dev.holdfast.reason.ToDo;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.policy.document.Printable;
 import java.util.ArrayList;
@@ -46,7 +47,7 @@ public final class Lines {
     /** Adds a paragraph, or an item of a list; the lines after the first are indented under it. */
     public Lines add(String indent, String text) {
         String under = " ".repeat(indent.length() + (indent.endsWith("- ") ? 0 : 2));
-        List<String> wrapped = wrapped(Printable.escape(text), WIDTH - under.length());
+        List<String> wrapped = Printable.wrapped(Printable.escape(text), WIDTH - under.length());
         for (int i = 0; i < wrapped.size(); i++) {
             lines.add((i == 0 ? indent : under) + wrapped.get(i));
         }
@@ -71,7 +72,7 @@ public final class Lines {
 
     /** Adds a paragraph whose lines all have the same indent. */
     public Lines paragraph(String indent, String text) {
-        wrapped(Printable.escape(text), WIDTH - indent.length())
+        Printable.wrapped(Printable.escape(text), WIDTH - indent.length())
                 .forEach(line -> lines.add((indent + line).stripTrailing()));
         return this;
     }
@@ -156,14 +157,14 @@ public final class Lines {
         int last = widths.length - 1;
         columns(cells, Arrays.copyOf(widths, last));
         if (!cells.get(last).text().isEmpty()) {
-            wrapped(cells.get(last).text(), WIDTH - 4).forEach(part -> lines.add("    " + part));
+            Printable.wrapped(cells.get(last).text(), WIDTH - 4).forEach(part -> lines.add("    " + part));
         }
     }
 
     private void row(List<Cell> cells, int[] widths) {
         int last = widths.length - 1;
         int start = 2 + Arrays.stream(widths, 0, last).sum() + 3 * last;
-        if (wrapped(cells.get(last).text(), widths[last]).stream()
+        if (Printable.wrapped(cells.get(last).text(), widths[last]).stream()
                 .anyMatch(part -> part.length() > Math.max(widths[last], WIDTH - start))) {
             // A long name is never broken, so its cell goes below the row.
             withLastBelow(cells, widths);
@@ -176,7 +177,7 @@ public final class Lines {
         List<List<String>> wrapped = new ArrayList<>();
         int height = 0;
         for (int i = 0; i < widths.length; i++) {
-            wrapped.add(wrapped(cells.get(i).text(), widths[i]));
+            wrapped.add(Printable.wrapped(cells.get(i).text(), widths[i]));
             height = Math.max(height, wrapped.getLast().size());
         }
         for (int line = 0; line < height; line++) {
@@ -197,23 +198,6 @@ public final class Lines {
         }
     }
 
-    /** Breaks at spaces; a word that is longer than a line stays whole. */
-    public static List<String> wrapped(String text, int width) {
-        if (text.length() <= width && !text.startsWith(" ")) {
-            return List.of(text);
-        }
-        List<String> lines = new ArrayList<>();
-        StringBuilder line = new StringBuilder();
-        for (String word : text.split(" ", -1)) {
-            if (!line.isEmpty() && line.length() + 1 + word.length() > width) {
-                lines.add(line.toString());
-                line.setLength(0);
-            }
-            line.append(line.isEmpty() ? "" : " ").append(word);
-        }
-        lines.add(line.toString());
-        return lines;
-    }
 
     /** Everything, each line with its end. */
     public String text() {
@@ -250,5 +234,12 @@ public final class Lines {
 
     private static String joined(List<String> lines) {
         return lines.isEmpty() ? "" : String.join("\n", lines).stripTrailing() + "\n";
+    }
+
+    /** Adds what to do, and then each command on a line of its own. */
+    public Lines toDo(ToDo toDo) {
+        add("", "To do: " + toDo.text());
+        toDo.commands().forEach(this::command);
+        return this;
     }
 }

@@ -3,7 +3,7 @@ package dev.holdfast.dryrun.waves;
 import static java.util.Objects.requireNonNull;
 
 import dev.holdfast.dryrun.drain.NodePods;
-import dev.holdfast.dryrun.whatif.NodeRoom;
+import dev.holdfast.whatif.NodeRoom;
 import dev.holdfast.placement.FreeRoom;
 import dev.holdfast.policy.DataLocality;
 import dev.holdfast.replica.DataVolume;

@@ -1,7 +1,7 @@
 package dev.holdfast.dryrun.waves;
 
-import dev.holdfast.dryrun.preset.Databases;
-import dev.holdfast.dryrun.preset.Evidence;
+import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.presets.discovery.Evidence;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.dryrun.text.Lines;
 import dev.holdfast.policy.PolicyStatus.Result;

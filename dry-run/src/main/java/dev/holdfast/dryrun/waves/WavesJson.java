@@ -1,6 +1,6 @@
 package dev.holdfast.dryrun.waves;
 
-import dev.holdfast.dryrun.preset.Evidence;
+import dev.holdfast.presets.discovery.Evidence;
 import dev.holdfast.reason.Remedy;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.holdfast.dryrun.waves;
 
 import dev.holdfast.dryrun.drain.NodePods;
-import dev.holdfast.dryrun.preset.Databases;
+import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;

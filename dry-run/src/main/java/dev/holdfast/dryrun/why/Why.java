@@ -1,18 +1,18 @@
 package dev.holdfast.dryrun.why;
 
 import dev.holdfast.dryrun.lint.Lint;
-import dev.holdfast.dryrun.move.Decision;
-import dev.holdfast.dryrun.move.MoveCheck;
-import dev.holdfast.dryrun.preset.Databases;
-import dev.holdfast.dryrun.preset.Evidence;
-import dev.holdfast.dryrun.preset.ReportUse;
+import dev.holdfast.move.check.Decision;
+import dev.holdfast.move.check.MoveCheck;
+import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.presets.discovery.Evidence;
+import dev.holdfast.presets.discovery.ReportUse;
 import dev.holdfast.dryrun.text.Lines;
 import dev.holdfast.dryrun.text.NodeNames;
-import dev.holdfast.dryrun.text.ToDo;
-import dev.holdfast.dryrun.whatif.NodeRoom;
-import dev.holdfast.dryrun.whatif.Obstacle;
-import dev.holdfast.dryrun.whatif.PodPlaces;
-import dev.holdfast.dryrun.whatif.WhatIf;
+import dev.holdfast.reason.ToDo;
+import dev.holdfast.whatif.NodeRoom;
+import dev.holdfast.whatif.Obstacle;
+import dev.holdfast.whatif.PodPlaces;
+import dev.holdfast.whatif.WhatIf;
 import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.eviction.Rebuild;
 import dev.holdfast.placement.PlacementDecision;
@@ -194,7 +194,7 @@ public record Why(
         } else {
             lines.verdict(allowed(), Result.FAIL);
         }
-        toDo.ifPresent(one -> one.addTo(lines));
+        toDo.ifPresent(lines::toDo);
         if (!refusals.isEmpty()) {
             lines.gap()
                     .table(

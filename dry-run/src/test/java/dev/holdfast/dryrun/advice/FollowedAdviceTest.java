@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.dryrun.Examples;
 import dev.holdfast.dryrun.advice.Step.Action;
-import dev.holdfast.dryrun.preset.Databases;
-import dev.holdfast.dryrun.whatif.WhatIf;
+import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.whatif.WhatIf;
 import dev.holdfast.dryrun.why.Why;
 import dev.holdfast.eviction.Eviction;
 import dev.holdfast.policy.LabelSelector;

@@ -4,8 +4,8 @@ import static dev.holdfast.testkit.Answers.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.dryrun.Examples;
-import dev.holdfast.dryrun.preset.Databases;
-import dev.holdfast.dryrun.preset.Resources;
+import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.presets.format.Resources;
 import dev.holdfast.dryrun.situation.Coverage;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.eviction.DisruptionBudget;

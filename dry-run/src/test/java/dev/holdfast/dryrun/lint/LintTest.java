@@ -4,7 +4,7 @@ import static dev.holdfast.dryrun.Examples.withRole;
 import static dev.holdfast.testkit.SmallCluster.DB;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.dryrun.preset.Databases;
+import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;

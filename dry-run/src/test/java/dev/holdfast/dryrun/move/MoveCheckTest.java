@@ -1,17 +1,21 @@
 package dev.holdfast.dryrun.move;
 
+import dev.holdfast.move.check.ParkCheck;
+import dev.holdfast.move.check.MoveCheck;
+import dev.holdfast.move.check.Decision;
+import dev.holdfast.move.check.Cautions;
 import static dev.holdfast.testkit.Answers.NOW;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.dryrun.Examples;
 import dev.holdfast.dryrun.advice.Suggestion;
-import dev.holdfast.dryrun.move.Decision.Cause;
-import dev.holdfast.dryrun.move.Decision.Go;
-import dev.holdfast.dryrun.move.Decision.Refused;
-import dev.holdfast.dryrun.move.Decision.Way;
-import dev.holdfast.dryrun.preset.Databases;
-import dev.holdfast.dryrun.whatif.NodeRoom;
+import dev.holdfast.move.check.Decision.Cause;
+import dev.holdfast.move.check.Decision.Go;
+import dev.holdfast.move.check.Decision.Refused;
+import dev.holdfast.move.check.Decision.Way;
+import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.whatif.NodeRoom;
 import dev.holdfast.dryrun.why.Why;
 import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.eviction.Eviction;

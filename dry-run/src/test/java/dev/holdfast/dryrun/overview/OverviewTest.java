@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.dryrun.Examples;
 import dev.holdfast.dryrun.overview.Overview.Database;
 import dev.holdfast.dryrun.overview.Overview.OfNode;
-import dev.holdfast.dryrun.preset.Databases;
+import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.dryrun.situation.Situation.Unread;
 import dev.holdfast.dryrun.survive.Health;
 import dev.holdfast.eviction.EvictionResult;

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.holdfast.dryrun.drain.DrainCheckJson;
 import dev.holdfast.dryrun.drain.NodeTableJson;
-import dev.holdfast.dryrun.preset.Evidence;
+import dev.holdfast.presets.discovery.Evidence;
 import dev.holdfast.dryrun.waves.WavesJson;
 import dev.holdfast.policy.document.Committed;
 import dev.holdfast.policy.document.ShapeSchema;

@@ -9,7 +9,7 @@ import dev.holdfast.dryrun.plan.PlacementReview.Member;
 import dev.holdfast.dryrun.plan.PlacementReview.Spec;
 import dev.holdfast.dryrun.plan.PlacementReview.Status;
 import dev.holdfast.dryrun.plan.PlacementReview.Subject;
-import dev.holdfast.dryrun.preset.Resources;
+import dev.holdfast.presets.format.Resources;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.testkit.SmallCluster;

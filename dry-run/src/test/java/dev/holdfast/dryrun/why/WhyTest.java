@@ -7,7 +7,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.dryrun.Examples;
-import dev.holdfast.dryrun.preset.Databases;
+import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.dryrun.text.NodeNames;
 import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.policy.WellKnown;

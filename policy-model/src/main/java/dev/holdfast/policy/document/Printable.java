@@ -1,5 +1,7 @@
 package dev.holdfast.policy.document;
 
+import java.util.List;
+import java.util.ArrayList;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -90,5 +92,23 @@ public final class Printable {
         return !Character.isISOControl(character)
                 && !isInvisible(character)
                 && Character.getType(character) != Character.SURROGATE;
+    }
+
+    /** Breaks at spaces; a word that is longer than a line stays whole. */
+    public static List<String> wrapped(String text, int width) {
+        if (text.length() <= width && !text.startsWith(" ")) {
+            return List.of(text);
+        }
+        List<String> lines = new ArrayList<>();
+        StringBuilder line = new StringBuilder();
+        for (String word : text.split(" ", -1)) {
+            if (!line.isEmpty() && line.length() + 1 + word.length() > width) {
+                lines.add(line.toString());
+                line.setLength(0);
+            }
+            line.append(line.isEmpty() ? "" : " ").append(word);
+        }
+        lines.add(line.toString());
+        return lines;
     }
 }

@@ -1,7 +1,7 @@
 package dev.holdfast.web.api;
 
 import dev.holdfast.dryrun.Unanswerable;
-import dev.holdfast.dryrun.preset.Evidence;
+import dev.holdfast.presets.discovery.Evidence;
 import dev.holdfast.dryrun.survive.FailOn;
 import dev.holdfast.serving.RoutedRequest;
 import java.util.List;

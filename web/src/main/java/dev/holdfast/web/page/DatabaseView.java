@@ -10,7 +10,7 @@ import dev.holdfast.dryrun.survive.GoalAnswer;
 import dev.holdfast.dryrun.survive.Health;
 import dev.holdfast.dryrun.survive.StorageNote;
 import dev.holdfast.dryrun.survive.Survive;
-import dev.holdfast.dryrun.text.ToDo;
+import dev.holdfast.reason.ToDo;
 import dev.holdfast.dryrun.why.Why;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.status.Condition;

@@ -2,7 +2,7 @@ package dev.holdfast.web.page;
 
 import dev.holdfast.dryrun.overview.Overview;
 import dev.holdfast.dryrun.overview.Overview.Database;
-import dev.holdfast.dryrun.preset.Evidence;
+import dev.holdfast.presets.discovery.Evidence;
 import dev.holdfast.dryrun.survive.Health;
 import dev.holdfast.policy.PolicyStatus.Result;
 import java.util.ArrayList;

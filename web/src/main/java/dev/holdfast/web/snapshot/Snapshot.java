@@ -1,7 +1,7 @@
 package dev.holdfast.web.snapshot;
 
 import dev.holdfast.dryrun.Questions;
-import dev.holdfast.dryrun.preset.Evidence;
+import dev.holdfast.presets.discovery.Evidence;
 import dev.holdfast.dryrun.situation.Coverage;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.eviction.DisruptionBudgets;

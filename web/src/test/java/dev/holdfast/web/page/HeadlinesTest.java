@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.dryrun.drain.DrainCheck;
 import dev.holdfast.dryrun.lint.Lint;
 import dev.holdfast.dryrun.overview.Overview;
-import dev.holdfast.dryrun.preset.Evidence;
+import dev.holdfast.presets.discovery.Evidence;
 import dev.holdfast.dryrun.survive.Health;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.EvictionResult;

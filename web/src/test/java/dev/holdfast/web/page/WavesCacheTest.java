@@ -2,7 +2,7 @@ package dev.holdfast.web.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.dryrun.preset.Resources;
+import dev.holdfast.presets.format.Resources;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;

@@ -1,0 +1,284 @@
+package dev.holdfast.app.oneanswer;
+
+import dev.holdfast.controller.status.Statuses;
+import static dev.holdfast.app.oneanswer.SeededCluster.POLICY;
+import static dev.holdfast.testkit.Answers.NOW;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.holdfast.dryrun.PodName;
+import dev.holdfast.dryrun.Questions;
+import dev.holdfast.dryrun.Unanswerable;
+import dev.holdfast.dryrun.drain.DrainCheck;
+import dev.holdfast.dryrun.drain.NodeTable;
+import dev.holdfast.dryrun.overview.Overview;
+import dev.holdfast.dryrun.plan.Manifests;
+import dev.holdfast.dryrun.plan.PlacementReview;
+import dev.holdfast.dryrun.plan.PlacementReview.Member;
+import dev.holdfast.dryrun.plan.PlacementReview.Move;
+import dev.holdfast.dryrun.plan.PlacementReview.Spec;
+import dev.holdfast.dryrun.plan.PlacementReview.Status;
+import dev.holdfast.dryrun.situation.Situation;
+import dev.holdfast.dryrun.survive.GoalAnswer;
+import dev.holdfast.dryrun.why.Why;
+import dev.holdfast.eviction.StorageNode;
+import dev.holdfast.guard.Guard;
+import dev.holdfast.guard.Verdict;
+import dev.holdfast.policy.PolicyStatus;
+import dev.holdfast.policy.PolicyStatus.Result;
+import dev.holdfast.reason.Reason;
+import dev.holdfast.testkit.SmallCluster;
+import dev.holdfast.view.Change;
+import dev.holdfast.view.NodeState;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.Schedulers;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/**
+ * On random clusters, the commands, the page, the status and the guard give one answer to one
+ * question. Each property also checks that it has seen a yes and a no. {@code -Dholdfast.clusters}
+ * asks for more.
+ */
+final class OneAnswerTest {
+    private static final int CLUSTERS = Integer.getInteger("holdfast.clusters", 200);
+
+    /** Checks one cluster, and notes the answers that it has compared. */
+    private interface Property {
+        void check(SeededCluster cluster, Set<Result> seen) throws Exception;
+    }
+
+    private static void forAllClusters(Property property) {
+        Set<Result> seen = EnumSet.noneOf(Result.class);
+        for (int seed = 0; seed < CLUSTERS; seed++) {
+            try {
+                property.check(new SeededCluster(seed), seen);
+            } catch (Exception | AssertionError e) {
+                throw new AssertionError("seed " + seed + ": " + e.getMessage(), e);
+            }
+        }
+        assertThat(seen).contains(Result.HOLD, Result.FAIL);
+    }
+
+    @Test
+    void surviveTheStatusAndPlanSayTheSameOfEachGoal() {
+        forAllClusters((cluster, seen) -> {
+            List<Result> survive = goals(cluster.questions());
+            PolicyStatus status =
+                    Statuses.of(cluster.view(), POLICY, NOW);
+
+            assertThat(
+                            status.roles().getFirst().goals().stream()
+                                    .map(goal -> goal.now().orElseThrow().result()))
+                    .containsExactlyElementsOf(survive);
+            assertThat(
+                            plan(cluster.questions(), List.of(), List.of()).goals().stream()
+                                    .map(goal -> goal.before().orElseThrow().result()))
+                    .containsExactlyElementsOf(survive);
+            seen.addAll(survive);
+        });
+    }
+
+    @Test
+    void thePageSaysOfTheWorstZoneAndNodeWhatSurviveSays() {
+        forAllClusters((cluster, seen) -> {
+            List<Result> survive = goals(cluster.questions());
+            Overview.Database page = cluster.questions().overview().database(POLICY).orElseThrow();
+
+            assertThat(List.of(page.anyZone().result(), page.anyNode().result()))
+                    .isEqualTo(survive);
+            seen.addAll(survive);
+        });
+    }
+
+    @Test
+    void planSaysOfALostZoneWhatThePageSays() {
+        forAllClusters((cluster, seen) -> {
+            Overview page = cluster.questions().overview();
+            for (int zone = 0; zone < page.zones().size(); zone++) {
+                String lose = "zone=" + page.zones().get(zone);
+                Status plan = plan(cluster.questions(), List.of(), List.of(lose));
+                if (plan.summary().contains("that is affected")) {
+                    // The page also shows what is unknown without the loss. The plan leaves it out.
+                    assertThat(page.database(POLICY).orElseThrow().now().result())
+                            .isEqualTo(Result.UNKNOWN);
+                    continue;
+                }
+
+                assertThat(plan.verdict().result())
+                        .as("%s: %s", lose, plan.summary())
+                        .isEqualTo(page.database(POLICY).orElseThrow().zones().get(zone).result());
+                seen.add(plan.verdict().result());
+            }
+        });
+    }
+
+    @Test
+    void theGuardAllowsTheEvictionsThatDrainCheckAllows() {
+        forAllClusters((cluster, seen) -> {
+            Guard guard =
+                    new Guard(
+                            new ViewAsApiServer(cluster.view()),
+                            view -> view,
+                            InstantSource.fixed(NOW),
+                            Runnable::run);
+            for (PodState pod : cluster.members()) {
+                DrainCheck check = cluster.questions().evict(new PodName("ns", pod.name()));
+                Verdict verdict =
+                        Guard.await(guard.evict(cluster.view(), "ns", pod.name(), "", true));
+
+                assertThat(
+                                verdict instanceof Verdict.Refused refused
+                                        ? refused.reasons()
+                                        : List.<Reason>of())
+                        .as(pod.name())
+                        .isEqualTo(check.answer().reasons());
+                assertThat(verdict instanceof Verdict.Refused)
+                        .isEqualTo(check.verdict() != Result.HOLD);
+                seen.add(check.verdict());
+            }
+        });
+    }
+
+    @Test
+    void thePageShowsDrainCheckAndPlanIsNoBolder() {
+        forAllClusters((cluster, seen) -> {
+            for (Overview.OfNode node : cluster.questions().overview().nodes()) {
+                DrainCheck check = cluster.questions().drain(node.name());
+                Result plan =
+                        plan(cluster.questions(), List.of(node.name()), List.of())
+                                .verdict()
+                                .result();
+
+                assertThat(node.drain()).isEqualTo(check);
+                assertThat(Result.worse(plan, check.verdict())).as(node.name()).isEqualTo(plan);
+                seen.add(check.verdict());
+            }
+        });
+    }
+
+    @Test
+    void drainCheckOfSeveralNodesAndPlanSayTheSameOfTheEvictions() {
+        forAllClusters((cluster, seen) -> {
+            List<String> all = cluster.nodes().stream().sorted().toList();
+            for (List<String> nodes :
+                    List.of(
+                            all.subList(0, 2),
+                            List.of(all.getFirst(), all.getLast()),
+                            all.subList(all.size() / 3, all.size()))) {
+                Result check = cluster.questions().drain(nodes, false).verdict();
+                Status plan = plan(cluster.questions(), nodes.reversed(), List.of());
+
+                assertThat(plan.evictions().map(PlacementReview.Verdict::result))
+                        .as("%s", nodes)
+                        .contains(check);
+                assertThat(Result.worse(plan.verdict().result(), check))
+                        .as("%s", nodes)
+                        .isEqualTo(plan.verdict().result());
+                seen.add(check);
+            }
+        });
+    }
+
+    @Test
+    void theTableOfNodesShowsDrainCheckOfEach() {
+        forAllClusters((cluster, seen) -> {
+            for (NodeTable.Row row : cluster.questions().drainEach(true).rows()) {
+                assertThat(row.check())
+                        .isEqualTo(cluster.questions().drain(List.of(row.node()), true));
+                seen.add(row.check().verdict());
+            }
+        });
+    }
+
+    @Test
+    void planMovesAMemberOnlyWhereWhyLetsItRun() {
+        forAllClusters((cluster, seen) -> {
+            for (PodState pod : aloneOnTheirNodes(cluster)) {
+                String from = pod.node().orElseThrow();
+                NodeState node = requireNonNull(cluster.view().node(cluster.view().nodeId(from)));
+                Situation cordoned =
+                        cluster.questions()
+                                .situation()
+                                .with(List.of(new Change.NodePut(node.cordoned())));
+                List<String> allowed =
+                        new Questions(cordoned, () -> 0)
+                                .why(new PodName("ns", pod.name())).nodes().stream()
+                                        .filter(Why.OfNode::allowed)
+                                        .map(Why.OfNode::name)
+                                        .toList();
+                Member planned =
+                        plan(cluster.questions(), List.of(from), List.of()).members().stream()
+                                .filter(member -> member.name().equals(pod.key()))
+                                .findFirst()
+                                .orElseThrow();
+
+                if (planned.change() == Move.NONE) {
+                    assertThat(allowed).as(pod.name()).isEmpty();
+                } else {
+                    assertThat(allowed).as(pod.name()).contains(planned.node().orElseThrow());
+                }
+                seen.add(planned.change() == Move.NONE ? Result.FAIL : Result.HOLD);
+            }
+        });
+    }
+
+    @Test
+    void nothingIsYesWhileSomethingCannotBeRead() {
+        forAllClusters((cluster, seen) -> {
+            Questions blind = cluster.questions(new Situation.Unread("persistentvolumes", true));
+            String node = cluster.nodes().getFirst();
+            List<Result> answers = new ArrayList<>(goals(blind));
+            answers.add(blind.drain(node).verdict());
+            answers.add(blind.drain(cluster.nodes().subList(0, 2), false).verdict());
+            blind.drainEach(false).rows().forEach(row -> answers.add(row.check().verdict()));
+            answers.add(
+                    blind.evictStorage(
+                                    "storage/agent",
+                                    new StorageNode(node, Set.of(SmallCluster.DRIVER)))
+                            .verdict());
+            answers.add(blind.evict(new PodName("ns", "db-0")).verdict());
+            answers.add(plan(blind, List.of(), List.of()).verdict().result());
+            answers.add(blind.overview().database(POLICY).orElseThrow().now().result());
+
+            assertThat(answers).doesNotContain(Result.HOLD);
+            assertThatThrownBy(() -> blind.why(new PodName("ns", "db-0")))
+                    .hasMessageContaining("you may not list persistentvolumes");
+            seen.addAll(goals(cluster.questions()));
+        });
+    }
+
+    private static List<PodState> aloneOnTheirNodes(SeededCluster cluster) {
+        List<PodState> members = cluster.members();
+        return members.stream()
+                .filter(pod ->
+                        members.stream().filter(other -> other.node().equals(pod.node())).count()
+                                == 1)
+                .toList();
+    }
+
+    private static List<Result> goals(Questions questions) throws Unanswerable {
+        return questions.survive("").roles().getFirst().answers().stream()
+                .map(GoalAnswer::result)
+                .toList();
+    }
+
+    private static Status plan(Questions questions, List<String> drain, List<String> lose) {
+        Spec spec =
+                new Spec(
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        drain,
+                        lose);
+        return ((PlacementReview.Conclusion.Answered) questions.plan(Manifests.of(List.of()), spec))
+                .status();
+    }
+}

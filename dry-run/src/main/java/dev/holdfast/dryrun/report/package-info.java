@@ -1,5 +1,0 @@
-/** Which databases can be asked for a report, and how: from presets and annotations. */
-@NullMarked
-package dev.holdfast.dryrun.report;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,118 @@
+package dev.holdfast.dryrun;
+
+import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.Presets;
+import dev.holdfast.presets.PresetCheck;
+import dev.holdfast.presets.format.Preset;
+import dev.holdfast.presets.generate.Init;
+import dev.holdfast.presets.discovery.Databases;
+import static dev.holdfast.presets.testkit.PresetExamples.YAML;
+import static dev.holdfast.presets.testkit.PresetExamples.cluster;
+import static dev.holdfast.presets.testkit.PresetExamples.example;
+import static dev.holdfast.presets.testkit.PresetExamples.having;
+import static dev.holdfast.presets.testkit.PresetExamples.policies;
+import static dev.holdfast.presets.testkit.PresetExamples.results;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+
+import dev.holdfast.dryrun.lint.Lint;
+import dev.holdfast.presets.testkit.PresetExamples.Example;
+import dev.holdfast.policy.document.Committed;
+import dev.holdfast.policy.document.Decoded;
+import dev.holdfast.policy.document.PolicyDecoder;
+import dev.holdfast.reason.Severity;
+import dev.holdfast.view.Change;
+import dev.holdfast.view.ClusterView;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.core.type.TypeReference;
+
+/**
+ * Each preset that comes with Holdfast knows its database, and prints a policy that is accepted.
+ */
+final class BuiltInPresetsTest {
+    @ParameterizedTest
+    @MethodSource("dev.holdfast.presets.testkit.PresetExamples#examples")
+    void aDatabaseIsKnownByItsLabelsAndJudged(Example example) {
+        Databases databases = Databases.of(cluster(example), Presets.builtIn(), Resources.NONE);
+
+        assertThat(databases.known().values())
+                .extracting(Databases.Known::database)
+                .containsExactly(
+                        Presets.builtIn().stream()
+                                .filter(preset -> preset.name().equals(example.preset()))
+                                .map(Preset::database)
+                                .toArray(String[]::new));
+        assertThat(results(databases.view(), policies(databases.view()).getFirst()))
+                .isEqualTo(new TreeMap<>(example.survives()));
+    }
+
+    @ParameterizedTest
+    @MethodSource("dev.holdfast.presets.testkit.PresetExamples#examples")
+    void thePrintedPolicyIsAcceptedWhereTheDatabaseRuns(Example example) {
+        ClusterView view = cluster(example);
+        String printed =
+                Init.of(Databases.of(view, Presets.builtIn(), Resources.NONE), _ -> true).text();
+
+        assertThat(printed.lines()).allMatch(line -> line.length() <= 100);
+        Map<String, Object> document = YAML.readValue(printed, new TypeReference<>() {});
+        assertThat(PolicyDecoder.decode(document))
+                .isInstanceOfSatisfying(
+                        Decoded.Ok.class,
+                        ok -> {
+                            ClusterView applied = view.apply(new Change.PolicyPut(ok.policy()));
+                            Lint lint = Lint.of(Databases.without(applied));
+                            assertThat(lint.count(Severity.Refused))
+                                    .as(printed + lint.lines().text())
+                                    .isZero();
+                            assertThat(
+                                            Databases.of(applied, Presets.builtIn(), Resources.NONE)
+                                                    .known())
+                                    .isEmpty();
+                        });
+    }
+
+    /** The policy on a page is what {@code init} prints for the example. */
+    @ParameterizedTest
+    @CsvSource({
+        "cassandra, cassandra",
+        "postgresql, postgres",
+        "kafka, kafka",
+        "elasticsearch, elasticsearch",
+        "mongodb, mongodb",
+        "minio, minio",
+        "etcd, etcd"
+    })
+    void thePagesShowThePoliciesOfThePresets(String page, String preset) throws IOException {
+        Example example = example(preset);
+        Resources resources =
+                example.resource() == null ? Resources.NONE : having(example, example.resource());
+        String policy =
+                Init.of(Databases.of(cluster(example), Presets.builtIn(), resources), _ -> true)
+                        .text();
+        String file = "docs/how-to/databases/" + page + ".md";
+        String text = Files.readString(Committed.path(file));
+
+        Committed.mustBe(
+                file,
+                text.replaceFirst(
+                        "(?s)```yaml\n.*?```",
+                        Matcher.quoteReplacement("```yaml\n" + policy + "```")));
+    }
+
+    @Test
+    void noPresetHasAMistake() {
+        assertThat(Presets.builtIn())
+                .allSatisfy(preset ->
+                        assertThatCode(() -> PresetCheck.of(preset))
+                                .as(preset.name())
+                                .doesNotThrowAnyException());
+    }
+}

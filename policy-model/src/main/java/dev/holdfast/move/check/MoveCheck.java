@@ -1,0 +1,384 @@
+package dev.holdfast.move.check;
+
+import dev.holdfast.move.check.Decision.Aim;
+import dev.holdfast.move.check.Decision.Cause;
+import dev.holdfast.move.check.Decision.Go;
+import dev.holdfast.move.check.Decision.Refused;
+import dev.holdfast.move.check.Decision.Way;
+import dev.holdfast.reason.ToDo;
+import dev.holdfast.whatif.NodeRoom;
+import dev.holdfast.whatif.Unparking;
+import dev.holdfast.eviction.DisruptionBudgets;
+import dev.holdfast.eviction.Eviction;
+import dev.holdfast.eviction.EvictionAnswer;
+import dev.holdfast.eviction.NewVolumes;
+import dev.holdfast.eviction.Rebuild;
+import dev.holdfast.move.MoveAnswer;
+import dev.holdfast.move.Moves;
+import dev.holdfast.move.Stay;
+import dev.holdfast.reason.HoldfastCommand;
+import dev.holdfast.reason.ShellCommand;
+import dev.holdfast.replica.DataVolume;
+import dev.holdfast.replica.MemberHistory;
+import dev.holdfast.status.Wording;
+import dev.holdfast.view.Change;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.NodeState;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.PolicyMembers;
+import dev.holdfast.view.ReportState;
+import dev.holdfast.view.StatefulSetState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How one member gets a better place, or why it does not. {@link Moves} says which places are
+ * better, and {@link Rebuild} whether its data may be deleted. For one thread.
+ */
+public final class MoveCheck {
+    /** A pod that has not started on its old disk for so long is taken never to start there. */
+    private static final Duration STUCK = Duration.ofMinutes(5);
+
+    private final ClusterView view;
+    private final NodeRoom room;
+    private final DisruptionBudgets budgets;
+    private final Instant now;
+    private final boolean trustsNewVolumes;
+
+    /**
+     * @param room of this view
+     */
+    public MoveCheck(ClusterView view, NodeRoom room, DisruptionBudgets budgets, Instant now) {
+        this(view, room, budgets, now, false);
+    }
+
+    /**
+     * @param trustsNewVolumes whether the user says that members with {@link NewVolumes} have all
+     *     the data
+     */
+    public MoveCheck(
+            ClusterView view,
+            NodeRoom room,
+            DisruptionBudgets budgets,
+            Instant now,
+            boolean trustsNewVolumes) {
+        this.trustsNewVolumes = trustsNewVolumes;
+        this.view = view;
+        this.room = room;
+        this.budgets = budgets;
+        this.now = now;
+    }
+
+    /** The move that should be made next, if nothing is against it. */
+    public Optional<Go> next(PolicyMembers policy) {
+        Moves moves = moves(view, policy);
+        return moves.members().stream()
+                .filter(pod -> Rebuild.waitsForLostDisk(view, pod))
+                .findFirst()
+                .or(() -> moves.next().map(MoveAnswer::pod))
+                .flatMap(pod ->
+                        of(pod) instanceof Go go && go.way() != Way.WAIT
+                                ? Optional.of(go)
+                                : Optional.empty());
+    }
+
+    /** The decision about a member. */
+    public Decision of(PodState pod) {
+        return of(pod, Aim.BETTER_PLACE);
+    }
+
+    /** The same while a move is under way that has this aim. */
+    public Decision of(PodState pod, Aim aim) {
+        Optional<PolicyMembers> policy = Owners.policy(view, pod);
+        if (policy.isEmpty()) {
+            return Owners.noPolicy(pod);
+        }
+        @Nullable NodeState node = pod.node().map(view::node).orElse(null);
+        if (node == null || node.isOutOfService()) {
+            return withoutNode(policy.get(), pod, aim);
+        }
+        if (!node.ready()) {
+            return Refused.of(
+                    Cause.NOT_RUNNING,
+                    "node %s of %s is not Ready, so its pod may not end"
+                            .formatted(node.name(), pod.name()),
+                    ToDo.of(
+                            "bring the node back, or fence it as this says",
+                            ShellCommand.of("holdfast", "survive", "-n", pod.namespace())));
+        }
+        if (pod.terminating()) {
+            return Go.waitFor(pod);
+        }
+        return pod.ready() ? running(policy.get(), pod, node) : notReady(policy.get(), pod);
+    }
+
+    private Decision running(PolicyMembers policy, PodState pod, NodeState node) {
+        Moves moves = moves(view, policy);
+        if (!(moves.of(pod) instanceof Stay stay)) {
+            return evicted(moves, pod, node);
+        }
+        return switch (stay.cause()) {
+            case VOLUME_CANNOT_FOLLOW -> emptied(policy, view, pod, pod, Aim.BETTER_PLACE);
+            case NO_GAIN -> {
+                NextPod next = new NextPod(view, room, pod, now);
+                boolean closed = !Moves.isOpen(pod, node);
+                if (closed && next.fitsNowhere() && !pod.claims().isEmpty()) {
+                    yield emptied(policy, view, pod, pod, Aim.ANY_PLACE);
+                }
+                boolean leaves = !next.nodes().isEmpty() && !next.nodes().contains(node.name());
+                yield closed || leaves ? evicted(moves, pod, node) : isWellPlaced(pod);
+            }
+            case NOT_RUNNING, TOO_MUCH_WORK ->
+                    new Refused(Cause.NO_BETTER_PLACE, true, List.of(stay.text()), List.of());
+            case CHANGES_RACK -> Refused.of(Cause.NO_BETTER_PLACE, stay.text());
+            case DELETES_DATA,
+                    NO_CONTROLLER,
+                    NOT_ENFORCED,
+                    NOT_MODELLED,
+                    MAY_NOT_GAIN,
+                    OUTAGE,
+                    NO_ROOM,
+                    EVICTION_REFUSED ->
+                    evicted(moves, pod, node);
+        };
+    }
+
+    private static Refused isWellPlaced(PodState pod) {
+        return Refused.of(
+                Cause.NO_BETTER_PLACE,
+                "no other place is better for " + pod.name(),
+                pod.isParked()
+                        ? unpark(pod)
+                        : ToDo.of(
+                                "cordon its node if it must leave; or see what else helps",
+                                ShellCommand.of("holdfast", "advise", "-n", pod.namespace())));
+    }
+
+    private static ToDo unpark(PodState pod) {
+        return ToDo.of("let it start", HoldfastCommand.unpark(pod.namespace(), pod.name()));
+    }
+
+    /** A disk that was replaced with its node keeps the pod from starting, for ever. */
+    private Decision notReady(PolicyMembers policy, PodState pod) {
+        if (pod.past() == PodState.Past.WAS_READY) {
+            return Refused.of(
+                    Cause.NOT_RUNNING,
+                    pod.name() + " is not Ready",
+                    ToDo.of("wait until it is, or repair it"));
+        }
+        boolean stuck =
+                pod.past() == PodState.Past.NEVER_READY
+                        && now.getEpochSecond() - pod.created() > STUCK.toSeconds()
+                        && !MemberHistory.of(view, pod.namespace(), pod.name()).neverServed()
+                        && DataVolume.allOf(view, pod).stream().anyMatch(DataVolume::isOnOneNode);
+        return stuck ? emptied(policy, view, pod, pod, Aim.ANY_PLACE) : Go.waitFor(pod);
+    }
+
+    private Decision withoutNode(PolicyMembers policy, PodState pod, Aim aim) {
+        ClusterView free = view;
+        PodState member = pod;
+        if (pod.isParked()) {
+            Unparking unparking = Unparking.of(view, pod);
+            member = unparking.pod();
+            for (Change change : unparking.changes()) {
+                free = free.apply(change);
+            }
+        }
+        NextPod next = new NextPod(free, room, member, now);
+        boolean tied = !MemberHistory.of(view, pod.namespace(), pod.name()).waitsForAVolume();
+        if ((aim == Aim.ANY_PLACE && pod.isParked())
+                || (next.fitsNowhere() && tied && !pod.claims().isEmpty())) {
+            return emptied(policy, free, member, pod, Aim.ANY_PLACE);
+        }
+        if (next.nodes().isEmpty()) {
+            return next.withoutRoom().orElseThrow();
+        }
+        if (!pod.isParked()) {
+            return Go.waitFor(pod);
+        }
+        // It is judged where it would run with the volumes that it has.
+        PodState back = member.runningOn(next.nodes().getFirst());
+        ClusterView running = free.apply(new Change.PodPut(back));
+        // Reports know it as down, and a member that is down gains nowhere.
+        for (ReportState report : view.reportsOf(pod)) {
+            running = running.apply(new Change.ReportGone(pod.namespace(), report.report().name()));
+        }
+        return moves(running, policy).of(back) instanceof Stay stay
+                        && stay.cause() == Stay.Cause.VOLUME_CANNOT_FOLLOW
+                ? emptied(policy, running, back, pod, Aim.BETTER_PLACE)
+                : isWellPlaced(pod);
+    }
+
+    /** With the volumes that it has. */
+    private Decision evicted(Moves moves, PodState pod, NodeState from) {
+        if (!Moves.isMadeAnew(pod)) {
+            return Refused.of(
+                    Cause.OWNER,
+                    "no controller makes %s anew on another node".formatted(pod.name()));
+        }
+        NextPod next = new NextPod(view, room, pod, now);
+        Set<String> better = Set.copyOf(moves.better(pod));
+        EvictionAnswer eviction = Eviction.of(view, pod, now);
+        boolean deletesData = moves.deletesData(pod) || !eviction.losses().isEmpty();
+        return next.withoutRoom()
+                .or(() ->
+                        next.unless(one ->
+                                !one.node().equals(from)
+                                        && !moves.changesRack(pod, from, one.node())
+                                        && (one.allowedByPolicy()
+                                                || better.contains(one.node().name()))))
+                .or(() -> notModelled(pod))
+                .or(() -> Owners.againstNextPod(view, pod))
+                .or(() -> deletesData ? againstRebuild(pod) : Optional.empty())
+                .or(() -> againstEviction(pod))
+                .or(() -> deletesData ? againstNewVolumes(pod) : Optional.empty())
+                .<Decision>map(refused -> refused)
+                .orElseGet(() ->
+                        new Go(
+                                Way.EVICT,
+                                pod,
+                                next.nodes(),
+                                List.of(),
+                                deletesData,
+                                Aim.BETTER_PLACE,
+                                cautions(pod)));
+    }
+
+    /**
+     * With new claims.
+     *
+     * @param compared the view in which {@code member} is at the place that is to be bettered
+     * @param pod the member as it is
+     */
+    private Decision emptied(
+            PolicyMembers policy, ClusterView compared, PodState member, PodState pod, Aim aim) {
+        @Nullable StatefulSetState owner = Owners.statefulSet(view, pod);
+        if (owner == null) {
+            return Owners.noStatefulSet(pod);
+        }
+        NewClaims claims = NewClaims.of(compared, owner, member);
+        NextPod next = new NextPod(claims.view(), room, claims.pod(), now);
+        boolean held = new NextPod(compared, room, member, now).fitsNowhere();
+        Optional<Refused> unparkable = Owners.againstParking(owner, policy, pod);
+        // Parking also holds a member whose node is uncordoned meanwhile.
+        boolean parks = pod.isParked() || !held || (unparkable.isEmpty() && pod.ready());
+        Optional<Refused> against =
+                againstRebuild(pod)
+                        .or(claims::againstDeletion)
+                        .or(next::withoutRoom)
+                        .or(() ->
+                                aim == Aim.ANY_PLACE
+                                        ? Optional.empty()
+                                        : noGain(policy, claims, next))
+                        .or(() -> pod.ready() ? notModelled(pod) : Optional.empty())
+                        .or(() ->
+                                pod.ready()
+                                        ? notModelled(owner.pod(0).with(it -> it.name = pod.name()))
+                                        : Optional.empty())
+                        .or(() -> parks ? unparkable.map(MoveCheck::orCordon) : Optional.empty())
+                        .or(() -> Owners.againstNextPod(view, pod))
+                        .or(() -> ParkCheck.againstStop(view, budgets, pod, now))
+                        .or(() -> againstNewVolumes(pod));
+        if (against.isPresent()) {
+            return against.get();
+        }
+        List<String> cautions = new ArrayList<>(cautions(pod));
+        cautions.addAll(new Cautions(view, pod, now).ofDeleting(claims.old()));
+        for (String loss : Rebuild.of(view, pod, now).losses()) {
+            cautions.add(loss + ". If its disk can come back, wait for it.");
+        }
+        if (aim == Aim.ANY_PLACE && !held && !pod.isParked()) {
+            cautions.add(
+                    "Check first that its disk is lost: a member that is not Ready may still recover from it.");
+        }
+        if (changesRack(moves(compared, policy), member, next)) {
+            cautions.add("Check first that the database lets it come back in another rack.");
+        }
+        if (aim == Aim.ANY_PLACE
+                && (!next.isWellPlaced() || claims.againstSteering().isPresent())) {
+            cautions.add("Holdfast does not choose the place of its new volumes.");
+        }
+        Way way = parks ? Way.PARK_AND_EMPTY : Way.EVICT_AND_EMPTY;
+        return new Go(way, pod, next.nodes(), claims.old(), true, aim, cautions);
+    }
+
+    private boolean changesRack(Moves moves, PodState member, NextPod next) {
+        @Nullable NodeState from = member.node().map(view::node).orElse(null);
+        return from != null
+                && next.nodes().stream()
+                        .map(view::node)
+                        .anyMatch(to -> to != null && moves.changesRack(member, from, to));
+    }
+
+    private Optional<Refused> noGain(PolicyMembers policy, NewClaims claims, NextPod next) {
+        Set<String> better = Set.copyOf(moves(claims.view(), policy).better(claims.pod()));
+        return claims.againstSteering()
+                .or(() -> next.unless(one -> better.contains(one.node().name())));
+    }
+
+    private static Refused orCordon(Refused unparkable) {
+        List<ToDo> toDo = new ArrayList<>(unparkable.toDo());
+        toDo.add(ToDo.of("or cordon all nodes that can attach its volumes, and run this again"));
+        return new Refused(unparkable.cause(), unparkable.unknown(), unparkable.why(), toDo);
+    }
+
+    private Optional<Refused> againstRebuild(PodState pod) {
+        EvictionAnswer answer = Rebuild.of(view, pod, now);
+        return answer.allowed()
+                ? Optional.empty()
+                : Optional.of(Refused.of(Cause.CANNOT_REBUILD, answer));
+    }
+
+    private Optional<Refused> againstNewVolumes(PodState pod) {
+        Set<String> others =
+                trustsNewVolumes ? Set.of() : NewVolumes.onlyOtherCopies(view, pod, now);
+        return others.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        Refused.of(
+                                Cause.CANNOT_REBUILD,
+                                "%s may have the last full copy of its data: the volumes of %s are less than a day old, and no report calls them current"
+                                        .formatted(pod.name(), Wording.names(others)),
+                                ToDo.of(
+                                        "check in the database that they have all the data, then add --trust-new-volumes; or add --ask, where Holdfast can ask the database")));
+    }
+
+    private Optional<Refused> againstEviction(PodState pod) {
+        EvictionAnswer answer = Eviction.of(view, pod, now);
+        if (!answer.allowed()) {
+            return Optional.of(Refused.of(Cause.MAY_NOT_GO, answer));
+        }
+        return answer.outages().isEmpty()
+                ? ParkCheck.againstByBudget(budgets, pod)
+                : Optional.of(new Refused(Cause.MAY_NOT_GO, false, answer.outages(), List.of()));
+    }
+
+    private static Optional<Refused> notModelled(PodState pod) {
+        if (Moves.isModelled(pod)) {
+            return Optional.empty();
+        }
+        String why =
+                "%s may not start on another node; not looked at: %s"
+                        .formatted(pod.name(), String.join(", ", pod.needs().notModelled()));
+        return Optional.of(new Refused(Cause.UNSTEERED, true, List.of(why), List.of()));
+    }
+
+    private List<String> cautions(PodState pod) {
+        return pod.needs().requests().isEmpty() || view.hasEveryPod()
+                ? List.of()
+                : List.of("Check first that it has room there: not all namespaces were read.");
+    }
+
+    private Moves moves(ClusterView state, PolicyMembers policy) {
+        String namespace = policy.policy().namespace();
+        PolicyMembers current =
+                Objects.requireNonNull(state.policy(namespace, policy.policy().name()));
+        return new Moves(state, current, room.in(state, namespace)::takes, now);
+    }
+}

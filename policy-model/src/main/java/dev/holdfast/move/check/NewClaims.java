@@ -1,0 +1,109 @@
+package dev.holdfast.move.check;
+
+import dev.holdfast.move.check.Decision.Cause;
+import dev.holdfast.move.check.Decision.Refused;
+import dev.holdfast.reason.ToDo;
+import dev.holdfast.whatif.WhatIf;
+import dev.holdfast.replica.DataVolume;
+import dev.holdfast.status.Wording;
+import dev.holdfast.view.Change;
+import dev.holdfast.view.ClaimState;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.NodeAffinity;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.SchedulingConstraints;
+import dev.holdfast.view.StatefulSetState;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A member whose StatefulSet has made its claims anew. They go together, since a log without its
+ * data is of no use. A claim that the pod template names is not the member's, and stays.
+ *
+ * @param old the claims that are deleted
+ * @param view with the new claims
+ * @param pod without the pins to the nodes of its old data
+ */
+record NewClaims(List<ClaimState> old, ClusterView view, PodState pod) {
+    static NewClaims of(ClusterView view, StatefulSetState owner, PodState pod) {
+        List<ClaimState> old =
+                owner.claimsOf(pod).stream()
+                        .map(made -> view.claim(pod.namespace(), made.name()))
+                        .filter(Objects::nonNull)
+                        .filter(claim ->
+                                pod.claims().stream()
+                                        .anyMatch(mount ->
+                                                mount.claim().equals(claim.name())
+                                                        && claim.name()
+                                                                .equals(
+                                                                        mount.volume()
+                                                                                + "-"
+                                                                                + pod.name())))
+                        .toList();
+        ClusterView after = view;
+        for (ClaimState claim : old) {
+            after = after.apply(new Change.ClaimGone(claim.namespace(), claim.name()));
+        }
+        PodState next = unpinned(pod, owner.template());
+        for (Change change : WhatIf.made(after, owner, next)) {
+            after = after.apply(change);
+        }
+        return new NewClaims(old, after, next);
+    }
+
+    private static PodState unpinned(PodState pod, PodState template) {
+        NodeAffinity affinity = pod.constraints().affinity();
+        if (affinity.terms().stream().allMatch(term -> term.fields().isEmpty())) {
+            return pod;
+        }
+        return pod.with(fields ->
+                fields.constraints =
+                        new SchedulingConstraints(
+                                template.constraints().affinity(),
+                                pod.constraints().tolerations()));
+    }
+
+    /** Why the old claims cannot be deleted; empty if they can. */
+    Optional<Refused> againstDeletion() {
+        if (old.isEmpty()) {
+            return Optional.of(
+                    Refused.of(
+                            Cause.OWNER,
+                            "no claim of %s comes from a volumeClaimTemplate, so nothing would make it anew"
+                                    .formatted(pod.name())));
+        }
+        for (ClaimState claim : old) {
+            List<String> others = view.podsOf(claim.namespace(), claim.name());
+            others.remove(pod.name());
+            if (!others.isEmpty()) {
+                return Optional.of(
+                        Refused.of(
+                                Cause.OWNER,
+                                "claim %s is also used by %s"
+                                        .formatted(
+                                                claim.name(),
+                                                Wording.names(others.stream().sorted().toList()))));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Why a new volume may be made anywhere; empty if it is made where the pod will run. */
+    Optional<Refused> againstSteering() {
+        for (DataVolume data : DataVolume.allOf(view, pod)) {
+            @Nullable String storageClass = data.unbound() ? data.placedFirstBy(view) : null;
+            if (storageClass != null) {
+                return Optional.of(
+                        Refused.of(
+                                Cause.UNSTEERED,
+                                "StorageClass %s places a new volume before Holdfast is asked"
+                                        .formatted(storageClass),
+                                ToDo.of(
+                                        "use a class with volumeBindingMode: WaitForFirstConsumer")));
+            }
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,82 @@
+package dev.holdfast.move.check;
+
+import dev.holdfast.move.check.Decision.Aim;
+import dev.holdfast.move.check.Decision.Cause;
+import dev.holdfast.move.check.Decision.Go;
+import dev.holdfast.move.check.Decision.Refused;
+import dev.holdfast.move.check.Decision.Way;
+import dev.holdfast.eviction.DisruptionBudget;
+import dev.holdfast.eviction.DisruptionBudgets;
+import dev.holdfast.eviction.EvictionAnswer;
+import dev.holdfast.eviction.Parking;
+import dev.holdfast.eviction.Rebuild;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.PolicyMembers;
+import dev.holdfast.view.StatefulSetState;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Whether a member may be parked. A policy that only warns is heeded like an enforced one. */
+public final class ParkCheck {
+    private ParkCheck() {}
+
+    /** The decision about one member. */
+    public static Decision of(
+            ClusterView view, DisruptionBudgets budgets, PodState pod, Instant now) {
+        @Nullable StatefulSetState owner = Owners.statefulSet(view, pod);
+        Optional<PolicyMembers> policy = Owners.policy(view, pod);
+        if (owner == null) {
+            return Owners.noStatefulSet(pod);
+        }
+        if (policy.isEmpty()) {
+            return Owners.noPolicy(pod);
+        }
+        Optional<Refused> against =
+                Owners.againstParking(owner, policy.get(), pod)
+                        .or(() -> Owners.againstNextPod(view, pod))
+                        .or(() -> againstStop(view, budgets, pod, now));
+        if (against.isPresent()) {
+            return against.get();
+        }
+        boolean deletesData = !Parking.of(view, List.of(pod), now).losses().isEmpty();
+        if (deletesData) {
+            EvictionAnswer rebuild = Rebuild.of(view, pod, now);
+            if (!rebuild.allowed()) {
+                return Refused.of(Cause.CANNOT_REBUILD, rebuild);
+            }
+        }
+        return new Go(Way.PARK, pod, List.of(), List.of(), deletesData, Aim.ANY_PLACE, List.of());
+    }
+
+    /** Why a member may not stay away, beside those that are still to be parked. */
+    static Optional<Refused> againstStop(
+            ClusterView view, DisruptionBudgets budgets, PodState pod, Instant now) {
+        if (pod.node().isEmpty()) {
+            return Optional.empty();
+        }
+        List<PodState> going =
+                Stream.concat(
+                                view.pods(pod.namespace()).stream()
+                                        .filter(other ->
+                                                !other.name().equals(pod.name())
+                                                        && other.owner().equals(pod.owner())
+                                                        && other.ready()
+                                                        && StatefulSetState.parks(view, other)),
+                                Stream.of(pod))
+                        .toList();
+        EvictionAnswer answer = Parking.of(view, going, now);
+        if (!answer.allowed()) {
+            return Optional.of(Refused.of(Cause.MAY_NOT_GO, answer));
+        }
+        return againstByBudget(budgets, pod);
+    }
+
+    static Optional<Refused> againstByBudget(DisruptionBudgets budgets, PodState pod) {
+        return DisruptionBudget.against(pod, pod.ready() ? budgets.in(pod.namespace()) : List.of())
+                .map(reason -> Refused.of(Cause.MAY_NOT_GO, false, List.of(reason)));
+    }
+}

@@ -1,0 +1,299 @@
+package dev.holdfast.whatif;
+
+import dev.holdfast.reason.ToDo;
+import dev.holdfast.whatif.Obstacle.Kind;
+import dev.holdfast.placement.Placement;
+import dev.holdfast.placement.PlacementDecision;
+import dev.holdfast.policy.Domain;
+import dev.holdfast.reason.Kubectl;
+import dev.holdfast.reason.Reason;
+import dev.holdfast.replica.Nodes;
+import dev.holdfast.view.Change;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.NodeState;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.PolicyMembers;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * On which nodes a pod may run: Kubernetes must have nothing against the node ({@link NodeRoom}),
+ * and the pod's policies must allow it ({@link Placement}). {@code why}, {@code plan}, {@code
+ * drain-check} and the advice all ask here. A pod that has a node is taken as made anew. For one
+ * thread, and only until the room changes.
+ */
+public final class PodPlaces {
+    private final ClusterView view;
+    private final NodeRoom room;
+    private final PodState pod;
+    private final Instant now;
+
+    /** For the pod before it has waited. */
+    private final PlacementDecision decision;
+
+    private final List<OfNode> nodes;
+
+    /** The nodes that the policies allow because the pod has waited. */
+    private final Set<String> afterItsWait;
+
+    /** The answer for one node. It is found when it is asked for: advice needs few of them. */
+    public final class OfNode {
+        private final NodeState node;
+        private final int id;
+
+        private OfNode(NodeState node) {
+            this.node = node;
+            this.id = view.nodeId(node.name());
+        }
+
+        /** The node. */
+        public NodeState node() {
+            return node;
+        }
+
+        /** Its id in the view. */
+        public int id() {
+            return id;
+        }
+
+        /** What Kubernetes has against it. */
+        public Optional<Obstacle> obstacle() {
+            return room.obstacle(pod, node);
+        }
+
+        /** Whether the policies allow it, enforced or not. */
+        public boolean allowedByPolicy() {
+            return afterItsWait.contains(node.name()) || decision.refusal(id).isEmpty();
+        }
+
+        /** Whether the pod may run there. */
+        public boolean allowed() {
+            return allowedByPolicy() && obstacle().isEmpty();
+        }
+    }
+
+    private PodPlaces(ClusterView view, NodeRoom room, PodState pod, Instant now) {
+        this.view = view;
+        this.room = room;
+        this.pod = pod;
+        this.now = now;
+        this.decision = Placement.beforeWait(view, pod, now);
+        this.nodes = WhatIf.nodes(view).stream().map(OfNode::new).toList();
+        this.afterItsWait =
+                Placement.hasWaited(view, pod, now) ? Set.copyOf(allowedOfOffered(pod)) : Set.of();
+    }
+
+    /** The answer in a view as it is. */
+    public static PodPlaces of(ClusterView view, PodState pod, Instant now) {
+        return of(view, new NodeRoom(view), pod, now);
+    }
+
+    /** The same with the room that is left after other pods were placed. */
+    public static PodPlaces of(ClusterView view, NodeRoom room, PodState pod, Instant now) {
+        PodState waiting = pod.isPending() ? pod.reservedOn(Optional.empty()) : WhatIf.waiting(pod);
+        boolean known = waiting.equals(view.pod(pod.namespace(), pod.name()));
+        return new PodPlaces(
+                known ? view : view.apply(new Change.PodPut(waiting)), room, waiting, now);
+    }
+
+    /** After maxWait a policy allows the best of the nodes that kube-scheduler offers. */
+    private List<String> allowedOfOffered(PodState asked) {
+        List<OfNode> offered = nodes.stream().filter(one -> one.obstacle().isEmpty()).toList();
+        byte[] verdicts = new byte[offered.size()];
+        Placement.decide(view, asked, now)
+                .verdicts(offered.stream().mapToInt(OfNode::id).toArray(), verdicts);
+        return IntStream.range(0, verdicts.length)
+                .filter(i -> verdicts[i] == PlacementDecision.ALLOWED)
+                .mapToObj(i -> offered.get(i).node.name())
+                .toList();
+    }
+
+    /** What the policies say, whatever Kubernetes does. */
+    public PlacementDecision decision() {
+        return decision;
+    }
+
+    /** Every node, sorted by name. */
+    public List<OfNode> nodes() {
+        return nodes;
+    }
+
+    /** Why the policies refuse a node; empty if they allow it. */
+    public List<Reason> reasons(OfNode node) {
+        return node.allowedByPolicy() ? List.of() : decision.reasons(node.id);
+    }
+
+    /** The names of the nodes where the pod may run once it has waited for maxWait, sorted. */
+    public List<String> afterWait() {
+        return allowedOfOffered(pod.with(fields -> fields.created = 1));
+    }
+
+    /** The nodes that kube-scheduler may choose: a policy that only warns keeps it from none. */
+    public Stream<OfNode> possible() {
+        return nodes.stream().filter(this::isPossible);
+    }
+
+    /** Whether a node is one of the {@link #possible} ones. */
+    public boolean isPossible(String node) {
+        return nodes.stream().anyMatch(one -> one.node.name().equals(node) && isPossible(one));
+    }
+
+    private boolean isPossible(OfNode one) {
+        return decision.enforced() ? one.allowed() : one.obstacle().isEmpty();
+    }
+
+    /**
+     * The best node where the pod may run. Of equals it is the first by name, so that advice does
+     * not change as other pods come and go.
+     */
+    public Optional<NodeState> best() {
+        @Nullable OfNode best = null;
+        for (OfNode one : nodes) {
+            if ((best == null || decision.score(one.id) > decision.score(best.id))
+                    && one.allowed()) {
+                best = one;
+            }
+        }
+        return Optional.ofNullable(best).map(OfNode::node);
+    }
+
+    /** The node that it would get, of equals the one with most room; empty if it stays pending. */
+    public Optional<NodeState> likely() {
+        return bestOf(nodes.stream().filter(OfNode::allowed)).or(() -> bestOf(possible()));
+    }
+
+    private Optional<NodeState> bestOf(Stream<OfNode> some) {
+        Map<String, Long> siblings = decision.applies() ? Map.of() : siblingsByZone();
+        return some.max(
+                        Comparator.comparingInt((OfNode one) -> decision.score(one.id))
+                                .thenComparingLong(
+                                        one -> -siblings.getOrDefault(zone(one.node), 0L))
+                                .thenComparingDouble(one -> room.left(one.node))
+                                .thenComparing(one -> one.node.name(), Comparator.reverseOrder()))
+                .map(OfNode::node);
+    }
+
+    /** By default kube-scheduler prefers the zone with the fewest pods of the same owner. */
+    private Map<String, Long> siblingsByZone() {
+        return view.pods(pod.namespace()).stream()
+                .filter(other -> other.owner().isPresent() && other.owner().equals(pod.owner()))
+                .flatMap(other -> other.node().map(name -> view.node(name)).stream())
+                .collect(Collectors.groupingBy(PodPlaces::zone, Collectors.counting()));
+    }
+
+    /** A node without a zone stands for itself. */
+    private static String zone(NodeState node) {
+        return node.labels().getOrDefault(Domain.ZONE.key(), node.name());
+    }
+
+    /**
+     * The nodes of which Kubernetes would take the pod if they were not cordoned, the best first.
+     */
+    public List<OfNode> cordoned() {
+        return nodes.stream()
+                .filter(one -> !one.node.schedulable() && hardest(one).kind() == Kind.Cordoned)
+                .sorted(
+                        Comparator.comparing((OfNode one) -> !one.allowedByPolicy())
+                                .thenComparingInt(one -> -decision.score(one.id)))
+                .toList();
+    }
+
+    /** The message of a reason in words that name no node, so that it is the same for many. */
+    public String message(OfNode node, Reason reason) {
+        return switch (reason.code()) {
+            case NODE_LOST -> "the node is down for good";
+            case DOMAIN_LABEL_MISSING -> "the node has no label " + missingLabel(node.node);
+            default -> reason.message();
+        };
+    }
+
+    private String missingLabel(NodeState node) {
+        List<PolicyMembers> own = view.policiesOf(pod);
+        // No policy selects a pod that initializes a member.
+        return (own.isEmpty() ? view.policies(pod.namespace()) : own)
+                .stream()
+                        .flatMap(policy ->
+                                view.topology(policy.policy()).missingLabel(node).stream())
+                        .findFirst()
+                        .orElse("");
+    }
+
+    /**
+     * The least that gives the pod a node; empty if it has one.
+     *
+     * @param given names of nodes that are to stay as they are
+     */
+    public Optional<ToDo> toDo(Set<String> given) {
+        if (nodes.stream().anyMatch(OfNode::allowed)) {
+            return Optional.empty();
+        }
+        if (pod.isParked()) {
+            return Optional.of(
+                    ToDo.of(
+                            "unpark " + pod.name(),
+                            Unparking.of(view, pod).command().stream().toArray(String[]::new)));
+        }
+        return nodes.stream()
+                .filter(one -> one.allowedByPolicy() && !given.contains(one.node.name()))
+                .min(Comparator.comparing((OfNode one) -> hardest(one).kind()))
+                .map(this::remove)
+                .or(this::byPolicy)
+                .or(() ->
+                        Optional.of(
+                                ToDo.of(
+                                        "add a node that matches the nodeSelector, the node affinity and the volumes of "
+                                                + pod.name())));
+    }
+
+    /** To uncordon a node does not help if something else is in the way, too. */
+    private Obstacle hardest(OfNode one) {
+        Obstacle first = one.obstacle().orElseThrow();
+        return first.kind() == Kind.Cordoned
+                ? room.obstacle(pod, WhatIf.uncordoned(one.node)).orElse(first)
+                : first;
+    }
+
+    private ToDo remove(OfNode one) {
+        String node = one.node.name();
+        Obstacle obstacle = hardest(one);
+        String fix =
+                obstacle.kind() == Kind.PodAntiAffinity
+                        ? apart(obstacle.subject(), node)
+                        : obstacle.fix(node);
+        if (one.node.schedulable()) {
+            return ToDo.of(fix);
+        }
+        return ToDo.of(
+                obstacle.kind() == Kind.Cordoned ? fix : fix + "; and uncordon " + node,
+                Kubectl.uncordon(node));
+    }
+
+    /** A new node is of no use to a pod whose volumes tie it to the old ones. */
+    private String apart(String other, String node) {
+        // Who asks may have no right to see other namespaces.
+        String named =
+                other.startsWith(pod.namespace() + "/") ? other : "a pod of another namespace";
+        return "move %s, which keeps %s from %s".formatted(named, pod.name(), node)
+                + (Nodes.volumeAffinities(view, pod).isEmpty()
+                        ? ", or add a node that is apart from it"
+                        : "");
+    }
+
+    /** What the policy says of a node that Kubernetes would take. */
+    private Optional<ToDo> byPolicy() {
+        return nodes.stream()
+                .filter(one -> one.obstacle().isEmpty())
+                .flatMap(one -> reasons(one).stream())
+                .flatMap(reason -> reason.remedies().stream())
+                .findFirst()
+                .map(ToDo::of);
+    }
+}

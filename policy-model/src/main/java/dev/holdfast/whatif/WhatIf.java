@@ -1,0 +1,286 @@
+package dev.holdfast.whatif;
+
+import dev.holdfast.eviction.NodeDrain;
+import dev.holdfast.eviction.ScaleDown;
+import dev.holdfast.policy.DataPlacementPolicy;
+import dev.holdfast.policy.Domain;
+import dev.holdfast.policy.Goal;
+import dev.holdfast.policy.PolicySpec;
+import dev.holdfast.policy.Role;
+import dev.holdfast.policy.WellKnown;
+import dev.holdfast.view.Change;
+import dev.holdfast.view.ClaimState;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.NodeState;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.StatefulSetState;
+import dev.holdfast.view.StorageClassState;
+import dev.holdfast.view.Topology;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** What may happen to a cluster. Each change gives a new view and leaves the old one as it is. */
+public final class WhatIf {
+    /** The goal that data can be read and written with nothing more lost or restarted. */
+    public static final Goal WORKS_NOW = new Goal(Map.of(), List.of(), Optional.of(Goal.After.Now));
+
+    /** The taint that Kubernetes keeps on a node while it is cordoned. */
+    private static final String UNSCHEDULABLE = "node.kubernetes.io/unschedulable";
+
+    /** Since when a lost node is not Ready: longer than anybody waits. */
+    private static final long LONG_AGO = 1;
+
+    private WhatIf() {}
+
+    /** All nodes, sorted by name. */
+    public static List<NodeState> nodes(ClusterView view) {
+        return nodes(view, _ -> true);
+    }
+
+    /** The nodes that pass a test, sorted by name. */
+    private static List<NodeState> nodes(ClusterView view, Predicate<NodeState> test) {
+        List<NodeState> found = new ArrayList<>();
+        for (int id = 0; id < view.nodeBound(); id++) {
+            @Nullable NodeState node = view.node(id);
+            if (node != null && test.test(node)) {
+                found.add(node);
+            }
+        }
+        found.sort(Comparator.comparing(NodeState::name));
+        return found;
+    }
+
+    /**
+     * The nodes of one failure domain, sorted by name, and then those that may be in any.
+     *
+     * @param domain {@code node}, {@code zone}, a domain of any policy, or the key of a label
+     */
+    public static List<NodeState> nodesOf(ClusterView view, String domain, String value) {
+        if (domain.equals(Domain.NODE_NAME)) {
+            return nodes(view, node -> node.name().equals(value));
+        }
+        Domain known = domain(view, domain);
+        List<NodeState> labelled = nodes(view, node -> value.equals(Topology.valueOf(known, node)));
+        if (!labelled.isEmpty()) {
+            labelled.addAll(nodes(view, node -> Topology.valueOf(known, node) == null));
+        }
+        return labelled;
+    }
+
+    /** The values that a failure domain has, sorted. */
+    public static Set<String> valuesOf(ClusterView view, String domain) {
+        Domain known = domain(view, domain);
+        Set<String> values = new TreeSet<>();
+        for (NodeState node : nodes(view, _ -> true)) {
+            @Nullable String value =
+                    domain.equals(Domain.NODE_NAME) ? node.name() : Topology.valueOf(known, node);
+            if (value != null) {
+                values.add(value);
+            }
+        }
+        return values;
+    }
+
+    private static Domain domain(ClusterView view, String name) {
+        List<Domain> known = new ArrayList<>();
+        view.forEachPolicy(members -> {
+            DataPlacementPolicy policy = members.policy();
+            policy.spec().domains().stream()
+                    .filter(domain -> domain.name().equals(name))
+                    .forEach(known::add);
+        });
+        if (name.equals(Domain.ZONE.name())) {
+            known.add(Domain.ZONE);
+        }
+        return known.stream()
+                .min(Comparator.comparing(Domain::key))
+                // Where no node has the label, none is a value of its own.
+                .map(domain ->
+                        nodes(view, node -> Topology.hasLabel(domain, node)).isEmpty()
+                                ? new Domain(name, domain.key(), Domain.OnMissing.Deny)
+                                : domain)
+                .orElse(new Domain(name, name, Domain.OnMissing.Deny));
+    }
+
+    /** With dead nodes. Their pods are still bound to them, as Kubernetes has it. */
+    public static ClusterView lost(ClusterView view, Collection<NodeState> nodes) {
+        ClusterView after = view;
+        for (NodeState node : nodes) {
+            after = after.apply(new Change.NodePut(node.notReady(LONG_AGO)));
+        }
+        return after;
+    }
+
+    /** With drained nodes: cordoned, and what a drain evicts waits for another node. */
+    public static ClusterView drained(ClusterView view, Collection<NodeState> nodes) {
+        ClusterView after = view;
+        for (NodeState node : nodes) {
+            after = after.apply(new Change.NodePut(node.cordoned()));
+        }
+        for (PodState pod : leaving(view, nodes)) {
+            after = after.apply(new Change.PodPut(waiting(pod)));
+        }
+        return after;
+    }
+
+    /** The pods on these nodes that need another one when the nodes go, sorted by key. */
+    public static List<PodState> leaving(ClusterView view, Collection<NodeState> nodes) {
+        return running(view, nodes).stream().filter(WhatIf::moves).toList();
+    }
+
+    /** The pods on these nodes that have not finished, sorted by key. */
+    public static List<PodState> running(ClusterView view, Collection<NodeState> nodes) {
+        Set<String> names = new TreeSet<>();
+        nodes.forEach(node -> names.add(node.name()));
+        List<PodState> running = new ArrayList<>();
+        view.forEachPod(pod -> {
+            if (pod.node().filter(names::contains).isPresent() && !pod.finished()) {
+                running.add(pod);
+            }
+        });
+        running.sort(Comparator.comparing(PodState::key));
+        return running;
+    }
+
+    /** Whether a pod needs another node when its own is drained or lost. */
+    public static boolean moves(PodState pod) {
+        return !NodeDrain.leaves(pod);
+    }
+
+    /** The node after {@code kubectl uncordon}. */
+    public static NodeState uncordoned(NodeState node) {
+        return new NodeState(
+                node.name(),
+                node.labels(),
+                node.ready(),
+                node.notReadySince(),
+                true,
+                node.taints().stream().filter(taint -> !taint.key().equals(UNSCHEDULABLE)).toList(),
+                node.allocatable(),
+                node.storageDown());
+    }
+
+    static PodState withoutParkedLabel(PodState pod) {
+        Map<String, String> labels = new HashMap<>(pod.labels());
+        return labels.remove(WellKnown.PARKED) == null
+                ? pod
+                : pod.with(fields -> fields.labels = labels);
+    }
+
+    /** The pod as if it had just been made anew. */
+    public static PodState waiting(PodState pod) {
+        // Anybody may put the label on a pod that runs; the next pod does not have it.
+        PodState next = pod.isParked() ? pod : withoutParkedLabel(pod);
+        return next.madeAnew();
+    }
+
+    /**
+     * With another number of replicas of a StatefulSet: new pods wait for a node, with their
+     * claims; those beyond the number are gone with theirs.
+     */
+    public static ClusterView scaled(ClusterView view, StatefulSetState statefulSet, int replicas) {
+        ClusterView after =
+                ScaleDown.without(
+                        view,
+                        statefulSet,
+                        replicas,
+                        ScaleDown.leaving(view, statefulSet, replicas));
+        for (int i = 0; i < replicas; i++) {
+            PodState pod = statefulSet.pod(i);
+            if (view.pod(pod.namespace(), pod.name()) == null) {
+                for (Change change : made(after, statefulSet, pod)) {
+                    after = after.apply(change);
+                }
+            }
+        }
+        return after;
+    }
+
+    /** What a StatefulSet makes with a new pod: claims that are not there yet, and the pod. */
+    public static List<Change> made(ClusterView view, StatefulSetState statefulSet, PodState pod) {
+        List<Change> changes = new ArrayList<>();
+        for (ClaimState claim : statefulSet.claimsOf(pod)) {
+            if (view.claim(claim.namespace(), claim.name()) == null) {
+                changes.add(new Change.ClaimPut(withClass(view, claim)));
+            }
+        }
+        changes.add(new Change.PodPut(pod));
+        return changes;
+    }
+
+    /** After an object was applied. */
+    public static ClusterView applied(ClusterView view, Change change) {
+        return view.apply(
+                change instanceof Change.ClaimPut(ClaimState claim) && claim.volume().isEmpty()
+                        ? new Change.ClaimPut(withClass(view, claim))
+                        : change);
+    }
+
+    /** The API server gives a claim without a StorageClass the default one. */
+    private static ClaimState withClass(ClusterView view, ClaimState claim) {
+        List<StorageClassState> byDefault = view.defaultStorageClasses();
+        return claim.storageClass().isPresent() || byDefault.size() != 1
+                ? claim
+                : new ClaimState(
+                        claim.namespace(),
+                        claim.name(),
+                        claim.labels(),
+                        claim.volume(),
+                        Optional.of(byDefault.getFirst().name()),
+                        false);
+    }
+
+    /** A policy whose roles have other goals. */
+    public static DataPlacementPolicy withGoals(
+            DataPlacementPolicy policy, Function<Role, List<Goal>> goals) {
+        PolicySpec spec = policy.spec();
+        return policy.with(
+                new PolicySpec(
+                        spec.enforcement(),
+                        spec.maxWait(),
+                        spec.selector(),
+                        spec.domains(),
+                        spec.roles().stream()
+                                .map(role -> withGoals(role, goals.apply(role)))
+                                .toList(),
+                        spec.expose(),
+                        spec.operators(),
+                        spec.routing(),
+                        spec.moveBack()));
+    }
+
+    private static Role withGoals(Role role, List<Goal> goals) {
+        return new Role(
+                role.name(),
+                role.selector(),
+                role.members(),
+                role.initializers(),
+                role.replication(),
+                role.quorum(),
+                goals,
+                role.spread(),
+                role.volume(),
+                role.dataLocality(),
+                role.disruption(),
+                role.overrides(),
+                role.uncertain(),
+                role.reports(),
+                role.enforcement(),
+                role.converge());
+    }
+
+    /** Whether a pod is bound to a node that is not Ready. */
+    public static boolean isOnDownNode(ClusterView view, PodState pod) {
+        return pod.node().map(name -> view.node(name)).filter(node -> !node.ready()).isPresent();
+    }
+}

@@ -1,0 +1,236 @@
+package dev.holdfast.presets;
+
+import dev.holdfast.presets.recognition.Settings;
+import dev.holdfast.presets.discovery.VolumeKeepers;
+import dev.holdfast.presets.format.Source;
+import dev.holdfast.presets.format.ReportSection;
+import dev.holdfast.presets.recognition.Recognition;
+import dev.holdfast.presets.format.Reading;
+import dev.holdfast.presets.format.Preset;
+import dev.holdfast.presets.format.Pool;
+import dev.holdfast.presets.recognition.PolicyTree;
+import dev.holdfast.presets.expression.Expression;
+import dev.holdfast.presets.expression.Names;
+import dev.holdfast.presets.expression.Template;
+import dev.holdfast.presets.format.Preset.PresetRole;
+import dev.holdfast.policy.check.Finding;
+import dev.holdfast.policy.check.PolicyValidator;
+import dev.holdfast.policy.document.ValuePath;
+import dev.holdfast.reason.PolicyCode;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Finds mistakes in a preset before there is a cluster to use it on. */
+public final class PresetCheck {
+    private final Preset preset;
+    private final Set<String> names = new HashSet<>(Settings.OWN);
+
+    private PresetCheck(Preset preset) {
+        this.preset = preset;
+    }
+
+    /**
+     * Ends without an exception when the preset has no mistake.
+     *
+     * @throws IllegalArgumentException or {@link InvalidPresetException} with the first one
+     */
+    public static void of(Preset preset) {
+        new PresetCheck(preset).all();
+    }
+
+    private void all() {
+        require(
+                preset.roles().isEmpty() == preset.keepsData().isPresent(),
+                "needs either roles or keepsData");
+        Map<String, String> labels = new LinkedHashMap<>();
+        preset.each().forEach(key -> labels.put(key, "x"));
+        PolicyTree.decodedSelector(PolicyTree.selector(preset, labels));
+        names.addAll(preset.each());
+        Stream.concat(preset.resource().stream(), preset.resources().values().stream())
+                .forEach(this::resource);
+        preset.values().forEach(this::value);
+        preset.pools().forEach(this::pool);
+        preset.match().flatMap(Preset.Match::image).ifPresent(Recognition::imagePattern);
+        known(preset.match().flatMap(Preset.Match::when).stream());
+        known(preset.match().flatMap(Preset.Match::apart).stream());
+        known(preset.unneeded().stream());
+        known(preset.joins().stream());
+        known(preset.down().stream().map(Preset.Down::when));
+        preset.doubts()
+                .forEach(it -> known(Stream.concat(Stream.of(it.when()), it.members().stream())));
+        preset.needs().forEach(it -> known(Stream.concat(it.when().stream(), it.at().stream())));
+        List<String> earlier = new ArrayList<>();
+        for (PresetRole role : preset.roles()) {
+            require(
+                    role.sizeOf()
+                            .map(name -> earlier.contains(name) && !name.equals(role.name()))
+                            .orElse(true),
+                    "sizeOf needs the name of an earlier role");
+            earlier.add(role.name());
+            role(role);
+        }
+        preset.report().ifPresent(this::report);
+    }
+
+    private void value(Preset.Value value) {
+        value.from().forEach(this::source);
+        require(
+                value.from().stream().allMatch(it -> it.role().isEmpty() && it.assumed().isEmpty()),
+                "the value " + value.name() + " has role or assumed; move them to read");
+        require(names.add(value.name()), "the name " + value.name() + " is taken");
+    }
+
+    private void report(ReportSection report) {
+        report.values().forEach(this::value);
+        known(report.expressions());
+        report.texts().forEach(text -> known(Template.expressions(text).stream()));
+        require(
+                report.tls().stream()
+                        .allMatch(it -> it.certificate().isEmpty() == it.key().isEmpty()),
+                "report.tls needs both certificate and key, or neither");
+    }
+
+    private void resource(Preset.Resource resource) {
+        resource.key().ifPresent(ValuePath::of);
+        // A value may be read from this very resource.
+        for (Expression expression : Template.expressions(resource.name())) {
+            require(
+                    preset.values().stream()
+                            .map(Preset.Value::name)
+                            .noneMatch(expression.names()::contains),
+                    "the name of a resource can have labels of each, and no values");
+        }
+    }
+
+    private void role(PresetRole role) {
+        role.forEach().ifPresent(this::named);
+        role.parts().forEach(ValuePath::of);
+        role.only().ifPresent(only -> known(Stream.of(only.when(), only.per(), only.least())));
+        require(
+                role.forEach().isPresent() || (role.parts().isEmpty() && role.only().isEmpty()),
+                "parts and only need forEach");
+        known(
+                Stream.concat(
+                        role.members().stream(), role.when().flatMap(Preset.When::holds).stream()));
+        Set<String> ofVolumes = new HashSet<>(names);
+        ofVolumes.addAll(VolumeKeepers.NAMES);
+        role.serves().ifPresent(serves -> known(serves, ofVolumes));
+        makesPolicy(role.role());
+        for (Reading reading : role.read()) {
+            makesPolicy(PolicyTree.merged(role.role(), reading.otherwise()));
+            for (Source source : reading.from()) {
+                source(source);
+                makesPolicy(PolicyTree.merged(role.role(), source.role()));
+            }
+        }
+    }
+
+    /** With 3 members, and 1 for whatever is read. Labels are texts, as in a cluster. */
+    private void makesPolicy(Map<String, Object> role) {
+        Names example =
+                name -> {
+                    if (preset.each().contains(name)) {
+                        return Optional.of("x");
+                    }
+                    return Optional.<Object>of(Set.of("members", "factor").contains(name) ? 3L : 1L)
+                            .filter(_ -> names.contains(name));
+                };
+        Map<String, Object> filled = Template.tree(role, example);
+        if (!PolicyTree.accepts(filled)) {
+            knownInNumbers(filled.get("replication"));
+            knownInNumbers(filled.get("quorum"));
+        }
+        // Other errors may come from the example's sizes, or be mended by another reading.
+        for (Finding error :
+                PolicyValidator.malformed(PolicyTree.decoded(PolicyTree.around(filled)))) {
+            require(
+                    !error.code().equals(PolicyCode.UNDECLARED_DOMAIN.id()),
+                    error.path() + ": names an unknown domain; a preset has zone and node");
+        }
+    }
+
+    /** An expression with an unknown name stays a text, of which the decoder can say little. */
+    private void knownInNumbers(@Nullable Object fields) {
+        if (fields instanceof Map<?, ?> map) {
+            map.values().forEach(this::knownInNumbers);
+        } else if (fields instanceof String text) {
+            known(Template.expressions(text).stream());
+        }
+    }
+
+    private void source(Source source) {
+        source.path().ifPresent(path -> ValuePath.of(Template.text(path, _ -> Optional.of("x"))));
+        source.resource().filter(name -> !name.equals(Source.ITEM)).ifPresent(this::named);
+        require(
+                source.path().isEmpty()
+                        || source.resource().isPresent()
+                        || preset.resource().isPresent(),
+                "read needs a resource");
+        require(
+                source.resource().isEmpty() || source.path().isPresent(),
+                "resource needs a path beside it");
+        boolean ofPods = source.isOfPods() || source.isComputedForPods();
+        require(
+                source.of().isEmpty() || ofPods,
+                "of needs a place in the pods, or value with take");
+        require(
+                ofPods
+                        || source.path().isPresent()
+                        || Stream.of(source.find(), source.take(), source.unset())
+                                .allMatch(Optional::isEmpty),
+                "find, take and unset need a place to read");
+        known(Stream.concat(source.when().stream(), source.value().stream()));
+        Stream.concat(source.path().stream(), source.of().values().stream())
+                .forEach(text -> known(Template.expressions(text).stream()));
+    }
+
+    private void named(String name) {
+        require(preset.resources().containsKey(name), "resources has no " + name);
+    }
+
+    private void known(Stream<Expression> expressions) {
+        expressions.forEach(expression -> known(expression, names));
+    }
+
+    private static void known(Expression expression, Set<String> names) {
+        for (String name : expression.names()) {
+            require(
+                    names.contains(name),
+                    "\"%s\" names %s, which is neither a label of each nor an earlier value%s"
+                            .formatted(
+                                    expression,
+                                    name,
+                                    name.matches(".*[-+*/][0-9]+")
+                                            ? "; write a space on each side of an operator"
+                                            : ""));
+        }
+    }
+
+    private static void require(boolean condition, String mistake) {
+        if (!condition) {
+            throw new IllegalArgumentException(mistake);
+        }
+    }
+
+    private void pool(Pool pool) {
+        resource(pool.resource());
+        require(!pool.selector().isEmpty(), "a pool needs a selector");
+        require(!pool.ways().toList().isEmpty(), "a pool needs values");
+        Stream.concat(
+                        Stream.of(pool.replicas()),
+                        Stream.concat(
+                                        pool.selector().values().stream(),
+                                        pool.labels().values().stream())
+                                .flatMap(text -> Template.expressions(text).stream()))
+                .flatMap(expression -> expression.names().stream())
+                .forEach(name ->
+                        require(pool.values().containsKey(name), "a pool has no value " + name));
+    }
+}

@@ -1,0 +1,137 @@
+package dev.holdfast.presets;
+
+import dev.holdfast.presets.format.BuiltIn;
+import dev.holdfast.presets.format.Preset;
+import dev.holdfast.presets.format.InvalidPresetException;
+import dev.holdfast.presets.expression.Expression;
+import dev.holdfast.policy.document.RecordDocument;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.snakeyaml.engine.v2.api.Load;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+
+/** The presets: those that are built in, and those of an administrator's files. */
+public final class Presets {
+
+
+    private static final RecordDocument<Preset> DOCUMENT =
+            new RecordDocument<>(
+                    Preset.class,
+                    Map.of(
+                            String.class,
+                            text -> text,
+                            Pattern.class,
+                            Pattern::compile,
+                            Expression.class,
+                            Expression::of));
+
+    private static final String BASED_ON = "basedOn";
+    private static final int DEEPEST = 32;
+
+    private Presets() {}
+
+    /** Read once, when they are first needed. */
+    private static final class Loaded {
+        static final List<Preset> ALL = BuiltIn.NAMES.stream().map(Presets::builtIn).toList();
+    }
+
+    /** The presets that come with Holdfast. */
+    public static List<Preset> builtIn() {
+        return Loaded.ALL;
+    }
+
+
+    private static Preset builtIn(String name) {
+        return DOCUMENT.read(builtInTree(name));
+    }
+
+    private static @Nullable Object builtInTree(String name) {
+        try (InputStream in = Presets.class.getResourceAsStream(name + ".yaml")) {
+            return tree(Objects.requireNonNull(in, name));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /**
+     * An administrator's presets, then the built-in ones; one with a built-in name takes its place.
+     *
+     * @param files one preset each
+     * @throws InvalidPresetException when a file cannot be read as a preset
+     */
+    public static List<Preset> with(List<Path> files) {
+        List<Preset> presets = new ArrayList<>();
+        Set<String> names = new HashSet<>();
+        for (Path file : files) {
+            Preset preset = read(file);
+            if (!names.add(preset.name())) {
+                throw new InvalidPresetException(
+                        file + ": there is another preset of the name " + preset.name());
+            }
+            presets.add(preset);
+        }
+        builtIn().stream().filter(preset -> names.add(preset.name())).forEach(presets::add);
+        return List.copyOf(presets);
+    }
+
+    /** A file's fields, with those that it takes from the preset that it is based on. */
+    private static @Nullable Object tree(InputStream yaml) {
+        @Nullable Object tree = new Load(LoadSettings.builder().build()).loadFromInputStream(yaml);
+        checkValues("the file", tree, 0);
+        if (!(tree instanceof Map<?, ?> own) || !(own.get(BASED_ON) instanceof String base)) {
+            return tree;
+        }
+        if (!BuiltIn.NAMES.contains(base) || !(builtInTree(base) instanceof Map<?, ?> inherited)) {
+            throw new InvalidPresetException(BASED_ON + " names no built-in preset: " + base);
+        }
+        Map<Object, Object> fields = new LinkedHashMap<>(inherited);
+        // Without a name of its own it would replace its base.
+        fields.remove("name");
+        fields.putAll(own);
+        fields.remove(BASED_ON);
+        return fields;
+    }
+
+    /** A label without a value would be left out of a selector, which then selects more pods. */
+    private static void checkValues(Object name, @Nullable Object value, int depth) {
+        if (value == null) {
+            throw new InvalidPresetException(name + " has an empty value");
+        }
+        if (depth > DEEPEST) {
+            throw new InvalidPresetException(name + " is nested too deeply, or contains itself");
+        }
+        if (value instanceof Map<?, ?> fields) {
+            fields.forEach((field, each) -> checkValues(field, each, depth + 1));
+        } else if (value instanceof List<?> items) {
+            items.forEach(each -> checkValues(name, each, depth + 1));
+        }
+    }
+
+    private static Preset read(Path file) {
+        try (InputStream in = Files.newInputStream(file)) {
+            Preset preset = DOCUMENT.read(tree(in));
+            PresetCheck.of(preset);
+            return preset;
+        } catch (IllegalArgumentException | InvalidPresetException | YamlEngineException e) {
+            throw new InvalidPresetException(file + ": not a preset: " + e.getMessage());
+        } catch (NoSuchFileException _) {
+            throw new InvalidPresetException(file + ": no such file");
+        } catch (IOException e) {
+            throw new InvalidPresetException(file + ": cannot be read: " + e);
+        }
+    }
+}

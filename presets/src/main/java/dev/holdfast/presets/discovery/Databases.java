@@ -1,0 +1,332 @@
+package dev.holdfast.presets.discovery;
+
+import dev.holdfast.presets.recognition.Workload;
+import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.format.Preset;
+import dev.holdfast.policy.Kept;
+import dev.holdfast.policy.Role;
+import dev.holdfast.policy.document.Printable;
+import dev.holdfast.replica.FormerMembers;
+import dev.holdfast.status.Wording;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.PolicyMembers;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * A cluster in which all that keeps data has a policy: its own, or one that was made for it.
+ *
+ * @param view with these policies, and with what presets know about the moment
+ * @param written with the policies as people wrote them, and no others
+ * @param known the databases whose policies were made, by the keys of these
+ * @param unknown sets of pods, and single pods, with data that neither a policy, an annotation nor
+ *     a preset knows, {@code namespace/name}, sorted
+ * @param unjudged those of them that not even the general rules judge
+ * @param notes sentences about databases, by the keys of their policies
+ * @param presets the names of those that know some pod
+ * @param askable the keys of the policies whose databases a reporter can ask
+ */
+public record Databases(
+        ClusterView view,
+        ClusterView written,
+        Map<String, Known> known,
+        List<String> unknown,
+        List<String> unjudged,
+        Map<String, List<String>> notes,
+        Needs needs,
+        Set<String> presets,
+        ReportedRoles reported,
+        Set<String> askable,
+        Growth growth) {
+
+    /** What a policy was made from. */
+    public enum Origin {
+        PRESET,
+        ANNOTATION,
+        /** The general rules for any workload with data. */
+        GENERAL,
+        /** The same, where a report says all that the general rules do not know. */
+        REPORT
+    }
+
+    /**
+     * One database, and the policy that was made for it.
+     *
+     * @param database what people call it
+     * @param document the policy as a tree
+     * @param roles what each role rests on, by its name
+     * @param readsHealth whether its preset tells what is wrong at the moment
+     * @param unreplicated the roles that have one copy, however many members they get
+     */
+    public record Known(
+            String database,
+            Origin origin,
+            Map<String, Object> document,
+            Map<String, Basis> roles,
+            boolean readsHealth,
+            Set<String> unreplicated) {
+        /** What a role rests on. */
+        public Basis basis(String role) {
+            return roles.getOrDefault(role, Basis.NONE);
+        }
+
+        /** What all of it rests on. */
+        public Basis basis() {
+            return Basis.of(roles.values());
+        }
+
+        /** Whether the general rules found one pod, which is down until it starts elsewhere. */
+        public boolean isSinglePod() {
+            return origin == Origin.GENERAL && database.equals(GeneralRules.SINGLE_POD);
+        }
+
+        /** Whether the general rules found pods of which nobody knows what they need. */
+        public boolean isUnknownWorkload() {
+            return origin == Origin.GENERAL && !isSinglePod();
+        }
+
+        /** How good that is. */
+        public Evidence evidence(String role) {
+            if (origin == Origin.GENERAL) {
+                return Evidence.NONE;
+            }
+            return basis(role).assumed().isEmpty() ? Evidence.DECLARED : Evidence.ASSUMED;
+        }
+    }
+
+    /** A cluster that is judged by its own policies only. */
+    public static Databases without(ClusterView view) {
+        return of(view, List.of(), Resources.NONE, Judging.POLICIES_ONLY);
+    }
+
+    /**
+     * Finds all that keeps data, and makes a policy for what has none.
+     *
+     * @param resources say more about the databases than their pods do
+     */
+    public static Databases of(ClusterView view, List<Preset> presets, Resources resources) {
+        return of(view, presets, resources, Judging.ALL);
+    }
+
+    /** The same, as far as {@code judging} says. */
+    public static Databases of(
+            ClusterView view, List<Preset> presets, Resources resources, Judging judging) {
+        return new Discovery(view, resources, judging).with(presets);
+    }
+
+
+    /** Whether the pod is of a set in {@link #unknown}, and not even the general rules judge it. */
+    public boolean mayBeMember(PodState pod) {
+        return PolicyMembers.counts(pod)
+                && Collections.binarySearch(unknown, Workload.ownerKey(pod)) >= 0
+                && view.policiesOf(pod).isEmpty();
+    }
+
+    /** What the answer for a role rests on, with all that its database needs. */
+    public Evidence evidence(String policy, String role) {
+        Evidence evidence = own(policy, role);
+        if (needs.unmet().contains(policy)) {
+            evidence = evidence.and(Evidence.ASSUMED);
+        }
+        for (Needs.Need need : needs.of(policy)) {
+            if (!need.sure() || needs.unmet().contains(need.policy())) {
+                evidence = evidence.and(Evidence.ASSUMED);
+            }
+            evidence =
+                    evidence.and(
+                            roles(need.policy())
+                                    .filter(need::has)
+                                    .map(its -> own(need.policy(), its))
+                                    .reduce(Evidence::and)
+                                    .orElse(Evidence.DECLARED));
+        }
+        return evidence;
+    }
+
+    /** The weakest of all roles of a database. */
+    public Evidence evidence(PolicyMembers policy) {
+        return policy.roles().stream()
+                .map(role -> evidence(policy.policy().key(), role.role().name()))
+                .reduce(Evidence::and)
+                .orElse(Evidence.DECLARED);
+    }
+
+    /** The weakest of the roles that a pod has; none without a role. */
+    public Evidence evidence(PodState pod) {
+        return view.policiesOf(pod).stream()
+                .flatMap(policy ->
+                        policy.rolesOf(pod).stream()
+                                .map(role ->
+                                        evidence(
+                                                policy.policy().key(),
+                                                policy.roles().get(role).role().name())))
+                .reduce(Evidence::and)
+                .orElse(Evidence.NONE);
+    }
+
+    private Stream<String> roles(String policy) {
+        return view.policy(policy).stream()
+                .flatMap(its -> its.roles().stream())
+                .map(role -> role.role().name());
+    }
+
+    /** The reports about a role, and about all that its database needs. */
+    public List<ReportUse> reports(String policy, String role) {
+        return ReportUse.merged(
+                Stream.concat(
+                        reported.uses(policy, role).stream(),
+                        needs.of(policy).stream()
+                                .flatMap(need ->
+                                        roles(need.policy())
+                                                .filter(need::has)
+                                                .flatMap(its ->
+                                                        reported
+                                                                .uses(need.policy(), its)
+                                                                .stream()))));
+    }
+
+    /** The same for all roles of some policies. */
+    public List<ReportUse> reports(Collection<String> policies) {
+        return ReportUse.merged(
+                policies.stream()
+                        .flatMap(policy ->
+                                roles(policy).flatMap(role -> reports(policy, role).stream())));
+    }
+
+    /**
+     * What an answer takes for granted without a report, and how to get one. It is said once.
+     *
+     * @param policies those that the answer is about
+     * @param yes tests whether it has a yes for one of them
+     * @param command the one that has {@code --ask}
+     */
+    public Optional<String> unasked(
+            Collection<String> policies, Predicate<String> yes, String command) {
+        List<String> open = policies.stream().filter(this::hasUnreportedReplicas).toList();
+        List<String> sentences = new ArrayList<>();
+        if (open.stream().filter(known::containsKey).anyMatch(yes)) {
+            sentences.add("Ready members are taken as caught up.");
+        }
+        if (open.stream()
+                .filter(askable::contains)
+                .anyMatch(policy ->
+                        roles(policy).allMatch(role -> reported.uses(policy, role).isEmpty()))) {
+            sentences.add("holdfast " + command + " --ask checks who is in sync.");
+        }
+        return sentences.isEmpty() ? Optional.empty() : Optional.of(String.join(" ", sentences));
+    }
+
+    private boolean hasUnreportedReplicas(String policy) {
+        return view.policy(policy).stream()
+                .flatMap(its -> its.roles().stream())
+                .anyMatch(role ->
+                        role.all().size() > 1 && !reported.isReported(policy, role.role().name()));
+    }
+
+    private Evidence own(String policy, String role) {
+        if (reported.isReported(policy, role)) {
+            return Evidence.REPORTED;
+        }
+        if (!formerClaims(policy).isEmpty()) {
+            return Evidence.ASSUMED.and(
+                    Optional.ofNullable(known.get(policy))
+                            .map(made -> made.evidence(role))
+                            .orElse(Evidence.ASSUMED));
+        }
+        return Optional.ofNullable(known.get(policy))
+                .map(made -> made.evidence(role))
+                .orElseGet(() -> isAssumed(policy, role) ? Evidence.ASSUMED : Evidence.DECLARED);
+    }
+
+    private List<String> formerClaims(String policy) {
+        return view.policy(policy)
+                .map(members -> FormerMembers.claims(view, members))
+                .orElse(List.of());
+    }
+
+    private Optional<Kept> kept(String policy) {
+        return view.policy(policy).flatMap(members -> members.policy().kept());
+    }
+
+    private boolean isAssumed(String policy, String role) {
+        return kept(policy).filter(kept -> kept.assumedRoles().contains(role)).isPresent();
+    }
+
+    /** What is said of a policy that the leader keeps; empty for others. */
+    public Optional<String> generated(String policy) {
+        boolean assumes = roles(policy).anyMatch(role -> own(policy, role) == Evidence.ASSUMED);
+        return kept(policy)
+                .map(kept ->
+                        Basis.joined(
+                                Stream.of(
+                                        "Holdfast generated the policy %s for %s."
+                                                .formatted(
+                                                        policy, Printable.escape(kept.database())),
+                                        new Basis(
+                                                        "",
+                                                        assumes
+                                                                ? Printable.escape(kept.assumed())
+                                                                : "")
+                                                .text(),
+                                        kept.guess()
+                                                .map(guess ->
+                                                        "It is never enforced, because "
+                                                                + Printable.escape(guess)
+                                                                + ".")
+                                                .orElse(""),
+                                        warningRoles(policy))));
+    }
+
+    private String warningRoles(String policy) {
+        return Basis.joined(
+                written.policy(policy).stream()
+                        .flatMap(members -> members.policy().spec().roles().stream())
+                        .filter(Role::onlyWarns)
+                        .map(role ->
+                                "One role only warns, because %s."
+                                        .formatted(Printable.escape(Guesses.ofRole(role)))));
+    }
+
+    /** What to know about a database and those that it needs, in sentences. */
+    public List<String> notes(String policy) {
+        List<String> all = new ArrayList<>(notes.getOrDefault(policy, List.of()));
+        Wording.formerMembers(formerClaims(policy))
+                .ifPresent(clause -> all.addFirst("Assumed: " + clause + "."));
+        generated(policy).ifPresent(all::addFirst);
+        for (Needs.Need need : needs.of(policy)) {
+            notes.getOrDefault(need.policy(), List.of())
+                    .forEach(note -> all.add(need.what() + " " + need.policy() + ": " + note));
+        }
+        return all.stream().distinct().toList();
+    }
+
+    /** What is said of a pod whose policy was made; empty where a person's covers it, or none. */
+    public Optional<String> assumed(PodState pod) {
+        return view.policiesOf(pod).stream()
+                .filter(policy -> known.containsKey(policy.policy().key()))
+                .findFirst()
+                .map(policy -> {
+                    Known database = Objects.requireNonNull(known.get(policy.policy().key()));
+                    Basis basis =
+                            Basis.of(
+                                    policy.rolesOf(pod).stream()
+                                            .map(role -> policy.roles().get(role).role().name())
+                                            .map(database::basis)
+                                            .toList());
+                    String form =
+                            database.origin == Origin.PRESET || database.origin == Origin.REPORT
+                                    ? "No policy covers %s, so it is judged as %s. %s"
+                                    : "No policy covers %s. %s. %s";
+                    return form.formatted(pod.key(), database.database(), basis.text()).strip();
+                });
+    }
+}

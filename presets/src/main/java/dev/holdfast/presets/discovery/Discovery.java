@@ -1,0 +1,330 @@
+package dev.holdfast.presets.discovery;
+
+import dev.holdfast.presets.recognition.Workload;
+import dev.holdfast.presets.recognition.Settings;
+import dev.holdfast.presets.recognition.StoppedPods;
+import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.recognition.Recognition;
+import dev.holdfast.presets.recognition.Recognised;
+import dev.holdfast.presets.format.Preset;
+import dev.holdfast.presets.recognition.PoolClaims;
+import dev.holdfast.presets.recognition.PolicyTree;
+import dev.holdfast.presets.format.InvalidPresetException;
+import dev.holdfast.presets.recognition.EmptyStatefulSets;
+import dev.holdfast.presets.recognition.EmbeddedEtcd;
+import dev.holdfast.presets.recognition.DataAnnotations;
+import dev.holdfast.presets.discovery.Databases.Known;
+import dev.holdfast.policy.DataPlacementPolicy;
+import dev.holdfast.policy.Uncertainty;
+import dev.holdfast.view.Change;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.PolicyMembers;
+import dev.holdfast.view.RoleMembers;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes {@link Databases}. A person's policy comes first, then an annotation, then a preset, then
+ * the general rules.
+ */
+final class Discovery {
+    private final ClusterView given;
+    private final ClusterView written;
+    private final Resources resources;
+    private final Judging judging;
+    private final JudgedView judged;
+
+    private final Map<String, Known> known = new TreeMap<>();
+
+    /** The policies of the general rules, by the owners of their pods. */
+    private final Map<String, Set<String>> unknown = new TreeMap<>();
+
+    private final Map<String, List<Workload>> unjudged = new HashMap<>();
+
+    private final Growth growth = new Growth();
+    private final VolumeKeepers keepers = new VolumeKeepers();
+
+    /** Storage systems that no preset's policy judges, with the roles that would keep volumes. */
+    private final Map<Recognised, List<PresetPolicy.Keeper>> foreignStorage = new LinkedHashMap<>();
+
+    /** Whether a pod keeps data, by its key, where an annotation or a preset tells. */
+    private final Map<String, Boolean> keepsData = new HashMap<>();
+
+    /** The keys of the pods of which a preset says that they keep data, with a volume or not. */
+    private final Set<String> stores = new HashSet<>();
+
+    /** Why a preset does not judge a pod that it knows, by its key. It counts where none does. */
+    private final Map<String, String> unfit = new HashMap<>();
+
+    Discovery(ClusterView view, Resources resources, Judging judging) {
+        this.given = EmbeddedEtcd.added(view, judging.generates());
+        this.resources = resources;
+        this.judging = judging;
+        this.written = given.indexed();
+        this.judged = new JudgedView(EmptyStatefulSets.filled(written));
+    }
+
+    Databases with(List<Preset> presets) {
+        StoppedPods.of(judged.view(), presets, resources)
+                .forEach(pod -> judged.apply(new Change.PodPut(pod)));
+        List<PodState> pods = new ArrayList<>();
+        judged.view().forEachPod(pods::add);
+        pods.removeIf(pod -> !PolicyMembers.counts(pod));
+        pods.sort(Comparator.comparing(PodState::namespace).thenComparing(PodState::name));
+        DataAnnotations annotations = new DataAnnotations(judged.view(), resources, pods);
+        pods.forEach(
+                pod -> annotations.keepsData(pod).ifPresent(it -> keepsData.put(pod.key(), it)));
+        pods.stream()
+                .filter(pod -> ReportedRoles.isInGroup(judged.view(), pod))
+                .forEach(pod -> keepsData.putIfAbsent(pod.key(), true));
+        List<PodState> possible =
+                pods.stream().filter(pod -> keepsData.getOrDefault(pod.key(), true)).toList();
+        List<Recognised> databases = Recognition.of(judged.view(), possible, presets, resources);
+        databases.forEach(this::noteData);
+        List<PodState> open = pods.stream().filter(this::keepsData).filter(this::isOpen).toList();
+        databases.forEach(this::addFormerClaims);
+        databases.forEach(database -> byPreset(database, annotations));
+        for (Workload workload : Workload.of(open.stream().filter(this::isOpen).toList())) {
+            List<Workload> parts = workload.split(judged.view(), annotations);
+            parts.forEach(part -> byGeneralRules(part, annotations, parts.size() > 1));
+        }
+        foreignStorage.forEach(this::noteKeepers);
+        // They stood for missing pods.
+        List<Change> restoring =
+                Stream.concat(pods.stream(), judged.standIns().stream())
+                        .filter(pod -> !hasLived(pod))
+                        .map(this::restored)
+                        .toList();
+        ReportedRoles reported = new ReportedRoles(judged.with(restoring));
+        known.replaceAll(reported::told);
+        PresetFacts facts = new PresetFacts(judged, resources, reported);
+        databases.forEach(database -> facts.apply(database, unjudged));
+        keepers.applyTo(judged, facts::need);
+        requireEvidence(databases(databases, facts, reported));
+        restoring.forEach(judged::apply);
+        return databases(databases, facts, reported);
+    }
+
+    private Databases databases(
+            List<Recognised> recognised, PresetFacts facts, ReportedRoles reported) {
+        List<String> names =
+                unknown.entrySet().stream()
+                        .filter(each ->
+                                each.getValue().isEmpty()
+                                        || !each.getValue().stream()
+                                                .allMatch(policy ->
+                                                        reported.isReported(
+                                                                policy, GeneralRules.ROLE)))
+                        .map(Map.Entry::getKey)
+                        .toList();
+        return new Databases(
+                judged.view(),
+                written,
+                known,
+                names,
+                judging.generates() ? List.of() : names,
+                facts.notes(),
+                facts.needs(),
+                Set.copyOf(recognised.stream().map(it -> it.preset().name()).toList()),
+                reported,
+                facts.askable(),
+                growth);
+    }
+
+    private boolean hasLived(PodState pod) {
+        return original(pod).filter(its -> !its.finished()).isPresent();
+    }
+
+    private Change restored(PodState pod) {
+        return original(pod)
+                .<Change>map(Change.PodPut::new)
+                .orElse(new Change.PodGone(pod.namespace(), pod.name()));
+    }
+
+    private Optional<PodState> original(PodState pod) {
+        return Optional.ofNullable(given.pod(pod.namespace(), pod.name()));
+    }
+
+    private void noteData(Recognised database) {
+        // Beside members with disks, a pod without one is a router or an exporter.
+        boolean inMemory = database.pods().stream().noneMatch(Workload::hasDisk);
+        Optional<Boolean> said = database.preset().keepsData();
+        Settings settings = new Settings(judged.view(), resources, database);
+        growth.add(database, settings);
+        for (PodState pod : database.pods()) {
+            boolean keeps = said.orElse(inMemory || Workload.hasDisk(pod));
+            keepsData.putIfAbsent(pod.key(), keeps && !settings.isUnneeded(pod));
+            if (said.orElse(false)) {
+                stores.add(pod.key());
+            }
+        }
+    }
+
+    private boolean keepsData(PodState pod) {
+        return Objects.requireNonNullElseGet(
+                keepsData.get(pod.key()), () -> Workload.mayKeepData(judged.view(), pod));
+    }
+
+    private boolean isOpen(PodState pod) {
+        return judged.policiesOf(pod).isEmpty();
+    }
+
+    /** The leader may be away, or may have no permission to read the operator's resource. */
+    private void addFormerClaims(Recognised database) {
+        for (PolicyMembers members : judged.policiesOf(database.pods().getFirst())) {
+            DataPlacementPolicy policy = members.policy();
+            if (policy.kept().isPresent()) {
+                PoolClaims.left(judged.view(), resources, database, policy.spec().selector())
+                        .filter(left -> !left.equals(policy.formerClaims()))
+                        .ifPresent(left ->
+                                judged.apply(new Change.PolicyPut(policy.withFormerClaims(left))));
+            }
+        }
+    }
+
+    private void byPreset(Recognised database, DataAnnotations annotations) {
+        Preset preset = database.preset();
+        if (preset.roles().isEmpty()) {
+            return;
+        }
+        // Whoever wrote a policy or an annotation for some of them has decided about the rest.
+        boolean open =
+                judging.generates()
+                        && database.pods().stream()
+                                .allMatch(pod -> isOpen(pod) && !annotations.has(pod));
+        unfit(
+                database,
+                open ? "has no role for it" : "does not apply beside a policy or an annotation");
+        try {
+            if (!open && hasRoleOfOne(database)) {
+                growth.addUnreplicated(
+                        new PresetPolicy(new JudgedView(judged.view()), resources, database));
+            }
+            if (!open && preset.roles().stream().allMatch(role -> role.serves().isEmpty())) {
+                return;
+            }
+            PresetPolicy made = new PresetPolicy(judged, resources, database);
+            if (!open) {
+                foreignStorage.put(database, made.keepers());
+                return;
+            }
+            made.known()
+                    .ifPresent(policy ->
+                            keepers.add(
+                                    preset.database(),
+                                    enter(policy, made.formerClaims()),
+                                    policy.roles().keySet(),
+                                    made.keepers()));
+        } catch (InvalidPresetException e) {
+            // One database with odd settings must not cost the answer for all others.
+            unfit(database, e.getMessage());
+        }
+    }
+
+    private boolean hasRoleOfOne(Recognised database) {
+        return judged.policiesOf(database.pods().getFirst()).stream()
+                .flatMap(policy -> policy.roles().stream())
+                .anyMatch(role -> role.role().replication().factor() == 1);
+    }
+
+    /** Its volumes need all policies that judge it. While a daemon has none, they stay unknown. */
+    private void noteKeepers(Recognised storage, List<PresetPolicy.Keeper> its) {
+        if (storage.pods().stream().filter(this::keepsData).allMatch(this::hasRole)) {
+            judged.judges(storage)
+                    .forEach(key -> keepers.add(storage.preset().database(), key, Set.of(), its));
+        }
+    }
+
+    private boolean hasRole(PodState pod) {
+        PodState now = Objects.requireNonNull(judged.view().pod(pod.namespace(), pod.name()));
+        return judged.policiesOf(pod).stream().anyMatch(policy -> !policy.rolesOf(now).isEmpty());
+    }
+
+    private void unfit(Recognised database, @Nullable String cause) {
+        String text =
+                "it is part of %s, and the preset %s"
+                        .formatted(database.preset().database(), cause);
+        database.pods().forEach(pod -> unfit.put(pod.key(), text));
+    }
+
+    /** Gives the key of its policy. */
+    private String enter(Known database, List<String> formerClaims) {
+        DataPlacementPolicy policy =
+                PolicyTree.decoded(database.document()).withFormerClaims(formerClaims);
+        judged.apply(new Change.PolicyPut(policy));
+        known.put(policy.key(), database);
+        return policy.key();
+    }
+
+    private void byGeneralRules(Workload workload, DataAnnotations annotations, boolean hasKin) {
+        List<String> policy = new ArrayList<>();
+        if (judging.generates()) {
+            Optional<String> why =
+                    workload.pods().stream()
+                            .flatMap(pod -> Stream.ofNullable(unfit.get(pod.key())))
+                            .findFirst();
+            boolean store = workload.pods().stream().map(PodState::key).allMatch(stores::contains);
+            Known made = new GeneralRules(judged, workload).known(annotations, why, store, hasKin);
+            policy.add(enter(made, List.of()));
+            if (made.origin() == Databases.Origin.ANNOTATION) {
+                return;
+            }
+        } else {
+            unjudged.computeIfAbsent(workload.namespace(), _ -> new ArrayList<>()).add(workload);
+        }
+        workload.pods()
+                .forEach(pod ->
+                        unknown.computeIfAbsent(Workload.ownerKey(pod), _ -> new HashSet<>())
+                                .addAll(policy));
+    }
+
+    /** A person's policy is doubted, too, where its database needs one with weaker evidence. */
+    private void requireEvidence(Databases all) {
+        if (judging.required() == Evidence.NONE) {
+            return;
+        }
+
+        all.view()
+                .forEachPolicy(policy -> {
+                    String key = policy.policy().key();
+                    for (RoleMembers members : policy.roles()) {
+                        String role = members.role().name();
+                        Evidence evidence = all.evidence(key, role);
+                        if (evidence.compareTo(judging.required()) < 0) {
+                            // The doubt brings back groups that a report has replaced. Their no
+                            // must not count.
+                            Uncertainty.As as =
+                                    all.reported().isReported(key, role)
+                                            ? Uncertainty.As.Guess
+                                            : Uncertainty.As.BestCase;
+                            judged.doubt(
+                                    key,
+                                    its -> its.name().equals(role),
+                                    new Uncertainty(as, whyNotEnough()));
+                        }
+                    }
+                });
+    }
+
+    private String whyNotEnough() {
+        String weaker =
+                switch (judging.required()) {
+                    case NONE, ASSUMED -> "a yes would rest on the general rules alone";
+                    case DECLARED -> "a yes would rest on an assumption";
+                    case REPORTED -> "a yes would not rest on fresh reports alone";
+                };
+        return weaker + ", and " + judging.required() + " evidence is required";
+    }
+}

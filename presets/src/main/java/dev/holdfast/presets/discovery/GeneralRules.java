@@ -1,0 +1,180 @@
+package dev.holdfast.presets.discovery;
+
+import dev.holdfast.presets.recognition.Workload;
+import dev.holdfast.presets.recognition.Recognised;
+import dev.holdfast.presets.recognition.PolicyTree;
+import dev.holdfast.presets.recognition.DataAnnotations;
+import dev.holdfast.presets.discovery.Databases.Known;
+import dev.holdfast.presets.discovery.Databases.Origin;
+import dev.holdfast.policy.Uncertainty;
+import dev.holdfast.policy.WellKnown;
+import dev.holdfast.policy.document.Printable;
+import dev.holdfast.view.PodState;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** The policy of a workload that no preset knows, or whose annotation says what it needs. */
+public final class GeneralRules {
+    static final String SINGLE_POD = "Single-pod application";
+
+    static final String ROLE = "members";
+
+    public static final String MAJORITY = "majority";
+    public static final String ONE_COPY = "one-copy";
+    private static final String VALUES = MAJORITY + ", " + ONE_COPY + " or " + DataAnnotations.NONE;
+
+    /** The largest factor of a policy. */
+    private static final int MOST = 1000;
+
+    private final JudgedView judged;
+    private final Workload workload;
+    private final int size;
+
+    GeneralRules(JudgedView judged, Workload workload) {
+        this.judged = judged;
+        this.workload = workload;
+        this.size = Math.min(MOST, workload.size(judged.view()));
+    }
+
+    /**
+     * Its policy.
+     *
+     * @param unfit why a preset that knows its pods made no policy for them
+     * @param store whether a preset says that its software keeps data
+     * @param hasKin whether other StatefulSets have its labels
+     */
+    Known known(DataAnnotations said, Optional<String> unfit, boolean store, boolean hasKin) {
+        List<PodState> pods = workload.pods();
+        Set<String> annotations = said.of(pods);
+        if (!annotations.isEmpty() && !pods.stream().allMatch(said::has)) {
+            return unknown(
+                    Uncertainty.As.Guess,
+                    "only some of its pods have the annotation " + WellKnown.DATA);
+        }
+        if (annotations.equals(Set.of(MAJORITY)) || annotations.equals(Set.of(ONE_COPY))) {
+            return annotated(annotations.contains(MAJORITY), hasKin);
+        }
+        if (!annotations.isEmpty()) {
+            String found = Printable.escape(Printable.quote(String.join(", ", annotations)));
+            return unknown(
+                    Uncertainty.As.Guess,
+                    "its annotation %s is %s, and must be %s"
+                            .formatted(WellKnown.DATA, found, VALUES));
+        }
+        if (hasReportedReplicas()) {
+            // The report has the noes. Its groups need not be those of the workload.
+            return unknown(Uncertainty.As.Guess, "no fresh report says what all its members need");
+        }
+        // As a Deployment, the same software is often a cache.
+        boolean stateful = store && Workload.isOwnedBy(pods.getFirst(), "StatefulSet");
+        if (!stateful && pods.stream().noneMatch(Workload::hasDisk)) {
+            return unknown(
+                    Uncertainty.As.Guess,
+                    "it has no volume, and nothing says whether it keeps data that matters");
+        }
+        if (unfit.isPresent()) {
+            // Even a single pod is part of something.
+            return unknown(Uncertainty.As.BestCase, unfit.get());
+        }
+        // During a rolling update, the old pod of a Deployment and the new one have the same claim.
+        boolean oneVolume =
+                pods.stream().allMatch(Workload::isOfDeployment)
+                        && !pods.getFirst().claims().isEmpty()
+                        && pods.stream().map(PodState::claims).distinct().count() == 1;
+        return size == 1 || oneVolume
+                ? known(
+                        SINGLE_POD,
+                        Origin.GENERAL,
+                        role(true, true),
+                        "It is down until its pod starts on a node that has its data.")
+                : unknown(
+                        Uncertainty.As.BestCase,
+                        "nothing says how many of its members its data needs");
+    }
+
+    private boolean hasReportedReplicas() {
+        return workload.pods().stream()
+                .flatMap(pod -> ReportedRoles.groupsOf(judged.view(), pod))
+                .anyMatch(group -> group.members().size() + group.withoutPod().size() > 1);
+    }
+
+    private Known annotated(boolean majority, boolean hasKin) {
+        Map<String, Object> role = role(!majority, false);
+        if (hasKin) {
+            // If each part survives, so does the whole, whether they are shards or racks.
+            role.put(
+                    "uncertain",
+                    fields(
+                            "as",
+                            Uncertainty.As.WorstCase.name(),
+                            "because",
+                            "other StatefulSets have the same labels, and may have copies of its data"));
+        }
+        return known(
+                "Annotated workload",
+                Origin.ANNOTATION,
+                role,
+                "Its annotation %s says that %s."
+                        .formatted(
+                                WellKnown.DATA,
+                                majority
+                                        ? "it needs a majority of its members"
+                                        : "one member is enough"));
+    }
+
+    /** At best each member has all data, and may start elsewhere. Replicas need no restart. */
+    private Known unknown(Uncertainty.As as, String because) {
+        Map<String, Object> role = role(true, !hasReportedReplicas());
+        role.put("uncertain", fields("as", as.name(), "because", because));
+        return known(
+                "Unknown workload",
+                Origin.GENERAL,
+                role,
+                "To say what it needs, set its annotation %s to %s."
+                        .formatted(WellKnown.DATA, VALUES));
+    }
+
+    private Map<String, Object> role(boolean oneIsEnough, boolean mayRestart) {
+        Map<String, Object> role =
+                fields("name", ROLE, "replication", fields("by", "All", "factor", size));
+        if (oneIsEnough && size > 1) {
+            role.put("quorum", fields("read", "One", "write", "One"));
+        }
+        role.put("survive", List.of(goal("zone", mayRestart), goal("node", mayRestart)));
+        return role;
+    }
+
+    private static Map<String, Object> goal(String domain, boolean mayRestart) {
+        Map<String, Integer> lose = Map.of(domain, 1);
+        return mayRestart ? fields("lose", lose, "after", "Failover") : Map.of("lose", lose);
+    }
+
+    private static Map<String, Object> fields(String key, Object value, String next, Object its) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put(key, value);
+        fields.put(next, its);
+        return fields;
+    }
+
+    private Known known(String what, Origin origin, Map<String, Object> role, String basis) {
+        List<PodState> pods = workload.pods();
+        Map<String, Object> selector =
+                judged.selector(new Selection(judged.view(), pods).common(), pods);
+        return new Known(
+                what,
+                origin,
+                PolicyTree.of(workload.namespace(), freeName(), selector, List.of(role)),
+                Map.of(ROLE, new Basis(basis, "")),
+                false,
+                Set.of());
+    }
+
+    private String freeName() {
+        return judged.freeName(
+                workload.namespace(),
+                Recognised.plainName(Workload.name(workload.pods().getFirst())));
+    }
+}

@@ -1,0 +1,84 @@
+package dev.holdfast.presets.discovery;
+
+import dev.holdfast.presets.recognition.Workload;
+import dev.holdfast.presets.recognition.WantedPods;
+import dev.holdfast.policy.DataPlacementPolicy;
+import dev.holdfast.policy.Role;
+import dev.holdfast.policy.check.Finding;
+import dev.holdfast.quorum.QuorumNeeds;
+import dev.holdfast.reason.PolicyCode;
+import dev.holdfast.reason.Severity;
+import dev.holdfast.view.Change;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.PolicyMembers;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** What keeps a generated policy from being enforced. What is usual for the software does not. */
+public final class Guesses {
+    private Guesses() {}
+
+    /** A clause for people; empty unless something keeps all roles from being enforced. */
+    public static Optional<String> ofAllRoles(
+            List<Finding> findings, List<PodState> members, WantedPods wanted) {
+        return isSized(members, wanted)
+                ? error(findings)
+                : Optional.of("no owner's spec tells its size, so its pods were counted");
+    }
+
+    /** Why a role of a generated policy only warns, as a clause for people. */
+    public static String ofRole(Role role) {
+        return role.uncertain()
+                .map(doubt -> "role %s is uncertain: %s".formatted(role.name(), doubt.because()))
+                .orElse(
+                        "role %s can spare no member, and one has no lasting volume, so it may be a cache"
+                                .formatted(role.name()));
+    }
+
+    /**
+     * The guard would refuse each drain and each rolling update of such a member, for ever. Whoever
+     * gave it no disk may want a cache.
+     */
+    public static List<Role> withoutDisk(
+            DataPlacementPolicy policy, List<PodState> members, WantedPods wanted) {
+        PolicyMembers roles =
+                ClusterView.EMPTY.apply(new Change.PolicyPut(policy)).policy(policy.key())
+                        .orElseThrow();
+        // A pod that only an operator's resource tells of shows no volumes.
+        Set<String> unseen =
+                wanted.ofPools().stream().map(PodState::name).collect(Collectors.toSet());
+        return members.stream()
+                .filter(pod -> !unseen.contains(pod.name()) && !Workload.hasLastingDisk(pod))
+                .flatMap(pod -> roles.rolesOf(pod).stream())
+                .sorted()
+                .map(policy.spec().roles()::get)
+                .filter(Guesses::needsAllMembers)
+                .toList();
+    }
+
+    private static boolean needsAllMembers(Role role) {
+        int factor = role.replication().factor();
+        QuorumNeeds needs = QuorumNeeds.of(role, factor);
+        return Math.max(needs.read(), needs.write()) >= factor && !role.volume().opaque();
+    }
+
+    /** Of several Deployments each may be one member, and nothing says how many there will be. */
+    public static boolean isSized(List<PodState> members, WantedPods wanted) {
+        List<Optional<WantedPods.Owner>> owners =
+                members.stream().map(wanted::ownerOf).distinct().toList();
+        return owners.stream().allMatch(Optional::isPresent)
+                && (owners.size() == 1 || members.stream().noneMatch(Workload::isOfDeployment));
+    }
+
+    /** An overlap is none: the leader's policy gives way. */
+    private static Optional<String> error(List<Finding> findings) {
+        return findings.stream()
+                .filter(finding -> finding.severity() == Severity.Refused)
+                .filter(finding -> !finding.code().equals(PolicyCode.OVERLAP.id()))
+                .map(finding -> "the policy has an error: " + finding)
+                .findFirst();
+    }
+}

@@ -1,0 +1,342 @@
+package dev.holdfast.presets.discovery;
+
+import dev.holdfast.presets.recognition.Workload;
+import dev.holdfast.presets.recognition.Settings;
+import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.recognition.Recognised;
+import dev.holdfast.presets.format.Preset;
+import dev.holdfast.presets.recognition.PoolClaims;
+import dev.holdfast.presets.recognition.PolicyTree;
+import dev.holdfast.presets.expression.Names;
+import dev.holdfast.presets.expression.Template;
+import dev.holdfast.presets.format.Preset.PresetRole;
+import dev.holdfast.policy.DataPlacementPolicy;
+import dev.holdfast.policy.LabelSelector;
+import dev.holdfast.replica.ExpectedMembers;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.RoleMembers;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** The policy that a preset makes for one database, with the sizes and settings that it has. */
+final class PresetPolicy {
+    private final JudgedView judged;
+    private final Recognised database;
+    private final Settings settings;
+    private final Map<String, Object> selector;
+    private final List<String> formerClaims;
+
+    /** The pods that its StatefulSets lack, where a role chooses its members by a condition. */
+    private final List<PodState> missing;
+
+    private final List<Map<String, Object>> roles = new ArrayList<>();
+    private final Map<String, Basis> basis = new LinkedHashMap<>();
+    private final Set<String> unreplicated = new HashSet<>();
+    private final List<PodState> unreplicatedPods = new ArrayList<>();
+    private final List<Keeper> keepers = new ArrayList<>();
+    private final Set<String> members = new HashSet<>();
+    private final Map<Map<String, Object>, Group> groups = new HashMap<>();
+
+    /** The sizes of the preset's roles, by their names. */
+    private final Map<String, Integer> sizes = new HashMap<>();
+
+    /** The name of the role that says this about these members. */
+    private final Map<List<Object>, String> said = new HashMap<>();
+
+    /**
+     * A role that keeps the data of other pods' volumes.
+     *
+     * @param serves whether it keeps the volume with these {@link VolumeKeepers#NAMES}
+     */
+    record Keeper(String role, Predicate<Map<String, String>> serves) {}
+
+    /**
+     * The members of a role.
+     *
+     * @param size of the largest replica group, with members that should be there and are not
+     */
+    private record Group(List<PodState> pods, int size) {}
+
+    /**
+     * Makes it.
+     *
+     * @throws InvalidPresetException when the preset makes no role of what the cluster has
+     */
+    PresetPolicy(JudgedView judged, Resources resources, Recognised database) {
+        this.judged = judged;
+        this.database = database;
+        this.settings = new Settings(judged.view(), resources, database);
+        this.selector =
+                judged.selector(
+                        PolicyTree.selector(database.preset(), database.labels()), database.pods());
+        this.formerClaims =
+                PoolClaims.left(
+                                judged.view(),
+                                resources,
+                                database,
+                                PolicyTree.decodedSelector(selector))
+                        .orElse(List.of());
+        this.missing =
+                database.preset().roles().stream().anyMatch(role -> role.members().isPresent())
+                        ? new Workload(database.pods()).missing(judged.view())
+                        : List.of();
+        database.preset().values().stream().filter(Preset.Value::mark).forEach(this::mark);
+        Set<List<Object>> taken = new HashSet<>();
+        for (PresetRole role : database.preset().roles()) {
+            for (Settings its : subjects(role)) {
+                List<Object> name = List.of(role.name(), its.itemKey());
+                if (!taken.contains(name) && add(role, its)) {
+                    taken.add(name);
+                }
+            }
+        }
+    }
+
+    /** Gives the pods that have this value a label with it. */
+    private void mark(Preset.Value value) {
+        for (PodState pod : database.pods()) {
+            settings.of(List.of(pod))
+                    .get(value.name())
+                    .ifPresent(its -> judged.mark(pod, value.name(), its.toString()));
+        }
+    }
+
+    /** What the role is made for: the database, or objects. */
+    private Collection<Settings> subjects(PresetRole role) {
+        List<Settings> all =
+                role.forEach()
+                        .map(resource -> settings.forEach(resource, role.parts()))
+                        .orElse(List.of(settings));
+        return role.only().map(only -> chosen(only, all)).orElse(all);
+    }
+
+    private static Collection<Settings> chosen(Preset.Only only, List<Settings> all) {
+        // An object without a number may be the worst.
+        record Ranked(Settings object, long rank) {}
+        Map<Optional<Object>, Ranked> least = new LinkedHashMap<>();
+        for (Settings object : all) {
+            if (only.when().holds(object)) {
+                long rank =
+                        only.least().value(object).orElse("") instanceof Long number
+                                ? number
+                                : Long.MIN_VALUE;
+                least.merge(
+                        only.per().value(object),
+                        new Ranked(object, rank),
+                        (first, next) -> next.rank < first.rank ? next : first);
+            }
+        }
+        return least.values().stream().map(Ranked::object).toList();
+    }
+
+    /** The policy; empty where the preset has no role for these pods. */
+    Optional<Databases.Known> known() {
+        if (roles.isEmpty()) {
+            return Optional.empty();
+        }
+        // What keeps data and has no role is left to the general rules.
+        List<PodState> covered =
+                database.pods().stream()
+                        .filter(pod -> members.contains(pod.name()) || !needsRole(pod))
+                        .toList();
+        Map<String, Object> exact =
+                covered.isEmpty() || covered.size() == database.pods().size()
+                        ? selector
+                        : judged.selector(
+                                selector,
+                                Stream.concat(
+                                                covered.stream(),
+                                                missing.stream().filter(judged::isStandIn))
+                                        .toList());
+        return Optional.of(
+                new Databases.Known(
+                        database.preset().database(),
+                        Databases.Origin.PRESET,
+                        PolicyTree.of(
+                                database.namespace(),
+                                judged.freeName(database.namespace(), database.policyName()),
+                                exact,
+                                roles),
+                        basis,
+                        !database.preset().down().isEmpty()
+                                || !database.preset().doubts().isEmpty(),
+                        unreplicated));
+    }
+
+    private boolean needsRole(PodState pod) {
+        return (Workload.hasDisk(pod) && !settings.isUnneeded(pod))
+                || ReportedRoles.isInGroup(judged.view(), pod);
+    }
+
+    List<PodState> unreplicatedPods() {
+        return unreplicatedPods;
+    }
+
+    List<String> formerClaims() {
+        return formerClaims;
+    }
+
+    List<Keeper> keepers() {
+        return keepers;
+    }
+
+    /** Whether the role is for this database. */
+    private boolean add(PresetRole given, Settings names) {
+        Optional<Map<String, Object>> chosen = chosen(given, names);
+        if (chosen.isEmpty()) {
+            return false;
+        }
+        Map<String, Object> role =
+                PolicyTree.merged(Template.tree(given.role(), names), chosen.get());
+        Group group = group(role);
+        sizes.merge(given.name(), Math.max(1, group.size), Math::max);
+        if (group.size == 0 || !given.when().map(when -> fits(when, group, names)).orElse(true)) {
+            return false;
+        }
+        int size = given.sizeOf().map(sizes::get).orElse(group.size);
+        RoleReader.Read read = RoleReader.read(given, sized(names, group.pods, size));
+        Map<String, Object> rules = PolicyTree.merged(read.role(), chosen.get());
+        Group counted = group(rules);
+        if (!counted.equals(group)) {
+            // What was read selects other members, or groups them otherwise.
+            int other = given.sizeOf().map(sizes::get).orElse(Math.max(1, counted.size));
+            read = RoleReader.read(given, sized(names, counted.pods, other));
+            rules = PolicyTree.merged(read.role(), chosen.get());
+        }
+        String name = enter(rules, read.basis(), counted);
+        if (hasOneCopy(rules)
+                && hasOneCopy(
+                        RoleReader.read(given, sized(names, counted.pods, size + 2)).role())) {
+            unreplicated.add(name);
+            unreplicatedPods.addAll(counted.pods);
+        }
+        given.serves()
+                .ifPresent(serves ->
+                        keepers.add(new Keeper(name, volume -> serves.holds(of(volume, names)))));
+        return true;
+    }
+
+    /** With {@code Any} the factor is a setting of the database, which can be raised. */
+    private static boolean hasOneCopy(Map<String, Object> role) {
+        return role.get("replication") instanceof Map<?, ?> replication
+                && String.valueOf(replication.get("factor")).equals("1")
+                && !"Any".equals(replication.get("by"));
+    }
+
+    private static Names of(Map<String, String> volume, Names names) {
+        return name ->
+                VolumeKeepers.NAMES.contains(name)
+                        ? Optional.ofNullable(volume.get(name))
+                        : names.get(name);
+    }
+
+    /** Where all of a role's pods are missing, the others tell the settings. */
+    private static Settings sized(Settings names, List<PodState> pods, int size) {
+        return (pods.isEmpty() ? names : names.of(pods)).with("members", (long) size);
+    }
+
+    private static boolean fits(Preset.When when, Group group, Settings names) {
+        int volumes = group.pods.stream().mapToInt(pod -> pod.claims().size()).max().orElse(0);
+        return (when.members().isEmpty() || when.members().contains(group.size))
+                && (when.volumes().isEmpty() || when.volumes().contains(volumes))
+                && when.holds()
+                        .map(it -> it.holds(sized(names, group.pods, group.size)))
+                        .orElse(true);
+    }
+
+    /** The selector that {@code members} gives the role; empty when it chooses no pod. */
+    private Optional<Map<String, Object>> chosen(PresetRole role, Settings names) {
+        if (role.members().isEmpty()) {
+            return Optional.of(Map.of());
+        }
+        Map<String, Object> own =
+                role.role().get("selector") instanceof Map<?, ?> its
+                        ? Template.tree(its, names)
+                        : Map.of();
+        LabelSelector wide = PolicyTree.decodedSelector(own);
+        List<PodState> pods =
+                Stream.concat(database.pods().stream(), missing.stream())
+                        .filter(pod -> wide.matches(pod.labels()))
+                        .filter(pod -> role.members().get().holds(names.of(List.of(pod))))
+                        .toList();
+        if (pods.isEmpty()) {
+            return Optional.empty();
+        }
+        Set<PodState> absent = Set.copyOf(missing);
+        pods.stream().filter(absent::contains).forEach(judged::standIn);
+        Map<String, Object> exact = judged.among(own, pods, database.pods());
+        return Optional.of(exact.isEmpty() ? Map.of() : Map.of("selector", exact));
+    }
+
+    /** Counts by a role that has the same members, and says nothing true about their data. */
+    private Group group(Map<String, Object> role) {
+        Map<String, Object> probe = new HashMap<>(role);
+        probe.keySet().retainAll(List.of("selector", "members"));
+        Map<Object, Object> replication = new HashMap<>();
+        if (role.get("replication") instanceof Map<?, ?> given) {
+            replication.putAll(given);
+            replication.keySet().retainAll(List.of("by", "labels", "pattern"));
+            // With All nobody looks for missing members.
+            replication.remove("by", "All");
+        }
+        replication.put("factor", 1);
+        probe.put("replication", replication);
+        return groups.computeIfAbsent(probe, this::counted);
+    }
+
+    private Group counted(Map<String, Object> role) {
+        // The other members tell whose a claim without a pod is.
+        Map<String, Object> all = Map.of("name", "all", "replication", Map.of("factor", 1));
+        DataPlacementPolicy policy =
+                PolicyTree.decoded(
+                        PolicyTree.of(
+                                database.namespace(),
+                                database.policyName(),
+                                selector,
+                                List.of(role, all)));
+        JudgedView.Probe probe = judged.probe(policy.asGenerated().withFormerClaims(formerClaims));
+        RoleMembers its = probe.policy().roles().getFirst();
+        Map<String, Integer> counts = new HashMap<>();
+        its.groups().forEach(name -> counts.put(name, its.membersOf(name).size()));
+        Collection<PodState> absent = ExpectedMembers.of(probe.view(), probe.policy(), 0);
+        absent.forEach(
+                pod -> its.groupsOf(pod).forEach(name -> counts.merge(name, 1, Integer::sum)));
+        return new Group(
+                its.all().values().stream()
+                        .filter(pod -> !judged.isStandIn(pod))
+                        .sorted(Comparator.comparing(PodState::name))
+                        .toList(),
+                counts.values().stream().mapToInt(Integer::intValue).max().orElse(0));
+    }
+
+    /** The same said of the same members would only be read twice: it keeps its first name. */
+    private String enter(Map<String, Object> role, Basis rests, Group group) {
+        List<String> names = group.pods.stream().map(PodState::name).toList();
+        Map<String, Object> rules = new HashMap<>(role);
+        rules.keySet().removeAll(List.of("name", "selector"));
+        members.addAll(names);
+        return said.computeIfAbsent(
+                List.of(names, rules),
+                _ -> {
+                    String wanted = Objects.toString(role.get("name"), "members");
+                    String name =
+                            basis.containsKey(wanted)
+                                    ? Recognised.plainName(wanted + "-" + roles.size())
+                                    : wanted;
+                    roles.add(PolicyTree.merged(role, Map.of("name", name)));
+                    basis.put(name, rests);
+                    return name;
+                });
+    }
+}

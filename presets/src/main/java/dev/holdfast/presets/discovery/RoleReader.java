@@ -1,0 +1,142 @@
+package dev.holdfast.presets.discovery;
+
+import dev.holdfast.presets.recognition.Settings;
+import dev.holdfast.presets.format.Source;
+import dev.holdfast.presets.recognition.Recognised;
+import dev.holdfast.presets.format.Reading;
+import dev.holdfast.presets.recognition.PolicyTree;
+import dev.holdfast.presets.expression.Names;
+import dev.holdfast.presets.expression.Template;
+import dev.holdfast.presets.format.Preset.PresetRole;
+import dev.holdfast.presets.recognition.Settings.Trace;
+import dev.holdfast.policy.Uncertainty;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Puts what the cluster says about a database into one role of its preset. */
+final class RoleReader {
+    private final Settings settings;
+    private final List<Layer> layers = new ArrayList<>();
+    private final Map<String, List<String>> says = new LinkedHashMap<>();
+    private final List<String> assumed = new ArrayList<>();
+    private final List<String> gaps = new ArrayList<>();
+
+    /** Of all that the role reads, also of the values that its fields name. */
+    private final Trace whole = new Trace();
+
+    /**
+     * A role with what it rests on.
+     *
+     * @param role as in a policy
+     */
+    record Read(Map<String, Object> role, Basis basis) {}
+
+    /**
+     * Fields of the role, which replace those of earlier layers, with the names for their texts.
+     */
+    private record Layer(Map<String, Object> fields, Names names) {}
+
+    private RoleReader(Settings settings) {
+        this.settings = settings.tracing(whole);
+    }
+
+    /**
+     * A role as the cluster has it.
+     *
+     * @param settings of its members
+     */
+    static Read read(PresetRole given, Settings settings) {
+        RoleReader reader = new RoleReader(settings);
+        reader.layers.add(new Layer(given.role(), reader.settings));
+        reader.assumed.add(Template.text(given.assumed(), settings));
+        given.read().forEach(reader::read);
+        Map<String, Object> role = reader.doubted(role(reader.layers));
+        reader.assumed.addAll(reader.gaps);
+        reader.assumed.addAll(reader.whole.withheld());
+        settings.unlistedSubjects(given).forEach(reader.assumed::add);
+        List<String> read = new ArrayList<>();
+        reader.says.forEach((origin, what) ->
+                read.add(
+                        (origin.isEmpty() ? "With " : "Read from " + origin + ": ")
+                                + String.join(", ", what)
+                                + "."));
+        return new Read(
+                role,
+                new Basis(Basis.joined(read.stream()), Basis.joined(reader.assumed.stream())));
+    }
+
+    /** Where members disagree, no default stands in for what they say. */
+    private Map<String, Object> doubted(Map<String, Object> role) {
+        return whole.disputes().stream()
+                .findFirst()
+                .map(dispute -> doubted(role, new Uncertainty(Uncertainty.As.BestCase, dispute)))
+                .orElse(role);
+    }
+
+    /** A role with a doubt on top of its own. */
+    static Map<String, Object> doubted(Map<String, Object> role, Uncertainty doubt) {
+        Uncertainty both =
+                role.get("uncertain") instanceof Map<?, ?> own
+                        ? new Uncertainty(
+                                        Uncertainty.As.valueOf(String.valueOf(own.get("as"))),
+                                        String.valueOf(own.get("because")))
+                                .and(doubt)
+                        : doubt;
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("as", both.as().name());
+        fields.put("because", both.because());
+        return PolicyTree.merged(role, Map.of("uncertain", fields));
+    }
+
+    private void read(Reading reading) {
+        List<String> missed = new ArrayList<>();
+        for (Source source : reading.from()) {
+            Trace trace = whole.part();
+            Optional<Object> value = settings.tracing(trace).read(source, true);
+            missed.addAll(trace.gaps());
+            if (value.isPresent()) {
+                Settings names = settings.with("value", value.get()).tracing(trace);
+                layers.add(new Layer(source.role(), names));
+                // A preset may make nonsense of a value that nobody thought of.
+                if (PolicyTree.accepts(role(layers))) {
+                    String said = Template.text(source.says(), names);
+                    says.computeIfAbsent(
+                                    String.join(" and ", trace.origins()), _ -> new ArrayList<>())
+                            .add(said);
+                    assumed.add(Template.text(source.assumed(), names));
+                    return;
+                }
+                layers.removeLast();
+                missed.add(
+                        "The preset can make nothing of %s."
+                                .formatted(Template.text(source.says(), names)));
+            }
+        }
+        layers.add(new Layer(reading.otherwise(), settings));
+        assumed.add(Template.text(reading.assumed(), settings));
+        gaps.addAll(missed);
+    }
+
+    /** The factor is filled in first, because other fields may name it. */
+    private static Map<String, Object> role(List<Layer> layers) {
+        Optional<Long> factor =
+                filled(layers, Optional.empty()).get("replication") instanceof Map<?, ?> replication
+                                && replication.get("factor") instanceof Integer number
+                        ? Optional.of(number.longValue())
+                        : Optional.empty();
+        return filled(layers, factor);
+    }
+
+    private static Map<String, Object> filled(List<Layer> layers, Optional<Long> factor) {
+        Map<String, Object> role = Map.of();
+        for (Layer layer : layers) {
+            role = PolicyTree.merged(role, Template.tree(layer.fields, layer.names.and("factor", factor)));
+        }
+        role.computeIfPresent("name", (_, name) -> Recognised.plainName(name.toString()));
+        return role;
+    }
+
+}

@@ -1,0 +1,113 @@
+package dev.holdfast.presets.dump;
+
+import dev.holdfast.presets.format.SourceValues;
+import dev.holdfast.presets.format.Source;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Cuts texts down to what sources need to find the same values in them. The match of a regular
+ * expression is not enough: it may reach across a password. For one thread.
+ */
+public final class Excerpts {
+    private static final Pattern LINE = Pattern.compile("[^\n]*+\n|[^\n]++");
+    private static final Pattern WORD = Pattern.compile("(?s)[\\p{L}\\p{N}]++|.");
+
+    /** Characters that are searched for one text. A file with thousands of matches needs more. */
+    private static final long MOST_WORK = 200_000_000;
+
+    private final Map<List<Object>, Optional<String>> done = new HashMap<>();
+
+    /** The excerpt of a text for these sources; empty when it takes too long to find. */
+    public Optional<String> of(String text, Set<Source> sources) {
+        if (sources.stream().anyMatch(Excerpts::readsAll)) {
+            return Optional.of(text);
+        }
+        return done.computeIfAbsent(List.of(text, sources), _ -> new Cut(text, sources).excerpt());
+    }
+
+    /** Whether the whole text in its place is the value. */
+    private static boolean readsAll(Source source) {
+        return source.find().isEmpty() && source.argument().isEmpty();
+    }
+
+    private static final class Cut {
+        private final Set<Source> sources;
+        private final List<Object> values;
+        private List<String> parts;
+        private long work;
+
+        Cut(String text, Set<Source> sources) {
+            this.sources = sources;
+            this.parts = List.of(text);
+            this.values = values(text);
+        }
+
+        Optional<String> excerpt() {
+            for (Pattern part : List.of(LINE, WORD)) {
+                parts =
+                        new ArrayList<>(
+                                part.matcher(text()).results().map(MatchResult::group).toList());
+                drop(0, parts.size());
+            }
+            // What is left may stand where any word would do.
+            parts.removeIf(String::isEmpty);
+            for (int i = 0; i < parts.size() && work <= MOST_WORK; i++) {
+                if (Character.isLetterOrDigit(parts.get(i).codePointAt(0))
+                        && !replace(i, i + 1, "x")) {
+                    replace(i, i + 1, "0");
+                }
+            }
+            return work > MOST_WORK ? Optional.empty() : Optional.of(text());
+        }
+
+        private void drop(int from, int to) {
+            if (work <= MOST_WORK && !replace(from, to, "") && to - from > 1) {
+                drop(from, (from + to) / 2);
+                drop((from + to) / 2, to);
+            }
+        }
+
+        /** Replaces each of some parts, unless that changes a value. */
+        private boolean replace(int from, int to, String other) {
+            List<String> some = parts.subList(from, to);
+            List<String> before = List.copyOf(some);
+            some.replaceAll(_ -> other);
+            if (values(text()).equals(values)) {
+                return true;
+            }
+            for (int i = 0; i < before.size(); i++) {
+                some.set(i, before.get(i));
+            }
+            return false;
+        }
+
+        private String text() {
+            return String.join("", parts);
+        }
+
+        private List<Object> values(String text) {
+            work += parts.size() + (long) text.length() * sources.size();
+            return sources.stream()
+                    .<Object>map(source ->
+                            place(source, text).map(it -> SourceValues.found(source, it).toList()))
+                    .toList();
+        }
+
+        private static Optional<String> place(Source source, String text) {
+            return source.argument().isEmpty()
+                    ? Optional.of(text)
+                    : source.argument()
+                            .map(pattern -> pattern.matcher(text))
+                            .filter(Matcher::find)
+                            .map(matcher -> matcher.group(1));
+        }
+    }
+}

@@ -1,0 +1,283 @@
+package dev.holdfast.presets.dump;
+
+import dev.holdfast.presets.recognition.Workload;
+import dev.holdfast.presets.recognition.Settings;
+import dev.holdfast.presets.recognition.WantedPods;
+import dev.holdfast.presets.recognition.StoppedPods;
+import dev.holdfast.presets.format.Source;
+import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.recognition.Recognition;
+import dev.holdfast.presets.recognition.Recognised;
+import dev.holdfast.presets.format.Preset;
+import dev.holdfast.presets.format.Pool;
+import dev.holdfast.presets.recognition.EmptyStatefulSets;
+import dev.holdfast.policy.document.ValuePath;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.PolicyMembers;
+import dev.holdfast.view.Software;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Which settings presets may read of a cluster. Conditions of sources and roles do not count here,
+ * because a question may change the cluster.
+ */
+public final class ReadSettings {
+    private final ClusterView view;
+    private final Resources resources;
+    private final Map<String, List<PodState>> pods = new HashMap<>();
+
+    /** By the pods of the view, and by the templates of its StatefulSets. */
+    private final IdentityHashMap<PodState, Set<Source>> ofPods = new IdentityHashMap<>();
+
+    private final IdentityHashMap<PodState, PodState> templates = new IdentityHashMap<>();
+    private final IdentityHashMap<Map<?, ?>, Set<Place>> ofObjects = new IdentityHashMap<>();
+    private final Set<String> unlisted = new TreeSet<>();
+
+    /**
+     * A place in an object that is read.
+     *
+     * @param way each path goes on from all that the one before it finds
+     * @param source what reads the value, if any does
+     * @param whole whether all of the value counts, whatever a source needs
+     */
+    public record Place(List<ValuePath> way, Optional<Source> source, boolean whole) {
+        static Place allOf(ValuePath path) {
+            return new Place(List.of(path), Optional.empty(), true);
+        }
+    }
+
+    /** Asks {@code resources} for all that these presets may need. */
+    public ReadSettings(ClusterView view, List<Preset> presets, Resources resources) {
+        this.view = view;
+        this.resources =
+                (kind, namespace) -> {
+                    var found = resources.in(kind, namespace);
+                    if (found.isEmpty()) {
+                        unlisted.add(namespace + "/" + kind.resource());
+                    }
+                    return found;
+                };
+        List<PodState> all = new ArrayList<>();
+        view.forEachPod(all::add);
+        all.removeIf(pod -> !PolicyMembers.counts(pod));
+        StoppedPods.of(view, presets, this.resources).stream()
+                .filter(pod -> pod.ordinal().isEmpty())
+                .forEach(all::add);
+        view.forEachStatefulSet(statefulSet -> {
+            PodState next = statefulSet.pod(0);
+            templates.put(next, statefulSet.template());
+            all.add(next);
+        });
+        for (PodState pod : all) {
+            pods.computeIfAbsent(pod.namespace(), _ -> new ArrayList<>()).add(pod);
+            Workload.deployment(this.resources, pod)
+                    .filter(object -> !Workload.ANNOTATION.text(object).isEmpty())
+                    .ifPresent(object ->
+                            places(object)
+                                    .addAll(
+                                            List.of(
+                                                    Place.allOf(Workload.ANNOTATION),
+                                                    Place.allOf(WantedPods.REPLICAS))));
+        }
+        List<Recognised> refused = new ArrayList<>();
+        for (Recognised database :
+                Recognition.of(view, all, presets, this.resources, refused::add)) {
+            note(database, database.preset().sources());
+            database.preset().pools().forEach(pool -> note(pool, database.namespace()));
+        }
+        // A preset must find again that these pods are not its own.
+        refused.forEach(one -> note(one, ofValues(one.preset())));
+    }
+
+    /** The presets that read settings of some pod in this view, by namespace. */
+    public static Map<String, Set<String>> readers(
+            ClusterView view, List<Preset> presets, Resources resources) {
+        List<PodState> all = new ArrayList<>();
+        EmptyStatefulSets.filled(view).forEachPod(all::add);
+        Map<String, Set<String>> readers = new HashMap<>();
+        List<Recognised> looked = new ArrayList<>();
+        List<Recognised> found = Recognition.of(view, all, presets, resources, looked::add);
+        looked.addAll(found);
+        for (Recognised database : looked) {
+            if (database.preset().sources().findAny().isPresent()) {
+                readers.computeIfAbsent(database.namespace(), _ -> new TreeSet<>())
+                        .add(database.preset().name());
+            }
+        }
+        return readers;
+    }
+
+    /** The sources that read a pod of the view, or the template of one of its StatefulSets. */
+    public Set<Source> of(PodState pod) {
+        return ofPods.getOrDefault(pod, Set.of());
+    }
+
+    /** What is read of one of the resources; empty when no preset looks at it. */
+    public Optional<Set<Place>> of(Map<?, ?> object) {
+        return Optional.ofNullable(ofObjects.get(object));
+    }
+
+    /** The resources that could not be listed, {@code namespace/resource}, sorted. */
+    public List<String> unlisted() {
+        return List.copyOf(unlisted);
+    }
+
+    private Set<Place> places(Map<?, ?> object) {
+        return ofObjects.computeIfAbsent(object, _ -> new HashSet<>());
+    }
+
+    private void note(Pool pool, String namespace) {
+        for (Map<?, ?> object :
+                resources.in(pool.resource().type(), namespace).orElse(Map.of()).values()) {
+            pool.ways().forEach(way -> places(object).add(new Place(way, Optional.empty(), true)));
+        }
+    }
+
+    private static Stream<Source> ofValues(Preset preset) {
+        return preset.values().stream().flatMap(value -> value.from().stream());
+    }
+
+    private void note(Recognised database, Stream<Source> sources) {
+        Settings whole = new Settings(view, resources, database);
+        // Paths and labels may have expressions, whose values depend on the pod or the item.
+        List<Settings> all = new ArrayList<>(List.of(whole));
+        database.pods().forEach(pod -> all.add(whole.of(List.of(pod))));
+        for (Preset.PresetRole role : database.preset().roles()) {
+            role.forEach().ifPresent(name -> all.addAll(whole.forEach(name, role.parts())));
+        }
+        inItems(database, whole, part -> List.of(new Place(part, Optional.empty(), false)));
+        sources.forEach(source -> {
+            if (source.isOfPods()) {
+                readPods(database, all, source).forEach(pod -> note(pod, source));
+            } else if (source.isComputedForPods() && !source.of().isEmpty()) {
+                List<PodState> others = readPods(database, all, source);
+                ofValues(database.preset())
+                        .filter(named -> named.isOfPods() && named.of().isEmpty())
+                        .forEach(named -> others.forEach(pod -> note(pod, named)));
+            } else if (source.resource().equals(Optional.of(Source.ITEM))) {
+                inItems(database, whole, part -> places(source, part, all));
+            } else if (source.path().isPresent()) {
+                List<Place> read = places(source, List.of(), all);
+                objects(whole, source.resource()).forEach(object -> places(object).addAll(read));
+            }
+        });
+    }
+
+    private static List<Place> places(Source source, List<ValuePath> part, List<Settings> all) {
+        String text = source.path().orElseThrow();
+        return all.stream()
+                .limit(text.contains("<") ? all.size() : 1)
+                .flatMap(settings -> settings.path(text).stream())
+                .distinct()
+                .map(path -> Stream.concat(part.stream(), Stream.of(path)).toList())
+                .map(way -> new Place(way, Optional.of(source), false))
+                .toList();
+    }
+
+    /** Notes places in all that roles of {@code forEach} are made for, by the way to each. */
+    private void inItems(
+            Recognised database, Settings whole, Function<List<ValuePath>, List<Place>> read) {
+        for (Preset.PresetRole role : database.preset().roles()) {
+            if (role.forEach().isPresent()) {
+                List<Place> all =
+                        role.parts().isEmpty()
+                                ? read.apply(List.of())
+                                : role.parts().stream()
+                                        .flatMap(part ->
+                                                read.apply(List.of(ValuePath.of(part))).stream())
+                                        .toList();
+                objects(whole, role.forEach()).forEach(object -> places(object).addAll(all));
+            }
+        }
+    }
+
+    /** The objects of a database, with the field by which it finds them. */
+    private List<Map<?, ?>> objects(Settings settings, Optional<String> name) {
+        Preset.Resource kind = settings.resource(name);
+        List<Map<?, ?>> objects = List.copyOf(settings.objects(kind).orElse(Map.of()).values());
+        for (Map<?, ?> object : objects) {
+            Set<Place> places = places(object);
+            kind.key().ifPresent(key -> places.add(Place.allOf(ValuePath.of(key))));
+        }
+        return objects;
+    }
+
+    private List<PodState> readPods(Recognised database, List<Settings> all, Source source) {
+        if (source.of().isEmpty()) {
+            return database.pods();
+        }
+        return all.stream()
+                .map(settings -> settings.labels(source))
+                .distinct()
+                .flatMap(labels ->
+                        pods.getOrDefault(database.namespace(), List.of()).stream()
+                                .filter(pod ->
+                                        pod.labels().entrySet().containsAll(labels.entrySet())))
+                .toList();
+    }
+
+    private void note(PodState pod, Source source) {
+        ofPods.computeIfAbsent(templates.getOrDefault(pod, pod), _ -> new HashSet<>()).add(source);
+        source.file()
+                .ifPresent(file ->
+                        pod.software()
+                                .configMaps()
+                                .forEach(name ->
+                                        entries(pod, name, file.asMatchPredicate(), source)));
+        source.env()
+                .ifPresent(name ->
+                        pod.software()
+                                .containers()
+                                .forEach(each -> variable(pod, each, name, source)));
+    }
+
+    private void variable(PodState pod, Software.Container container, String name, Source source) {
+        if (container.env().get(name) instanceof Software.Value.InConfigMap(var from, var key)) {
+            entries(pod, from, key::equals, source);
+        } else if (!container.env().containsKey(name)) {
+            for (Software.EnvFrom from : container.envFrom()) {
+                from.configMap()
+                        .ifPresent(it ->
+                                entries(pod, it, key -> name.equals(from.prefix() + key), source));
+            }
+        }
+    }
+
+    /** A ConfigMap without such an entry counts, too: it tells that the setting is not there. */
+    private void entries(PodState pod, String name, Predicate<String> wanted, Source source) {
+        resources
+                .in(Resources.Kind.CONFIG_MAP, pod.namespace())
+                .map(all -> all.get(name))
+                .ifPresent(configMap -> {
+                    Set<Place> places = places(configMap);
+                    Map<?, ?> data =
+                            configMap.get("data") instanceof Map<?, ?> its ? its : Map.of();
+                    data.keySet().stream()
+                            .map(String::valueOf)
+                            .filter(wanted)
+                            .forEach(key ->
+                                    places.add(
+                                            new Place(
+                                                    List.of(entry(key)),
+                                                    Optional.of(source),
+                                                    false)));
+                });
+    }
+
+    private static ValuePath entry(String key) {
+        return new ValuePath(
+                List.of(new ValuePath.Step.Name("data"), new ValuePath.Step.Name(key)));
+    }
+}

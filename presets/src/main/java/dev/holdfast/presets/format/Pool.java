@@ -1,0 +1,114 @@
+package dev.holdfast.presets.format;
+
+import dev.holdfast.presets.expression.Expression;
+import dev.holdfast.presets.expression.Names;
+import dev.holdfast.presets.expression.Template;
+import dev.holdfast.policy.Schema;
+import dev.holdfast.policy.document.ValuePath;
+import dev.holdfast.view.PodState;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Where an operator's resource says how many pods it wants. A policy that lasts takes its size from
+ * there.
+ *
+ * @param resource each such object of the namespace has a pool
+ * @param parts a path in the object: each item there is a pool instead
+ * @param values paths in the part, or else in the object, by the names that expressions use
+ * @param replicas how many pods; without a number there is no pool
+ * @param selector the labels by which the pods of the pool are known
+ * @param labels further labels of its pods. With these they are known before the first one exists.
+ */
+public record Pool(
+        Preset.Resource resource,
+        Optional<String> parts,
+        Map<String, String> values,
+        Expression replicas,
+        @Schema.Required Map<String, String> selector,
+        Map<String, String> labels) {
+    public Pool {
+        values = Map.copyOf(values);
+        selector = Map.copyOf(selector);
+        labels = Map.copyOf(labels);
+    }
+
+    /**
+     * One pool of the cluster.
+     *
+     * @param object the name of the resource
+     */
+    public record Sized(
+            String object,
+            long replicas,
+            Map<String, String> selector,
+            Map<String, String> labels) {
+        /** Whether a pod or a claim with these labels is of this pool. */
+        public boolean has(Map<String, String> its) {
+            return its.entrySet().containsAll(selector.entrySet());
+        }
+
+        /** A pod of it, as far as the resource tells. */
+        public PodState pod(Resources.Kind kind, String namespace) {
+            return PodState.pending(namespace, object)
+                    .with(pod -> {
+                        pod.labels = allLabels();
+                        pod.owner = Optional.of(new PodState.Owner(kind.kind(), object));
+                    });
+        }
+
+        /** The labels of its pods, as far as they are known. */
+        public Map<String, String> allLabels() {
+            Map<String, String> all = new HashMap<>(labels);
+            all.putAll(selector);
+            return all;
+        }
+    }
+
+    /** The pools of one object. */
+    public List<Sized> of(String name, Map<?, ?> object) {
+        List<Sized> pools = new ArrayList<>();
+        for (Object part :
+                parts.map(path -> ValuePath.of(path).readAll(object)).orElse(List.of(object))) {
+            Names names = key -> value(key, part).or(() -> value(key, object));
+            Map<String, String> known = filled(selector, names);
+            if (replicas.value(names).orElse("") instanceof Long count
+                    && count >= 0
+                    && !known.containsValue("")) {
+                pools.add(new Sized(name, count, known, filled(labels, names)));
+            }
+        }
+        return pools;
+    }
+
+    /** All that is read of an object, each as the paths that lead there. */
+    public Stream<List<ValuePath>> ways() {
+        return values.values().stream()
+                .map(ValuePath::of)
+                .flatMap(path ->
+                        Stream.concat(
+                                Stream.of(List.of(path)),
+                                parts.stream().map(part -> List.of(ValuePath.of(part), path))));
+    }
+
+    private Optional<Object> value(String name, Object tree) {
+        return Optional.ofNullable(values.get(name))
+                .map(path ->
+                        ValuePath.of(path).readAll(tree).stream()
+                                .map(String::valueOf)
+                                .collect(Collectors.joining(",")))
+                .filter(text -> !text.isEmpty())
+                .map(SourceValues::typed);
+    }
+
+    private static Map<String, String> filled(Map<String, String> labels, Names names) {
+        Map<String, String> filled = new HashMap<>(labels);
+        filled.replaceAll((_, value) -> Template.text(value, names));
+        return filled;
+    }
+}

@@ -1,0 +1,250 @@
+package dev.holdfast.presets.format;
+
+import dev.holdfast.presets.expression.Expression;
+import dev.holdfast.policy.Schema;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * How the pods of one database are recognised, and which policy is usual for them. It is data: a
+ * YAML file that an administrator can add ({@link Presets}).
+ *
+ * @param name of the preset, unique; the policies' names begin with it
+ * @param database what people call it
+ * @param each labels of the pods; each combination of their values is a database of its own
+ * @param selector what the pods have besides, as in a policy
+ * @param match what the pods have that no selector can ask for
+ * @param resource where the operator keeps the database's settings
+ * @param resources further ones, which sources and roles name
+ * @param values settings that expressions can name
+ * @param roles the first of each name whose condition holds is taken
+ * @param keepsData in place of roles: whether the general rules apply to the pods
+ * @param unneeded a condition on each pod: no answer depends on its volumes
+ * @param down members that are Ready and do not serve
+ * @param doubts what is wrong at the moment, so that no answer is yes
+ * @param needs other databases that it does not work without
+ * @param report how a reporter asks it
+ * @param pools where the operator is told how many pods to make, if no one StatefulSet says it
+ * @param joins a condition on a pod: further pods of its StatefulSet join as copies, by themselves
+ */
+public record Preset(
+        String name,
+        String database,
+        @Schema.Required List<String> each,
+        @Schema.Free Map<String, Object> selector,
+        Optional<Match> match,
+        Optional<Resource> resource,
+        Map<String, Resource> resources,
+        List<Value> values,
+        List<PresetRole> roles,
+        Optional<Boolean> keepsData,
+        Optional<Expression> unneeded,
+        List<Down> down,
+        List<Doubt> doubts,
+        List<Need> needs,
+        Optional<ReportSection> report,
+        List<Pool> pools,
+        Optional<Expression> joins) {
+    public Preset {
+        each = List.copyOf(each);
+        resources = Map.copyOf(resources);
+        values = List.copyOf(values);
+        roles = List.copyOf(roles);
+        down = List.copyOf(down);
+        doubts = List.copyOf(doubts);
+        needs = List.copyOf(needs);
+        pools = List.copyOf(pools);
+    }
+
+    /**
+     * What a pod must have besides its labels.
+     *
+     * @param image a regular expression for the end of one container's image, without the tag
+     * @param owner a regular expression for the kind of what controls the pod or its StatefulSet
+     * @param when a condition on the pod
+     * @param apart pods with different values of it are different databases
+     */
+    public record Match(
+            Optional<String> image,
+            Optional<Pattern> owner,
+            Optional<Expression> when,
+            Optional<Expression> apart) {}
+
+    /**
+     * Custom resources of a database, in the namespace of its pods.
+     *
+     * @param name its name, with values of labels as in the selector; empty: all of the namespace
+     * @param key the path to another field that holds this name, where the resource has a name of
+     *     its own
+     */
+    public record Resource(
+            String group,
+            String kind,
+            String plural,
+            @Schema.Default("\"\"") String name,
+            Optional<String> key) {
+        public Resources.Kind type() {
+            return new Resources.Kind(group, kind, plural);
+        }
+    }
+
+    /**
+     * A setting with a name.
+     *
+     * @param from the first that has a value counts
+     * @param mark whether roles can select pods by it, as by a label
+     */
+    public record Value(
+            String name,
+            @Schema.Required List<Source> from,
+            @Schema.Default("false") boolean mark) {
+        public Value {
+            from = List.copyOf(from);
+        }
+    }
+
+    /**
+     * A role, with what is assumed about it.
+     *
+     * @param assumed for people: what nothing tells, and what to change where it is wrong
+     * @param members a condition on each pod that the role's selector selects
+     * @param forEach one of {@link Preset#resources}: there is such a role for each object
+     * @param parts paths in these objects: there is such a role for each part instead
+     * @param only chooses among very many objects
+     * @param when what it is for; absent: anything
+     * @param sizeOf an earlier role whose members are counted in place of its own
+     * @param serves a condition on a volume: its data is kept by this role
+     * @param role the role as in a policy, with placeholders
+     * @param read what the cluster may say about it
+     */
+    public record PresetRole(
+            @Schema.Default("\"\"") String assumed,
+            Optional<Expression> members,
+            Optional<String> forEach,
+            List<String> parts,
+            Optional<Only> only,
+            Optional<When> when,
+            Optional<String> sizeOf,
+            Optional<Expression> serves,
+            @Schema.Required @Schema.Free Map<String, Object> role,
+            List<Reading> read) {
+
+        public PresetRole {
+            parts = List.copyOf(parts);
+            read = List.copyOf(read);
+            if (assumed.isEmpty() && read.isEmpty()) {
+                throw new IllegalArgumentException("needs assumed or read");
+            }
+        }
+
+        public String name() {
+            return String.valueOf(role.getOrDefault("name", "members"));
+        }
+    }
+
+    /**
+     * The objects that stand for all others: one for each value of {@code per}.
+     *
+     * @param when a condition that objects must meet
+     * @param least the object with the smallest number here is taken
+     */
+    public record Only(Expression when, Expression per, Expression least) {}
+
+    /**
+     * What a role is for.
+     *
+     * @param members how many members a replica group has; empty: any number
+     * @param volumes how many volumes each member has; empty: any number
+     * @param holds a further condition
+     */
+    public record When(List<Integer> members, List<Integer> volumes, Optional<Expression> holds) {
+        public When {
+            members = List.copyOf(members);
+            volumes = List.copyOf(volumes);
+        }
+    }
+
+    /**
+     * Members that count as down.
+     *
+     * @param when a condition on each pod
+     * @param because for people: what the pod says
+     * @param despiteReport whether it also counts where a fresh report knows the pod: an order to
+     *     stop it may be newer than the report
+     */
+    public record Down(
+            Expression when, String because, @Schema.Default("false") boolean despiteReport) {}
+
+    /**
+     * Something that may be wrong now.
+     *
+     * @param members a condition on pods: only their roles are in doubt; absent: all
+     * @param because for people: what the cluster says
+     */
+    public record Doubt(Expression when, Optional<Expression> members, String because) {}
+
+    /**
+     * Another database that this one needs.
+     *
+     * @param what for people
+     * @param like a regular expression for a part of its policy's name, or of an image of it
+     * @param when a condition; absent: always
+     * @param at its hosts, as the database's settings name them
+     * @param same labels that both have with the same values, where one chart installs both
+     */
+    public record Need(
+            String what,
+            Pattern like,
+            Optional<Expression> when,
+            Optional<Expression> at,
+            List<String> same) {
+        public Need {
+            same = List.copyOf(same);
+        }
+    }
+
+    /** The same with further values, after its own. */
+    public Preset withValues(List<Value> more) {
+        return new Preset(
+                name,
+                database,
+                each,
+                selector,
+                match,
+                resource,
+                resources,
+                Stream.concat(values.stream(), more.stream()).toList(),
+                roles,
+                keepsData,
+                unneeded,
+                down,
+                doubts,
+                needs,
+                report,
+                pools,
+                joins);
+    }
+
+    /** The kinds of objects that it may read, besides ConfigMaps. */
+    public Stream<Resources.Kind> kinds() {
+        return Stream.of(
+                        resource.stream(),
+                        resources.values().stream(),
+                        pools.stream().map(Pool::resource))
+                .flatMap(some -> some)
+                .map(Resource::type)
+                .distinct();
+    }
+
+    /** All places that it reads settings from. */
+    public Stream<Source> sources() {
+        return Stream.concat(
+                values.stream().flatMap(value -> value.from().stream()),
+                roles.stream()
+                        .flatMap(role -> role.read().stream())
+                        .flatMap(reading -> reading.from().stream()));
+    }
+}

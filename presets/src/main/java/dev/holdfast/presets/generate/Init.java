@@ -1,0 +1,181 @@
+package dev.holdfast.presets.generate;
+
+import dev.holdfast.presets.recognition.Workload;
+import dev.holdfast.presets.recognition.WantedPods;
+import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.format.Preset;
+import dev.holdfast.presets.discovery.Judging;
+import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.policy.DataPlacementPolicy;
+import dev.holdfast.policy.PolicySpec.Enforcement;
+import dev.holdfast.policy.document.PolicyEncoder;
+import dev.holdfast.view.Change;
+import dev.holdfast.view.ClaimState;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PodState;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/**
+ * Policies for the databases for which nobody wrote one, with what they assume, for {@code kubectl
+ * apply}. Each list has keys, {@code namespace/name}.
+ *
+ * @param text one YAML document for each; those in comments come last
+ * @param policies those that can be applied as they are
+ * @param skeletons those in comments, because only the general rules judge their workloads
+ * @param unselectable those in comments, because no label tells their pods from others
+ * @param guesses those that were to be enforced, and only warn because they rest on a guess
+ */
+public record Init(
+        String text,
+        List<String> policies,
+        List<String> skeletons,
+        List<String> unselectable,
+        List<String> guesses) {
+    public Init {
+        policies = List.copyOf(policies);
+        skeletons = List.copyOf(skeletons);
+        unselectable = List.copyOf(unselectable);
+        guesses = List.copyOf(guesses);
+    }
+
+    /** For the databases whose keys are shown, as they are now. */
+    public static Init of(Databases databases, Predicate<String> shown) {
+        List<Draft> drafts = Drafts.of(databases, shown);
+        mend(drafts, databases.view());
+        return of(drafts, List.of());
+    }
+
+    /**
+     * For the databases of a cluster whose keys are shown. Where the leader keeps policies, these
+     * are made as it makes them, have their names, and stay enforced.
+     */
+    public static Init of(
+            ClusterView given,
+            List<Preset> presets,
+            Resources resources,
+            Judging judging,
+            Predicate<String> shown,
+            Enforcement enforcement) {
+        Set<String> namespaces = new TreeSet<>();
+        given.forEachPod(pod -> namespaces.add(pod.namespace()));
+        given.forEachStatefulSet(set -> namespaces.add(set.namespace()));
+        given.forEachPolicy(members -> namespaces.add(members.policy().namespace()));
+        namespaces.removeIf(namespace -> !shown.test(namespace + "/"));
+        Map<String, WantedPods> wanted = new HashMap<>();
+        ClusterView view = given;
+        for (String namespace : namespaces) {
+            Lasting lasting = new Lasting(given, namespace, presets, resources);
+            wanted.put(namespace, lasting.wanted());
+            if (given.kept(namespace).isEmpty()) {
+                for (PodState pod : lasting.wanted().ofPools()) {
+                    view = withoutIdleClaims(view, pod).apply(new Change.PodPut(pod));
+                }
+            } else {
+                view = lasting.in(without(view, namespace));
+                for (ClaimState claim : view.idleClaims(namespace)) {
+                    view = view.apply(new Change.ClaimGone(namespace, claim.name()));
+                }
+            }
+        }
+        Databases databases = Databases.of(view, presets, resources, judging);
+        List<Draft> drafts = Drafts.of(databases, shown);
+        mend(drafts, databases.view());
+        List<DataPlacementPolicy> stopped = new ArrayList<>();
+        for (String namespace : namespaces) {
+            List<Draft> ready =
+                    drafts.stream()
+                            .filter(draft -> draft.isReady() && draft.namespace().equals(namespace))
+                            .toList();
+            Drafts.name(ready, given, namespace).stream()
+                    .filter(stored -> given.policy(namespace, stored.name()) != null)
+                    .filter(stored -> ready.stream().noneMatch(draft -> draft.hasPodsOf(stored)))
+                    .forEach(stopped::add);
+            for (Draft draft : ready) {
+                draft.enforce(
+                        enforcement == Enforcement.Enforce
+                                ? enforcement
+                                : draft.stored()
+                                        .map(it -> it.spec().enforcement())
+                                        .orElse(enforcement),
+                        Objects.requireNonNull(wanted.get(namespace)));
+            }
+        }
+        return of(drafts, stopped.stream().map(stored -> held(stored, enforcement)).toList());
+    }
+
+    private static DataPlacementPolicy held(DataPlacementPolicy stored, Enforcement enforcement) {
+        return enforcement == Enforcement.Warn
+                ? stored
+                : GeneratedPolicy.held(stored, enforcement).policy();
+    }
+
+    private static ClusterView without(ClusterView view, String namespace) {
+        ClusterView without = view;
+        for (DataPlacementPolicy policy : view.kept(namespace)) {
+            without = without.apply(new Change.PolicyGone(namespace, policy.name()));
+        }
+        for (PodState pod : view.pods(namespace)) {
+            without = without.apply(new Change.PodGone(namespace, pod.name()));
+        }
+        return without;
+    }
+
+    /** The claim of a missing pod would count once more. It is named after the owner. */
+    private static ClusterView withoutIdleClaims(ClusterView view, PodState missing) {
+        ClusterView without = view;
+        for (ClaimState claim : view.idleClaims(missing.namespace())) {
+            if (claim.name().contains(Workload.name(missing))) {
+                without = without.apply(new Change.ClaimGone(claim.namespace(), claim.name()));
+            }
+        }
+        return without;
+    }
+
+    private static void mend(List<Draft> drafts, ClusterView judged) {
+        // The judged policies have the doubts of the moment, which would hide findings.
+        ClusterView view = judged;
+        for (Draft draft : drafts) {
+            view = view.apply(new Change.PolicyPut(draft.policy()));
+        }
+        for (Draft draft : drafts) {
+            draft.mend(view);
+        }
+    }
+
+    /**
+     * @param stopped the leader's policies for databases that have no pods now
+     */
+    private static Init of(List<Draft> drafts, List<DataPlacementPolicy> stopped) {
+        List<String> documents = new ArrayList<>(stopped.stream().map(Init::text).toList());
+        drafts.forEach(draft -> documents.add(draft.text()));
+        List<String> ready =
+                new ArrayList<>(stopped.stream().map(DataPlacementPolicy::key).toList());
+        ready.addAll(keys(drafts, Draft::isReady));
+        return new Init(
+                String.join("---\n", documents),
+                ready,
+                keys(drafts, Draft::isSkeleton),
+                keys(drafts, draft -> !draft.isReady() && !draft.isSkeleton()),
+                keys(drafts, Draft::isHeldBack));
+    }
+
+    private static String text(DataPlacementPolicy stored) {
+        YamlText text = new YamlText(false);
+        text.comment("", stored.kept().orElseThrow().database() + ", as Holdfast has stored it.");
+        DataPlacementPolicy plain =
+                new DataPlacementPolicy(stored.namespace(), stored.name(), 0, stored.spec());
+        PolicyEncoder.encode(plain).forEach((field, value) -> text.field("", field, value));
+        return text.text();
+    }
+
+    private static List<String> keys(List<Draft> drafts, Predicate<Draft> chosen) {
+        return drafts.stream().filter(chosen).map(Draft::key).toList();
+    }
+}

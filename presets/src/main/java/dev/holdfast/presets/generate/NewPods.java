@@ -1,0 +1,146 @@
+package dev.holdfast.presets.generate;
+
+import dev.holdfast.presets.recognition.Workload;
+import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.recognition.Recognition;
+import dev.holdfast.presets.format.Preset;
+import dev.holdfast.presets.recognition.PolicyTree;
+import dev.holdfast.presets.discovery.GeneralRules;
+import dev.holdfast.presets.expression.Template;
+import dev.holdfast.policy.LabelSelector;
+import dev.holdfast.policy.LabelSelector.Operator;
+import dev.holdfast.policy.LabelSelector.Requirement;
+import dev.holdfast.view.Change;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.StatefulSetState;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Which new pods may get a policy from a preset or from their annotation. It looks at one pod and
+ * its StatefulSet, so a yes is no promise: {@link Databases} decides. For any thread.
+ */
+public final class NewPods {
+    /** Their pods are exporters, routers and agents, unless they have a disk. */
+    public static final List<String> STATELESS_OWNERS = List.of("ReplicaSet", "DaemonSet", "Job");
+
+    private static final Set<String> WITH_POLICY =
+            Set.of(GeneralRules.MAJORITY, GeneralRules.ONE_COPY);
+
+    /** Stands for the value of a label that tells one database from another. */
+    private static final String ANY = "*";
+
+    private static final Pattern WORD = Pattern.compile("[a-z0-9-]+");
+
+    private final List<Preset> presets;
+
+    /**
+     * What the pods of a preset have, whichever database they belong to.
+     *
+     * @param image a part of the name of one container's image
+     */
+    public record Looks(LabelSelector labels, Optional<String> image) {}
+
+    /** By these presets. The first that knows a pod speaks for it. */
+    public NewPods(List<Preset> presets) {
+        this.presets = List.copyOf(presets);
+    }
+
+    /**
+     * Whether the pod may be a member of a database, or fills the volume of one.
+     *
+     * @param pod with its software
+     * @param owner its StatefulSet
+     */
+    public boolean mayGetPolicy(PodState pod, Optional<StatefulSetState> owner) {
+        if (Workload.isOwnedBy(pod, "Job")) {
+            return !pod.claims().isEmpty()
+                    && presets.stream()
+                            .flatMap(NewPods::initializers)
+                            .anyMatch(selector -> selector.matches(pod.labels()));
+        }
+        ClusterView view =
+                ClusterView.of(owner.<Change>map(Change.StatefulSetPut::new).stream().toList());
+        Optional<String> said = Workload.annotation(view, Resources.NONE, pod);
+        if (said.isPresent()) {
+            return WITH_POLICY.contains(said.get().strip().toLowerCase(Locale.ROOT));
+        }
+        boolean stateless =
+                pod.owner().map(its -> STATELESS_OWNERS.contains(its.kind())).orElse(true);
+        return (!stateless || Workload.hasDisk(pod))
+                && Recognition.of(view, List.of(pod), presets, Resources.NONE).stream()
+                        .anyMatch(database -> !database.preset().roles().isEmpty());
+    }
+
+    /** One of these fits each member that has neither a StatefulSet nor the annotation. */
+    public List<Looks> members() {
+        return presets.stream()
+                .filter(preset -> !preset.roles().isEmpty() && !needsStatefulSet(preset))
+                .map(preset ->
+                        new Looks(
+                                widened(PolicyTree.selector(preset, anyDatabase(preset))),
+                                preset.match()
+                                        .flatMap(Preset.Match::image)
+                                        .filter(WORD.asMatchPredicate())))
+                .distinct()
+                .toList();
+    }
+
+    /** One of these selects each pod of a Job that fills a member's volume. */
+    public List<LabelSelector> initializers() {
+        return presets.stream().flatMap(NewPods::initializers).distinct().toList();
+    }
+
+    private static Stream<LabelSelector> initializers(Preset preset) {
+        return preset.roles().stream()
+                .flatMap(role ->
+                        role.role().get("initializers") instanceof Map<?, ?> selector
+                                ? Stream.of(widened(Template.tree(selector, _ -> Optional.of(ANY))))
+                                : Stream.empty());
+    }
+
+    private static boolean needsStatefulSet(Preset preset) {
+        return preset.match()
+                .flatMap(Preset.Match::owner)
+                .filter(kind -> kind.pattern().equals("StatefulSet"))
+                .isPresent();
+    }
+
+    private static Map<String, String> anyDatabase(Preset preset) {
+        return preset.each().stream().collect(Collectors.toMap(Function.identity(), _ -> ANY));
+    }
+
+    /** Where a value differs from one database to the next, the label only has to be there. */
+    private static LabelSelector widened(Map<String, Object> tree) {
+        LabelSelector selector = PolicyTree.decodedSelector(tree);
+        Map<String, String> fixed = new HashMap<>(selector.matchLabels());
+        fixed.values().removeIf(value -> value.contains(ANY));
+        List<Requirement> required = new ArrayList<>();
+        selector.matchLabels().keySet().stream()
+                .filter(key -> !fixed.containsKey(key))
+                .sorted()
+                .forEach(key -> required.add(exists(key)));
+        for (Requirement each : selector.matchExpressions()) {
+            if (each.values().stream().noneMatch(value -> value.contains(ANY))) {
+                required.add(each);
+            } else if (each.operator() == Operator.In) {
+                required.add(exists(each.key()));
+            }
+        }
+        return new LabelSelector(fixed, required);
+    }
+
+    private static Requirement exists(String key) {
+        return new Requirement(key, Operator.Exists, List.of());
+    }
+}

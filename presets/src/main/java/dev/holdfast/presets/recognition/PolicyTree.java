@@ -1,0 +1,109 @@
+package dev.holdfast.presets.recognition;
+
+import dev.holdfast.presets.format.Preset;
+import dev.holdfast.presets.format.InvalidPresetException;
+import dev.holdfast.presets.expression.Template;
+import dev.holdfast.policy.DataPlacementPolicy;
+import dev.holdfast.policy.LabelSelector;
+import dev.holdfast.policy.document.Decoded;
+import dev.holdfast.policy.document.PolicyDecoder;
+import dev.holdfast.policy.document.Problem;
+import dev.holdfast.policy.document.RecordDocument;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Generated policies as plain trees: {@code init} prints these, without the defaults. */
+public final class PolicyTree {
+    private static final RecordDocument<LabelSelector> SELECTOR =
+            RecordDocument.of(LabelSelector.class);
+
+    private PolicyTree() {}
+
+    public static Map<String, Object> of(
+            String namespace,
+            String name,
+            Map<String, Object> selector,
+            List<Map<String, Object>> roles) {
+        Map<String, Object> metadata = new LinkedHashMap<>();
+        metadata.put("name", name);
+        metadata.put("namespace", namespace);
+        Map<String, Object> spec = new LinkedHashMap<>();
+        spec.put("selector", selector);
+        spec.put("roles", roles);
+        Map<String, Object> document = new LinkedHashMap<>();
+        document.put("apiVersion", DataPlacementPolicy.GROUP + "/" + DataPlacementPolicy.VERSION);
+        document.put("kind", DataPlacementPolicy.KIND);
+        document.put("metadata", metadata);
+        document.put("spec", spec);
+        return document;
+    }
+
+    /** The selector of a preset for one database, with the values of {@link Preset#each}. */
+    public static Map<String, Object> selector(Preset preset, Map<String, String> labels) {
+        Map<String, Object> own =
+                Template.tree(preset.selector(), name -> Optional.ofNullable(labels.get(name)));
+        return PolicyTree.merged(Map.of("matchLabels", new LinkedHashMap<>(labels)), own);
+    }
+
+    /**
+     * Reads a selector.
+     *
+     * @throws InvalidPresetException when it is none
+     */
+    public static LabelSelector decodedSelector(Object selector) {
+        try {
+            return SELECTOR.read(selector);
+        } catch (IllegalArgumentException e) {
+            throw new InvalidPresetException("makes no selector: " + e.getMessage());
+        }
+    }
+
+    public static Map<String, Object> encodedSelector(LabelSelector selector) {
+        return SELECTOR.write(selector);
+    }
+
+    /**
+     * Reads a policy.
+     *
+     * @throws InvalidPresetException when it is none
+     */
+    public static DataPlacementPolicy decoded(Map<String, Object> document) {
+        return switch (PolicyDecoder.decode(document)) {
+            case Decoded.Ok(DataPlacementPolicy policy) -> policy.asGenerated();
+            case Decoded.Refused refused ->
+                    throw new InvalidPresetException(
+                            "makes no policy: "
+                                    + refused.problems().stream()
+                                            .map(Problem::toString)
+                                            .collect(Collectors.joining("; ")));
+        };
+    }
+
+    /** A policy that has only this role. */
+    public static Map<String, Object> around(Map<String, Object> role) {
+        return of("default", "x", Map.of("matchLabels", Map.of("x", "x")), List.of(role));
+    }
+
+    /** Whether a policy may have this role. */
+    public static boolean accepts(Map<String, Object> role) {
+        return PolicyDecoder.decode(around(role)) instanceof Decoded.Ok;
+    }
+
+    /** A tree with further fields; where both have one, the further one counts. */
+    public static Map<String, Object> merged(Map<?, ?> tree, Map<?, ?> more) {
+        Map<String, Object> merged = new LinkedHashMap<>();
+        tree.forEach((key, value) -> merged.put(String.valueOf(key), value));
+        more.forEach((key, value) ->
+                merged.merge(
+                        String.valueOf(key),
+                        value,
+                        (old, added) ->
+                                old instanceof Map<?, ?> fields && added instanceof Map<?, ?> others
+                                        ? merged(fields, others)
+                                        : added));
+        return merged;
+    }
+}

@@ -1,0 +1,110 @@
+package dev.holdfast.presets.recognition;
+
+import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.format.Pool;
+import dev.holdfast.policy.LabelSelector;
+import dev.holdfast.view.ClaimState;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.PolicyMembers;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.LongStream;
+
+/**
+ * Finds the claims that an operator left behind when a {@link Pool} shrank or was removed. Only the
+ * operator's resource tells them from those of members whose pods are missing.
+ */
+public final class PoolClaims {
+    /** They must fit into an annotation. Further ones count as members. */
+    private static final int MOST = 200;
+
+    private static final Pattern NUMBER = Pattern.compile("[0-9]{1,9}");
+
+    private PoolClaims() {}
+
+    /** Their names, sorted; empty for a database that is stopped, or whose size is not known. */
+    public static Optional<List<String>> left(
+            ClusterView view, Resources resources, Recognised database, LabelSelector selector) {
+        String namespace = database.namespace();
+        if (database.preset().pools().isEmpty()) {
+            return Optional.empty();
+        }
+        List<ClaimState> idle = view.idleClaims(namespace);
+        idle.removeIf(claim -> !selector.matches(claim.labels()));
+        if (idle.isEmpty()) {
+            return Optional.of(List.of());
+        }
+        List<PodState> pods = view.pods(namespace, selector);
+        pods.removeIf(pod -> !PolicyMembers.counts(pod));
+        boolean wanted = false;
+        List<ClaimState> left = new ArrayList<>();
+        for (Pool kind : database.preset().pools()) {
+            Optional<Map<String, Map<?, ?>>> objects =
+                    resources.in(kind.resource().type(), namespace);
+            for (Map.Entry<String, Map<?, ?>> object : objects.orElse(Map.of()).entrySet()) {
+                for (Pool.Sized pool : kind.of(object.getKey(), object.getValue())) {
+                    List<PodState> its =
+                            pods.stream().filter(pod -> pool.has(pod.labels())).toList();
+                    if (!its.isEmpty()
+                            || (!pool.labels().isEmpty() && selector.matches(pool.allLabels()))) {
+                        wanted |= pool.replicas() > 0;
+                        left.addAll(
+                                beyond(
+                                        idle.stream()
+                                                .filter(claim -> pool.has(claim.labels()))
+                                                .toList(),
+                                        its,
+                                        pool.replicas()));
+                        // A claim that does not name its pool may be of this one.
+                        idle.removeIf(claim ->
+                                pool.has(claim.labels())
+                                        || (pool.replicas() > its.size()
+                                                && !claim.labels()
+                                                        .keySet()
+                                                        .containsAll(pool.selector().keySet())));
+                        pods.removeAll(its);
+                    }
+                }
+            }
+        }
+
+        if (pods.isEmpty()) {
+            // Every member is of a known pool, so these are of pools that are gone.
+            left.addAll(idle);
+        }
+        return wanted
+                ? Optional.of(left.stream().map(ClaimState::name).sorted().limit(MOST).toList())
+                : Optional.empty();
+    }
+
+    /**
+     * Operators remove the members with the highest numbers, and may refuse to for a long time. One
+     * member may have several claims.
+     */
+    private static List<ClaimState> beyond(
+            List<ClaimState> claims, List<PodState> pods, long replicas) {
+        long highest =
+                LongStream.concat(
+                                pods.stream().mapToLong(pod -> number(pod.name())),
+                                claims.stream()
+                                        .mapToLong(claim -> number(claim.name()))
+                                        .distinct()
+                                        .sorted()
+                                        .limit(Math.max(0, replicas - pods.size())))
+                        .max()
+                        .orElse(-1);
+        return pods.size() > replicas
+                ? List.of()
+                : claims.stream().filter(claim -> number(claim.name()) > highest).toList();
+    }
+
+    /** The number at the end of a name, or -1. */
+    private static long number(String name) {
+        String end = name.substring(name.lastIndexOf('-') + 1);
+        return NUMBER.matcher(end).matches() ? Long.parseLong(end) : -1;
+    }
+}

@@ -1,0 +1,68 @@
+package dev.holdfast.presets.recognition;
+
+import dev.holdfast.presets.format.Preset;
+import dev.holdfast.presets.format.BuiltIn;
+import dev.holdfast.view.PodState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/**
+ * One database that a preset knows, with or without a policy.
+ *
+ * @param labels the values of {@link Preset#each}, in its order
+ * @param apart the value of {@link Preset.Match#apart}, or nothing
+ * @param pods sorted by name
+ */
+public record Recognised(
+        Preset preset,
+        String namespace,
+        Map<String, String> labels,
+        String apart,
+        List<PodState> pods) {
+    /** Of a policy and of a role, in characters. */
+    private static final int LONGEST_NAME = 63;
+
+    private static final Pattern OTHER = Pattern.compile("[^a-z0-9]+");
+
+    /** The name of its policy: the preset's and the values'. */
+    public String policyName() {
+        List<String> values = new ArrayList<>(labels.values());
+        if (!apart.isEmpty()) {
+            values.add(apart);
+        }
+        if (!BuiltIn.hasShortNames(preset)) {
+            return plainName(preset.name() + "-" + String.join("-", values));
+        }
+        String name = preset.name();
+        for (String value : values) {
+            if (!("-" + name + "-").contains("-" + value + "-")) {
+                name += "-" + value;
+            }
+        }
+        return plainName(name);
+    }
+
+    /** This name, or else the first with a number behind it that is not taken. */
+    public static String freeName(String wanted, Predicate<String> taken) {
+        String name = wanted;
+        for (int i = 2; taken.test(name); i++) {
+            name = plainName(wanted + "-" + i);
+        }
+        return name;
+    }
+
+    /** A name that Kubernetes takes. */
+    public static String plainName(String name) {
+        String dashed = OTHER.matcher(name.toLowerCase(Locale.ROOT)).replaceAll("-");
+        // Nothing checks the name in an owner reference.
+        String plain = dashed.isEmpty() || dashed.startsWith("-") ? "x" + dashed : dashed;
+        if (plain.length() > LONGEST_NAME) {
+            return "%s-%08x".formatted(plain.substring(0, LONGEST_NAME - 9), plain.hashCode());
+        }
+        return plain.endsWith("-") ? plain.substring(0, plain.length() - 1) : plain;
+    }
+}

@@ -1,0 +1,228 @@
+package dev.holdfast.presets.recognition;
+
+import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.format.Preset;
+import dev.holdfast.presets.expression.Expression;
+import dev.holdfast.policy.LabelSelector;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.Software;
+import dev.holdfast.view.StatefulSetState;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Sorts pods into the databases that presets know. The first preset that knows a pod has it. */
+public final class Recognition {
+    private static final int MOST_REMEMBERED = 128;
+
+    private final ClusterView view;
+    private final Resources resources;
+    private final List<Matcher> matchers;
+    private final Consumer<Recognised> refused;
+    private final Map<List<Object>, Recognised> found = new LinkedHashMap<>();
+    private List<Object> lastLooks = List.of();
+    private List<Matcher> lastCandidates = List.of();
+
+    private Recognition(
+            ClusterView view,
+            List<Preset> presets,
+            Resources resources,
+            Consumer<Recognised> refused) {
+        this.refused = refused;
+        this.view = view;
+        this.resources = resources;
+        this.matchers = presets.stream().map(Matcher::new).toList();
+    }
+
+    /** The databases of these pods, in the order of their first pods. */
+    public static List<Recognised> of(
+            ClusterView view, List<PodState> pods, List<Preset> presets, Resources resources) {
+        return of(view, pods, presets, resources, _ -> {});
+    }
+
+    /**
+     * The same.
+     *
+     * @param refused gets each pod that only the condition of {@link Preset#match} keeps out
+     */
+    public static List<Recognised> of(
+            ClusterView view,
+            List<PodState> pods,
+            List<Preset> presets,
+            Resources resources,
+            Consumer<Recognised> refused) {
+        Recognition recognition = new Recognition(view, presets, resources, refused);
+        pods.forEach(recognition::add);
+        return List.copyOf(recognition.found.values());
+    }
+
+    /** Whether some preset knows the labels and images of a pod. For one thread. */
+    public static Predicate<PodState> candidates(List<Preset> presets) {
+        Recognition recognition =
+                new Recognition(ClusterView.EMPTY, presets, Resources.NONE, _ -> {});
+        return pod -> {
+            recognition.matchers.forEach(Matcher::trim);
+            return !recognition.candidates(pod).isEmpty();
+        };
+    }
+
+    /** For the end of an image: whole parts of its path, whatever the registry is. */
+    public static Pattern imagePattern(String image) {
+        return Pattern.compile("(?:^|/)(?:" + image + ")$");
+    }
+
+    /** The presets that know the pod's labels and images. The pods of a Deployment ask once. */
+    private List<Matcher> candidates(PodState pod) {
+        List<Object> looks =
+                List.of(
+                        pod.labels(),
+                        pod.software().containers().stream()
+                                .map(Software.Container::image)
+                                .toList());
+        if (!looks.equals(lastLooks)) {
+            lastLooks = looks;
+            lastCandidates = matchers.stream().filter(matcher -> matcher.knows(pod)).toList();
+        }
+        return lastCandidates;
+    }
+
+    private void add(PodState pod) {
+        for (Matcher matcher : candidates(pod)) {
+            @Nullable Map<String, String> labels = matcher.labels(pod);
+            if (labels != null && matcher.fits(pod, labels)) {
+                String apart = matcher.apart(pod, labels);
+                found.computeIfAbsent(
+                                List.of(matcher.preset.name(), pod.namespace(), labels, apart),
+                                _ ->
+                                        new Recognised(
+                                                matcher.preset,
+                                                pod.namespace(),
+                                                labels,
+                                                apart,
+                                                new ArrayList<>()))
+                        .pods()
+                        .add(pod);
+                return;
+            }
+        }
+    }
+
+    /** One preset. It is tried on every pod, so what is cheap comes first. */
+    private final class Matcher {
+        final Preset preset;
+        private final Map<String, String> fixed = new HashMap<>();
+        private final Optional<Pattern> image;
+        private final Map<String, Boolean> images = new HashMap<>();
+        private final Map<Map<String, String>, LabelSelector> selectors = new HashMap<>();
+
+        /** Whether the selector names labels. Else one serves all databases. */
+        private final boolean templated;
+
+        Matcher(Preset preset) {
+            this.preset = preset;
+            this.templated = preset.selector().toString().contains("<");
+            this.image = preset.match().flatMap(Preset.Match::image).map(Recognition::imagePattern);
+            if (preset.selector().get("matchLabels") instanceof Map<?, ?> labels) {
+                labels.forEach(
+                        (key, value) -> fixed.put(String.valueOf(key), String.valueOf(value)));
+                fixed.values().removeIf(value -> value.contains("<"));
+            }
+        }
+
+        /** The values of {@link Preset#each}; null when the pod lacks a label. */
+        @Nullable Map<String, String> labels(PodState pod) {
+            for (Map.Entry<String, String> label : fixed.entrySet()) {
+                if (!label.getValue().equals(pod.labels().get(label.getKey()))) {
+                    return null;
+                }
+            }
+            Map<String, String> values = new LinkedHashMap<>();
+            for (String key : preset.each()) {
+                String value = pod.labels().getOrDefault(key, "");
+                if (value.isEmpty()) {
+                    return null;
+                }
+                values.put(key, value);
+            }
+            return values;
+        }
+
+        /** A watch sees new images and labels for months. */
+        void trim() {
+            if (images.size() + selectors.size() > MOST_REMEMBERED) {
+                images.clear();
+                selectors.clear();
+            }
+        }
+
+        boolean knows(PodState pod) {
+            @Nullable Map<String, String> labels = labels(pod);
+            return labels != null
+                    && image.map(pattern -> runs(pod, pattern)).orElse(true)
+                    && selectors
+                            .computeIfAbsent(
+                                    templated ? labels : Map.of(),
+                                    its ->
+                                            PolicyTree.decodedSelector(
+                                                    PolicyTree.selector(preset, its)))
+                            .matches(pod.labels());
+        }
+
+        boolean fits(PodState pod, Map<String, String> labels) {
+            return preset.match().map(match -> fits(match, pod, labels)).orElse(true);
+        }
+
+        private boolean runs(PodState pod, Pattern pattern) {
+            return pod.software().containers().stream()
+                    .anyMatch(container ->
+                            images.computeIfAbsent(
+                                    container.image(),
+                                    _ -> pattern.matcher(container.repository()).find()));
+        }
+
+        private boolean fits(Preset.Match match, PodState pod, Map<String, String> labels) {
+            return match.owner()
+                            .map(kind -> owners(pod).anyMatch(kind.asMatchPredicate()))
+                            .orElse(true)
+                    && match.when().map(when -> holds(when, pod, labels)).orElse(true);
+        }
+
+        String apart(PodState pod, Map<String, String> labels) {
+            return preset.match()
+                    .flatMap(Preset.Match::apart)
+                    .flatMap(apart -> apart.value(settings(pod, labels)))
+                    .map(Object::toString)
+                    .orElse("");
+        }
+
+        private Settings settings(PodState pod, Map<String, String> labels) {
+            return new Settings(
+                    view,
+                    resources,
+                    new Recognised(preset, pod.namespace(), labels, "", List.of(pod)));
+        }
+
+        private boolean holds(Expression when, PodState pod, Map<String, String> labels) {
+            boolean holds = when.holds(settings(pod, labels));
+            if (!holds) {
+                refused.accept(new Recognised(preset, pod.namespace(), labels, "", List.of(pod)));
+            }
+            return holds;
+        }
+
+        private Stream<String> owners(PodState pod) {
+            Optional<String> above =
+                    Workload.statefulSet(view, pod).flatMap(StatefulSetState::ownerKind);
+            return Stream.concat(pod.owner().map(PodState.Owner::kind).stream(), above.stream());
+        }
+    }
+}

@@ -1,0 +1,155 @@
+package dev.holdfast.presets.recognition;
+
+import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.format.Preset;
+import dev.holdfast.presets.format.Pool;
+import dev.holdfast.view.ClaimState;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.PolicyMembers;
+import dev.holdfast.view.StatefulSetState;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The pods that stopped databases would have. Presets know a database by its pods, and a stopped
+ * one still has its disks.
+ */
+public final class StoppedPods {
+    /** Of one StatefulSet or pool. */
+    private static final int MOST = 100;
+
+    private StoppedPods() {}
+
+    /** Pods that are not in the view, of the databases that have none there. */
+    public static List<PodState> of(ClusterView view, List<Preset> presets, Resources resources) {
+        Set<String> namespaces = new TreeSet<>();
+        view.forEachIdleClaim(claim -> namespaces.add(claim.namespace()));
+        view.forEachPod(pod -> {
+            if (pod.finished() && !pod.claims().isEmpty()) {
+                namespaces.add(pod.namespace());
+            }
+        });
+        return namespaces.stream()
+                .flatMap(namespace -> in(view, namespace, presets, resources).stream())
+                .toList();
+    }
+
+    private static List<PodState> in(
+            ClusterView view, String namespace, List<Preset> presets, Resources resources) {
+        List<PodState> absent = new ArrayList<>();
+        view.statefulSets(namespace).stream()
+                .filter(set -> set.replicas() == 0)
+                .forEach(set -> absent.addAll(withClaims(view, set)));
+        presets.stream()
+                .filter(preset -> !preset.pools().isEmpty())
+                .forEach(preset -> absent.addAll(ofPools(view, namespace, preset, resources)));
+        if (absent.isEmpty()) {
+            return List.of();
+        }
+        List<PodState> all =
+                Stream.concat(
+                                view.pods(namespace).stream().filter(PolicyMembers::counts),
+                                absent.stream())
+                        .toList();
+        Set<PodState> rest = new LinkedHashSet<>(all);
+        List<List<PodState>> databases = new ArrayList<>();
+        for (Recognised database : Recognition.of(view, all, presets, resources)) {
+            databases.add(database.pods());
+            database.pods().forEach(rest::remove);
+        }
+        Workload.of(rest).forEach(workload -> databases.add(workload.pods()));
+        return databases.stream()
+                .filter(Set.copyOf(absent)::containsAll)
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private static List<PodState> withClaims(ClusterView view, StatefulSetState set) {
+        return IntStream.range(0, MOST)
+                .mapToObj(set::pod)
+                .takeWhile(pod ->
+                        view.pod(pod.namespace(), pod.name()) == null
+                                && pod.claims().stream()
+                                        .map(PodState.Mount::claim)
+                                        .anyMatch(claim ->
+                                                claim.endsWith(pod.name())
+                                                        && view.claim(pod.namespace(), claim)
+                                                                != null))
+                .toList();
+    }
+
+    /** An operator's resources are asked for only where a claim or an ended pod has its labels. */
+    private static List<PodState> ofPools(
+            ClusterView view, String namespace, Preset preset, Resources resources) {
+        List<PodState> pods = view.pods(namespace);
+        List<ClaimState> idle = view.idleClaims(namespace);
+        List<Map<String, String>> traces =
+                Stream.concat(
+                                idle.stream().map(ClaimState::labels),
+                                pods.stream()
+                                        .filter(pod -> pod.finished() && !pod.claims().isEmpty())
+                                        .map(PodState::labels))
+                        .filter(labels -> labels.keySet().containsAll(preset.each()))
+                        .toList();
+        List<PodState> absent = new ArrayList<>();
+        for (Pool kind : traces.isEmpty() ? List.<Pool>of() : preset.pools()) {
+            resources
+                    .in(kind.resource().type(), namespace)
+                    .orElse(Map.of())
+                    .forEach((name, object) -> {
+                        for (Pool.Sized pool : kind.of(name, object)) {
+                            if (!pool.labels().isEmpty()
+                                    && traces.stream()
+                                            .anyMatch(labels -> isOf(preset, pool, labels))
+                                    && pods.stream()
+                                            .noneMatch(pod ->
+                                                    PolicyMembers.counts(pod)
+                                                            && pool.has(pod.labels()))) {
+                                absent.addAll(
+                                        members(
+                                                kind,
+                                                pool,
+                                                namespace,
+                                                absent.size(),
+                                                idle.stream()
+                                                        .filter(claim ->
+                                                                isOf(preset, pool, claim.labels()))
+                                                        .toList()));
+                            }
+                        }
+                    });
+        }
+        return absent;
+    }
+
+    private static boolean isOf(Preset preset, Pool.Sized pool, Map<String, String> labels) {
+        return preset.each().stream()
+                .allMatch(key -> labels.getOrDefault(key, "").equals(pool.allLabels().get(key)));
+    }
+
+    /** The first mounts all claims. A claim without a pod would count as one more member. */
+    private static List<PodState> members(
+            Pool kind, Pool.Sized pool, String namespace, int first, List<ClaimState> claims) {
+        return IntStream.range(0, (int) Math.min(pool.replicas(), MOST))
+                .mapToObj(i ->
+                        pool.pod(kind.resource().type(), namespace)
+                                .with(pod -> {
+                                    pod.name = pool.object() + "-stopped-" + (first + i);
+                                    pod.claims =
+                                            claims.stream()
+                                                    .limit(i == 0 ? claims.size() : 0)
+                                                    .map(claim ->
+                                                            new PodState.Mount(
+                                                                    claim.name(), claim.name()))
+                                                    .toList();
+                                }))
+                .toList();
+    }
+}

@@ -1,0 +1,231 @@
+package dev.holdfast.presets.recognition;
+
+import dev.holdfast.presets.format.Resources;
+import dev.holdfast.policy.WellKnown;
+import dev.holdfast.policy.document.ValuePath;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PodNeeds;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.PolicyMembers;
+import dev.holdfast.view.StatefulSetState;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Pods that belong together, as far as owners and the usual labels tell.
+ *
+ * @param pods of one namespace; at least one
+ */
+public record Workload(List<PodState> pods) {
+    private static final String NAME = "app.kubernetes.io/name";
+
+    public static final ValuePath ANNOTATION =
+            ValuePath.of("metadata.annotations['" + WellKnown.DATA + "']");
+
+    /** The API server takes two billion replicas. */
+    private static final int MOST_MISSING = 100;
+
+    /** Some charts make a StatefulSet for each member. */
+    private static final List<String> KIN =
+            List.of(
+                    NAME,
+                    "app.kubernetes.io/instance",
+                    "app.kubernetes.io/component",
+                    "app",
+                    "release",
+                    "component");
+
+    /** The workloads of some pods, in the order of their first pods. */
+    public static List<Workload> of(Collection<PodState> pods) {
+        return grouped(pods, Workload::kin);
+    }
+
+    private static List<Workload> grouped(Collection<PodState> pods, Function<PodState, ?> by) {
+        Map<Object, Workload> all = new LinkedHashMap<>();
+        pods.forEach(pod ->
+                all.computeIfAbsent(by.apply(pod), _ -> new Workload(new ArrayList<>()))
+                        .pods
+                        .add(pod));
+        return List.copyOf(all.values());
+    }
+
+    private static List<String> kin(PodState pod) {
+        boolean labelled = pod.labels().containsKey(NAME) || pod.labels().containsKey("app");
+        if (labelled && !isOfDeployment(pod)) {
+            return Stream.concat(
+                            Stream.of(pod.namespace()),
+                            KIN.stream().map(key -> pod.labels().getOrDefault(key, "")))
+                    .toList();
+        }
+        // The members of a control plane are static pods, each owned by its node.
+        return isOwnedBy(pod, "Node")
+                ? List.of(pod.namespace(), pod.name().replace("-" + pod.node().orElse(""), ""))
+                : List.of(
+                        pod.namespace(),
+                        pod.owner().map(PodState.Owner::kind).orElse(""),
+                        name(pod));
+    }
+
+    /**
+     * Its parts. An annotated StatefulSet of several pods is one, because it may be a shard: the
+     * others would not stand in for it.
+     */
+    public List<Workload> split(ClusterView view, DataAnnotations annotations) {
+        Set<String> apart =
+                pods.stream()
+                        .filter(annotations::has)
+                        .filter(pod ->
+                                statefulSet(view, pod)
+                                        .map(owner -> owner.replicas() > 1)
+                                        .orElse(pod.ordinal().orElse(0) > 0))
+                        .map(Workload::ownerKey)
+                        .collect(Collectors.toSet());
+        if (apart.isEmpty()) {
+            return List.of(this);
+        }
+        return grouped(pods, pod -> apart.contains(ownerKey(pod)) ? ownerKey(pod) : "");
+    }
+
+    public static boolean isOfDeployment(PodState pod) {
+        return isOwnedBy(pod, "ReplicaSet");
+    }
+
+    public static boolean isOwnedBy(PodState pod, String kind) {
+        return pod.owner().filter(owner -> owner.kind().equals(kind)).isPresent();
+    }
+
+    /** The name of the pod's Deployment, else of what controls it, else its own. */
+    public static String name(PodState pod) {
+        String name =
+                pod.owner()
+                        .filter(owner -> !owner.kind().equals("Node"))
+                        .map(PodState.Owner::name)
+                        .orElse(pod.name());
+        String hash = "-" + pod.labels().get("pod-template-hash");
+        return name.endsWith(hash) ? name.substring(0, name.length() - hash.length()) : name;
+    }
+
+    /** {@code namespace/name} of what controls the pod, or else of the pod. */
+    public static String ownerKey(PodState pod) {
+        return pod.namespace() + "/" + pod.owner().map(PodState.Owner::name).orElse(pod.name());
+    }
+
+    public static Optional<StatefulSetState> statefulSet(ClusterView view, PodState pod) {
+        return pod.owner()
+                .filter(owner -> owner.kind().equals("StatefulSet"))
+                .map(owner -> view.owner(pod.namespace(), owner.name()));
+    }
+
+    /** Whether the pod's volumes or its kind of owner say that it may keep data. */
+    public static boolean mayKeepData(ClusterView view, PodState pod) {
+        if (pod.claims().isEmpty()) {
+            return hasDisk(pod) || isOwnedBy(pod, "StatefulSet");
+        }
+        // Neither an ephemeral volume nor files that several nodes share make a database.
+        return !isOfDeployment(pod)
+                || pod.claims().stream()
+                        .filter(mount -> !isEphemeral(pod, mount))
+                        .anyMatch(mount -> !isShared(view, pod.namespace(), mount.claim()));
+    }
+
+    /** Whether the pod has a claim, or writes to a directory of its node. */
+    public static boolean hasDisk(PodState pod) {
+        return !pod.claims().isEmpty() || pod.needs().notModelled().contains(PodNeeds.HOST_DATA);
+    }
+
+    /** The same without the claims that are deleted with the pod. */
+    public static boolean hasLastingDisk(PodState pod) {
+        return pod.claims().stream().anyMatch(mount -> !isEphemeral(pod, mount))
+                || pod.needs().notModelled().contains(PodNeeds.HOST_DATA);
+    }
+
+    private static boolean isEphemeral(PodState pod, PodState.Mount mount) {
+        return mount.claim().equals(pod.name() + "-" + mount.volume());
+    }
+
+    private static boolean isShared(ClusterView view, String namespace, String claim) {
+        return view.podsOf(namespace, claim).stream()
+                        .map(name -> Objects.requireNonNull(view.pod(namespace, name)))
+                        .filter(pod ->
+                                pod.ready() && !pod.terminating() && PolicyMembers.counts(pod))
+                        .flatMap(pod -> pod.node().stream())
+                        .distinct()
+                        .limit(2)
+                        .count()
+                > 1;
+    }
+
+    /** The value of {@link WellKnown#DATA} on the pod's StatefulSet or Deployment, or on itself. */
+    public static Optional<String> annotation(ClusterView view, Resources resources, PodState pod) {
+        return statefulSet(view, pod)
+                .map(owner -> owner.template().annotations().get(WellKnown.DATA))
+                .or(() ->
+                        deployment(resources, pod)
+                                .map(ANNOTATION::text)
+                                .filter(value -> !value.isEmpty()))
+                .or(() -> Optional.ofNullable(pod.annotations().get(WellKnown.DATA)));
+    }
+
+    /** Whether {@link WellKnown#MOVE_BACK} is true on the pod's StatefulSet, or else on itself. */
+    public static boolean movesBack(ClusterView view, PodState pod) {
+        PodState annotated =
+                statefulSet(view, pod)
+                        .map(StatefulSetState::template)
+                        .filter(template -> template.annotations().containsKey(WellKnown.MOVE_BACK))
+                        .orElse(pod);
+        return "true".equals(annotated.annotations().get(WellKnown.MOVE_BACK));
+    }
+
+    public static Optional<Map<?, ?>> deployment(Resources resources, PodState pod) {
+        return isOfDeployment(pod)
+                ? resources
+                        .in(Resources.Kind.DEPLOYMENT, pod.namespace())
+                        .map(all -> all.get(name(pod)))
+                : Optional.empty();
+    }
+
+    public String namespace() {
+        return pods.getFirst().namespace();
+    }
+
+    /** The pods that its StatefulSets have yet to make, among their first ordinals. */
+    public List<PodState> missing(ClusterView view) {
+        return pods.stream()
+                .flatMap(pod -> statefulSet(view, pod).stream())
+                .distinct()
+                .flatMap(owner ->
+                        IntStream.range(0, Math.min(owner.replicas(), MOST_MISSING))
+                                .mapToObj(owner::pod))
+                .filter(pod ->
+                        Optional.ofNullable(view.pod(pod.namespace(), pod.name()))
+                                .map(PodState::finished)
+                                .orElse(true))
+                .toList();
+    }
+
+    /** How many members it has: its pods, and those that its StatefulSets have yet to make. */
+    public int size(ClusterView view) {
+        long missing =
+                pods.stream()
+                        .flatMap(pod -> statefulSet(view, pod).stream())
+                        .distinct()
+                        .mapToLong(owner ->
+                                owner.replicas()
+                                        - pods.stream()
+                                                .filter(pod ->
+                                                        owner.owns(pod) && !owner.scalesAway(pod))
+                                                .count())
+                        .sum();
+        return (int) Math.min(Integer.MAX_VALUE, pods.size() + Math.max(0, missing));
+    }
+}

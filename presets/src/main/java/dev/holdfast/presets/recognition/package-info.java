@@ -1,0 +1,5 @@
+/** Which pods form one database, and what its settings are. */
+@NullMarked
+package dev.holdfast.presets.recognition;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,93 @@
+package dev.holdfast.presets.report;
+
+import dev.holdfast.presets.recognition.Settings;
+import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.format.ReportSection;
+import dev.holdfast.presets.recognition.Recognition;
+import dev.holdfast.presets.recognition.Recognised;
+import dev.holdfast.presets.format.Preset;
+import dev.holdfast.presets.expression.Names;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PodState;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The pods that get one report by the section {@code report} of their preset.
+ *
+ * @param identity tells it from all others of its namespace
+ * @param database what people call it
+ * @param pods in the order in which they were given
+ * @param names what the section's expressions stand for
+ */
+public record ReportedPods(
+        List<String> identity,
+        String database,
+        ReportSection section,
+        List<PodState> pods,
+        Names names) {
+
+    /** All among these pods, whether or not a policy covers them. */
+    public static List<ReportedPods> among(
+            ClusterView view, List<PodState> pods, List<Preset> presets, Resources resources) {
+        return Recognition.of(view, pods, presets, resources).stream()
+                .flatMap(database ->
+                        database.preset().report().stream()
+                                .flatMap(section -> parts(view, resources, database, section)))
+                .toList();
+    }
+
+    /** Whether the labels and images of a pod fit some preset. The result is for one thread. */
+    public static Predicate<PodState> known(List<Preset> presets) {
+        return Recognition.candidates(presets);
+    }
+
+    /** A name that Kubernetes takes, made of these words. */
+    public static String name(List<String> words) {
+        return Recognised.plainName(String.join("-", words));
+    }
+
+    private static Stream<ReportedPods> parts(
+            ClusterView view, Resources resources, Recognised database, ReportSection section) {
+        Settings whole =
+                new Settings(
+                        view,
+                        resources,
+                        new Recognised(
+                                database.preset().withValues(section.values()),
+                                database.namespace(),
+                                database.labels(),
+                                database.apart(),
+                                database.pods()));
+        Map<String, List<PodState>> parts = new LinkedHashMap<>();
+        for (PodState pod : database.pods()) {
+            Settings its = whole.of(List.of(pod));
+            if (section.members().map(members -> members.holds(its)).orElse(true)) {
+                String apart =
+                        section.apart()
+                                .flatMap(it -> it.value(its))
+                                .map(String::valueOf)
+                                .orElse("");
+                parts.computeIfAbsent(apart, _ -> new ArrayList<>()).add(pod);
+            }
+        }
+        return parts.entrySet().stream()
+                .map(part -> {
+                    List<String> identity = new ArrayList<>(List.of(database.preset().name()));
+                    identity.addAll(database.labels().values());
+                    identity.addAll(List.of(database.apart(), part.getKey()));
+
+                    return new ReportedPods(
+                            identity,
+                            database.preset().database(),
+                            section,
+                            part.getValue(),
+                            whole.of(part.getValue()));
+                })
+                .filter(part -> section.when().map(when -> when.holds(part.names)).orElse(true));
+    }
+}

@@ -1,0 +1,81 @@
+package dev.holdfast.presets.discovery;
+
+import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.Presets;
+import static dev.holdfast.presets.testkit.PresetExamples.CASSANDRA;
+import static dev.holdfast.presets.testkit.PresetExamples.nodes;
+import static dev.holdfast.presets.testkit.PresetExamples.results;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.testkit.SmallCluster;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PodState;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/** Which pods are taken for a database without a policy. */
+final class DatabasesTest {
+    @Test
+    void databasesWithLongNamesAreToldApart() {
+        SmallCluster cluster = nodes();
+        for (String datacenter : new String[] {"zone-a", "zone-b"}) {
+            cluster.pod(
+                    datacenter,
+                    "a1",
+                    Map.of(
+                            "cassandra.datastax.com/cluster",
+                            "customer-profiles-production",
+                            "cassandra.datastax.com/datacenter",
+                            "europe-west1-production-" + datacenter));
+        }
+
+        Databases databases = Databases.of(cluster.view(), Presets.builtIn(), Resources.NONE);
+
+        assertThat(databases.known()).hasSize(2);
+    }
+
+    @Test
+    void whereAPolicyCoversAMemberNoPresetSpeaks() {
+        ClusterView view =
+                nodes().pod("c-0", "a1", CASSANDRA)
+                        .pod("c-1", "b1", CASSANDRA)
+                        .change("c-1", pod -> pod.labels = with(CASSANDRA, "own", "yes"))
+                        .policy(
+                                "p",
+                                "{selector: {matchLabels: {own: yes}}, roles: [{replication: {factor: 1}}]}"
+                                        .replace("yes", "\"yes\""))
+                        .view();
+
+        Databases databases = Databases.of(view, Presets.builtIn(), Resources.NONE);
+
+        assertThat(databases.unknown()).containsExactly("db/c-0");
+        assertThat(
+                        results(
+                                databases.view(),
+                                databases.view().policy("db/c-0").orElseThrow()))
+                .containsEntry("members", List.of("UNKNOWN", "UNKNOWN"));
+    }
+
+    private static Map<String, String> with(Map<String, String> labels, String key, String value) {
+        Map<String, String> more = new TreeMap<>(labels);
+        more.put(key, value);
+        return more;
+    }
+
+    @Test
+    void aStatefulSetThatNobodyKnowsIsNamedWithOrWithoutVolumes() {
+        SmallCluster cluster =
+                nodes().db("db-0@a1", "db-1@b1").local("db-0", "a1").local("db-1", "b1");
+        cluster.pod("web-0", "a1", Map.of("app", "web"))
+                .change(
+                        "web-0",
+                        pod -> pod.owner = Optional.of(new PodState.Owner("StatefulSet", "web")));
+
+        Databases databases = Databases.of(cluster.view(), Presets.builtIn(), Resources.NONE);
+
+        assertThat(databases.unknown()).containsExactly("db/db", "db/web");
+    }
+}
