@@ -101,31 +101,31 @@ rules:
 - apiGroups: [holdfast.dev]
   resources: [dataplacementpolicies]
   verbs: [create, update, patch, delete]
-# The leader: the sizes and settings of databases in protected namespaces. It lists only what the presets of the databases there read.
-- {apiGroups: [apps], resources: [deployments], verbs: [list]}
-- {apiGroups: [acid.zalan.do], resources: [postgresqls], verbs: [list]}
-- {apiGroups: [apps.foundationdb.org], resources: [foundationdbclusters], verbs: [list]}
-- {apiGroups: [ceph.rook.io], resources: [cephblockpools, cephclusters, cephfilesystems, cephobjectstores, cephobjectzones], verbs: [list]}
-- {apiGroups: [clickhouse.altinity.com], resources: [clickhouseinstallations], verbs: [list]}
-- {apiGroups: [core.pingcap.com], resources: [pdgroups, tikvgroups], verbs: [list]}
-- {apiGroups: [couchbase.com], resources: [couchbasebuckets, couchbaseclusters], verbs: [list]}
-- {apiGroups: [crdb.cockroachlabs.com], resources: [crdbclusters], verbs: [list]}
-- {apiGroups: [elasticsearch.k8s.elastic.co], resources: [elasticsearches], verbs: [list]}
-- {apiGroups: [hdfs.stackable.tech], resources: [hdfsclusters], verbs: [list]}
-- {apiGroups: [k8s.mariadb.com], resources: [mariadbs], verbs: [list]}
-- {apiGroups: [kafka.strimzi.io], resources: [kafkanodepools, kafkas, kafkatopics], verbs: [list]}
-- {apiGroups: [minio.min.io], resources: [tenants], verbs: [list]}
-- {apiGroups: [opensearch.opster.io], resources: [opensearchclusters], verbs: [list]}
-- {apiGroups: [opensearch.org], resources: [opensearchclusters], verbs: [list]}
-- {apiGroups: [pgv2.percona.com], resources: [perconapgclusters], verbs: [list]}
-- {apiGroups: [pingcap.com], resources: [tidbclusters], verbs: [list]}
-- {apiGroups: [postgres-operator.crunchydata.com], resources: [postgresclusters], verbs: [list]}
-- {apiGroups: [postgresql.cnpg.io], resources: [clusters], verbs: [list]}
-- {apiGroups: [psmdb.percona.com], resources: [perconaservermongodbs], verbs: [list]}
-- {apiGroups: [stackgres.io], resources: [sgclusters], verbs: [list]}
-- {apiGroups: [workloads.kubeblocks.io], resources: [instancesets], verbs: [list]}
+# The sizes, settings and health of databases. Holdfast reads only what the presets of the watched databases ask for.
+- {apiGroups: [apps], resources: [deployments], verbs: [list, watch]}
+- {apiGroups: [acid.zalan.do], resources: [postgresqls], verbs: [list, watch]}
+- {apiGroups: [apps.foundationdb.org], resources: [foundationdbclusters], verbs: [list, watch]}
+- {apiGroups: [ceph.rook.io], resources: [cephblockpools, cephclusters, cephfilesystems, cephobjectstores, cephobjectzones], verbs: [list, watch]}
+- {apiGroups: [clickhouse.altinity.com], resources: [clickhouseinstallations], verbs: [list, watch]}
+- {apiGroups: [core.pingcap.com], resources: [pdgroups, tikvgroups], verbs: [list, watch]}
+- {apiGroups: [couchbase.com], resources: [couchbasebuckets, couchbaseclusters], verbs: [list, watch]}
+- {apiGroups: [crdb.cockroachlabs.com], resources: [crdbclusters], verbs: [list, watch]}
+- {apiGroups: [elasticsearch.k8s.elastic.co], resources: [elasticsearches], verbs: [list, watch]}
+- {apiGroups: [hdfs.stackable.tech], resources: [hdfsclusters], verbs: [list, watch]}
+- {apiGroups: [k8s.mariadb.com], resources: [mariadbs], verbs: [list, watch]}
+- {apiGroups: [kafka.strimzi.io], resources: [kafkanodepools, kafkas, kafkatopics], verbs: [list, watch]}
+- {apiGroups: [minio.min.io], resources: [tenants], verbs: [list, watch]}
+- {apiGroups: [opensearch.opster.io], resources: [opensearchclusters], verbs: [list, watch]}
+- {apiGroups: [opensearch.org], resources: [opensearchclusters], verbs: [list, watch]}
+- {apiGroups: [pgv2.percona.com], resources: [perconapgclusters], verbs: [list, watch]}
+- {apiGroups: [pingcap.com], resources: [tidbclusters], verbs: [list, watch]}
+- {apiGroups: [postgres-operator.crunchydata.com], resources: [postgresclusters], verbs: [list, watch]}
+- {apiGroups: [postgresql.cnpg.io], resources: [clusters], verbs: [list, watch]}
+- {apiGroups: [psmdb.percona.com], resources: [perconaservermongodbs], verbs: [list, watch]}
+- {apiGroups: [stackgres.io], resources: [sgclusters], verbs: [list, watch]}
+- {apiGroups: [workloads.kubeblocks.io], resources: [instancesets], verbs: [list, watch]}
 {{- if .Values.readConfigMaps }}
-- {apiGroups: [""], resources: [configmaps], verbs: [list]}
+- {apiGroups: [""], resources: [configmaps], verbs: [list, watch]}
 {{- end }}
 # The leader: whether the goals of a policy hold.
 - apiGroups: [holdfast.dev]

@@ -50,20 +50,26 @@ final class ModuleDirectionsTest {
                             "dev.holdfast.status",
                             "dev.holdfast.placement",
                             "dev.holdfast.eviction",
-                            "dev.holdfast.move", "dev.holdfast.move.check", "dev.holdfast.whatif"));
+                            "dev.holdfast.move",
+                            "dev.holdfast.move.check",
+                            "dev.holdfast.whatif"));
     private static final Module CLUSTER_VIEW =
             new Module("cluster-view", List.of("dev.holdfast.cluster.."), POLICY_MODEL);
     private static final Module CERTS = new Module("certs", List.of("dev.holdfast.certs.."));
     private static final Module GUARD =
             new Module("guard", List.of("dev.holdfast.guard.."), POLICY_MODEL);
-    private static final Module PRESETS = new Module("presets", List.of("dev.holdfast.presets.."), POLICY_MODEL);
-    private static final Module DRY_RUN = new Module("dry-run", List.of("dev.holdfast.dryrun.."), PRESETS, POLICY_MODEL);
+    private static final Module PRESETS =
+            new Module("presets", List.of("dev.holdfast.presets.."), POLICY_MODEL);
+    private static final Module DRY_RUN =
+            new Module("dry-run", List.of("dev.holdfast.dryrun.."), PRESETS, POLICY_MODEL);
     private static final Module CONTROLLER =
             new Module(
                     "controller",
                     List.of("dev.holdfast.controller.."),
                     CERTS,
-                    CLUSTER_VIEW, PRESETS, GUARD,
+                    CLUSTER_VIEW,
+                    PRESETS,
+                    GUARD,
                     POLICY_MODEL);
     private static final Module ADMISSION_WEBHOOK =
             new Module(
@@ -74,7 +80,8 @@ final class ModuleDirectionsTest {
             new Module("reporters", List.of("dev.holdfast.reporters.."), POLICY_MODEL);
     private static final Module SERVING = new Module("serving", List.of("dev.holdfast.serving.."));
     private static final Module WEB =
-            new Module("web", List.of("dev.holdfast.web.."), DRY_RUN, PRESETS, SERVING, POLICY_MODEL);
+            new Module(
+                    "web", List.of("dev.holdfast.web.."), DRY_RUN, PRESETS, SERVING, POLICY_MODEL);
     private static final Module APP =
             new Module(
                     "app",
@@ -86,7 +93,9 @@ final class ModuleDirectionsTest {
                     SCHEDULER_EXTENDER,
                     ADMISSION_WEBHOOK,
                     CERTS,
-                    PRESETS, DRY_RUN, REPORTERS,
+                    PRESETS,
+                    DRY_RUN,
+                    REPORTERS,
                     SERVING,
                     WEB);
     private static final Module TEST_HARNESS =
@@ -114,7 +123,9 @@ final class ModuleDirectionsTest {
                     CONTROLLER,
                     SCHEDULER_EXTENDER,
                     ADMISSION_WEBHOOK,
-                    PRESETS, DRY_RUN, REPORTERS,
+                    PRESETS,
+                    DRY_RUN,
+                    REPORTERS,
                     SERVING,
                     WEB,
                     APP,

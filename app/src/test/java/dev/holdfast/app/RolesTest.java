@@ -3,8 +3,8 @@ package dev.holdfast.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.cluster.storage.Profiles;
-import dev.holdfast.presets.format.Preset;
 import dev.holdfast.presets.Presets;
+import dev.holdfast.presets.format.Preset;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;

@@ -9,6 +9,7 @@ import dev.holdfast.cluster.storage.StorageProfile;
 import dev.holdfast.policy.PolicySpec.Enforcement;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.DatabaseFacts;
 import dev.holdfast.view.PendingPolicy;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -112,6 +113,13 @@ public final class Assembly {
         nodes.put(facts);
         systems.put(facts);
         volumes.put(facts);
+    }
+
+    /** Enters what presets know about a namespace. */
+    public void put(String namespace, DatabaseFacts facts) {
+        if (!facts.equals(view.facts(namespace))) {
+            apply(new Change.FactsPut(namespace, facts));
+        }
     }
 
     /** Sets how a namespace is protected. */

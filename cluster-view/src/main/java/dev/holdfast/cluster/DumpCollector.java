@@ -98,7 +98,8 @@ final class DumpCollector implements ObjectSink {
             }
         } catch (MalformedObjectException e) {
             for (Problem problem : e.problems()) {
-                errors.add(new Finding(file, line, id, problem.path(), problem.message()));
+                errors.add(
+                        new Finding(file, line, id, problem.path(), problem.message()).in(object));
             }
         }
     }

@@ -18,9 +18,16 @@ import java.util.regex.Pattern;
  * @param path the field, for example {@code spec.roles[0].survive}; empty for the object itself
  * @param message what is wrong
  * @param id the identity of the object, where it is one of Kubernetes
+ * @param node the one that the object says it runs on
  */
 public record Finding(
-        String file, int line, String object, String path, String message, Optional<ObjectId> id) {
+        String file,
+        int line,
+        String object,
+        String path,
+        String message,
+        Optional<ObjectId> id,
+        Optional<String> node) {
     private static final Pattern VALUE = Pattern.compile("\"[^\"]*\"|[0-9]+");
 
     public Finding {
@@ -32,12 +39,20 @@ public record Finding(
 
     /** One that is about no Kubernetes object. */
     public Finding(String file, int line, String object, String path, String message) {
-        this(file, line, object, path, message, Optional.empty());
+        this(file, line, object, path, message, Optional.empty(), Optional.empty());
     }
 
     /** One that is about this object. */
     public Finding(String file, int line, ObjectId id, String path, String message) {
-        this(file, line, id.toString(), path, message, Optional.of(id));
+        this(file, line, id.toString(), path, message, Optional.of(id), Optional.empty());
+    }
+
+    /** The same for an object that may name its node, whatever else is wrong with it. */
+    Finding in(Map<?, ?> tree) {
+        return tree.get("spec") instanceof Map<?, ?> spec
+                        && spec.get("nodeName") instanceof String name
+                ? new Finding(file, line, object, path, message, id, Optional.of(name))
+                : this;
     }
 
     /**

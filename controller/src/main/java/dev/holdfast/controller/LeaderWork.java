@@ -127,7 +127,8 @@ public final class LeaderWork implements ViewListener, AutoCloseable {
     }
 
     private void work(LeaderTask task, LeaderTask.Changed change) {
-        if (change.now() != change.before()) {
+        // That a needed database has changed is told a moment after the view that shows it.
+        if (change.now() != change.before() || !change.busy().isEmpty()) {
             task.changed(change);
         }
         if (leads.getAsBoolean()) {

@@ -1,11 +1,11 @@
 package dev.holdfast.dryrun;
 
 import dev.holdfast.dryrun.Unanswerable.Cause;
-import dev.holdfast.whatif.WhatIf;
 import dev.holdfast.policy.document.Nearest;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
+import dev.holdfast.whatif.WhatIf;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;

@@ -6,34 +6,38 @@ import dev.holdfast.dryrun.advice.Budget;
 import dev.holdfast.dryrun.drain.DrainCheck;
 import dev.holdfast.dryrun.drain.NodeTable;
 import dev.holdfast.dryrun.lint.Lint;
-import dev.holdfast.move.check.Decision;
-import dev.holdfast.move.check.MoveCheck;
-import dev.holdfast.move.check.ParkCheck;
 import dev.holdfast.dryrun.overview.Overview;
 import dev.holdfast.dryrun.plan.Manifests;
 import dev.holdfast.dryrun.plan.PlacementReview;
-import dev.holdfast.presets.discovery.Databases;
-import dev.holdfast.presets.recognition.EmbeddedEtcd;
-import dev.holdfast.presets.discovery.Evidence;
-import dev.holdfast.presets.generate.Init;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.dryrun.situation.Situation.Unread;
-import dev.holdfast.dryrun.survive.Dependence;
 import dev.holdfast.dryrun.survive.Survive;
 import dev.holdfast.dryrun.waves.WaveOptions;
 import dev.holdfast.dryrun.waves.Waves;
-import dev.holdfast.whatif.NodeRoom;
 import dev.holdfast.dryrun.why.Why;
 import dev.holdfast.eviction.StorageNode;
+import dev.holdfast.move.check.Decision;
+import dev.holdfast.move.check.MoveCheck;
+import dev.holdfast.move.check.ParkCheck;
 import dev.holdfast.policy.PolicySpec.Enforcement;
+import dev.holdfast.policy.PolicyStatus.Result;
+import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.presets.discovery.Evidence;
+import dev.holdfast.presets.generate.Init;
+import dev.holdfast.presets.recognition.EmbeddedEtcd;
+import dev.holdfast.status.Survival;
+import dev.holdfast.status.Wording;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.Need;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
+import dev.holdfast.whatif.NodeRoom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -154,9 +158,24 @@ public final class Questions {
 
     /** What would make failing goals hold, and which members the data can do without. */
     public Advice advise() throws Unanswerable {
-        requireComplete(situation.unread());
-        return Advice.of(databases().view(), shown(), situation.now(), budget())
-                .about(databases(), new Dependence(databases(), databases().view())::objections);
+        requireComplete(situation.unreadAtLarge());
+        return Advice.of(
+                        databases().view(),
+                        shown().stream().filter(each -> isReadable(each.policy().key())).toList(),
+                        situation.now(),
+                        budget())
+                .about(databases(), this::objections);
+    }
+
+    /** Why needed databases make goals of a role worse than its own members do, as clauses. */
+    private List<String> objections(PolicyMembers policy, int role) {
+        if (databases().needs(policy.policy().key()).isEmpty()) {
+            return List.of();
+        }
+        return Survival.goals(databases().view(), policy, role).stream()
+                .filter(goal -> goal.needed().isPresent() && goal.result() != Result.HOLD)
+                .map(goal -> "`%s`: %s".formatted(goal.goal().text(), Wording.because(false, goal)))
+                .toList();
     }
 
     /** What is doubtful about the policies that people wrote. */
@@ -166,14 +185,14 @@ public final class Questions {
 
     /** Policies for the databases for which nobody wrote one, as YAML. */
     public Init init(Enforcement enforcement) throws Unanswerable {
-        requireComplete(situation.unread());
+        requireComplete(situation.unreadAtLarge());
         // A policy lasts for years, and a report for seconds.
         return Init.of(
                 situation.withoutReports().view(),
                 situation.presets(),
                 situation.resources(),
                 situation.judging(),
-                situation.coverage()::shows,
+                key -> situation.coverage().shows(key) && isReadable(key),
                 enforcement);
     }
 
@@ -185,7 +204,7 @@ public final class Questions {
      */
     public Decision move(PodName pod, Decision.Aim aim, boolean trustsNewVolumes)
             throws Unanswerable {
-        requireComplete(Unread.about(pod.toString(), situation.unread()));
+        requireComplete(unreadAbout(pod));
         ClusterView view = databases().view();
         return new MoveCheck(
                         view,
@@ -198,14 +217,14 @@ public final class Questions {
 
     /** Whether a member may be parked. */
     public Decision park(PodName pod) throws Unanswerable {
-        requireComplete(Unread.about(pod.toString(), situation.unread()));
+        requireComplete(unreadAbout(pod));
         return ParkCheck.of(databases().view(), situation.budgets(), pod(pod), situation.now());
     }
 
     /** Whether a pod may be evicted now. */
     public DrainCheck evict(PodName pod) throws Unanswerable {
         return DrainCheck.of(situation, databases(), pod(pod))
-                .knowingLess(Unread.causes(Unread.about(pod.toString(), situation.unread())));
+                .knowingLess(Unread.causes(unreadAbout(pod)));
     }
 
     /**
@@ -273,6 +292,14 @@ public final class Questions {
                 && (situation.everyPod() || !key.equals(EmbeddedEtcd.ASSUMED));
     }
 
+    /**
+     * Advice and policies cannot say "unknown", so they leave out the namespace of an unreadable
+     * object.
+     */
+    private boolean isReadable(String key) {
+        return situation.unreadableAbout(key).isEmpty();
+    }
+
     private Budget budget() {
         return Budget.of(FOR_ADVICE, clock);
     }
@@ -281,11 +308,21 @@ public final class Questions {
     private List<String> causesForNodes() {
         List<String> causes = new ArrayList<>(situation.causes());
         if (!situation.everyPod()) {
-            String ofADump =
-                    situation.view().hasEveryPod() ? SOME_NAMESPACES : OTHER_NAMESPACES;
+            String ofADump = situation.view().hasEveryPod() ? SOME_NAMESPACES : OTHER_NAMESPACES;
             causes.add(whyPodsAreMissing == null ? ofADump : whyPodsAreMissing);
         }
         return causes;
+    }
+
+    /** What could not be read of a pod's namespace, and of the databases that its own needs. */
+    private List<Unread> unreadAbout(PodName name) {
+        ClusterView view = databases().view();
+        List<Need> needs =
+                Optional.ofNullable(view.pod(name.namespace(), name.name())).stream()
+                        .flatMap(pod -> view.policiesOf(pod).stream())
+                        .flatMap(policy -> databases().needs(policy.policy().key()).stream())
+                        .toList();
+        return Unread.about(name.toString(), needs, situation.unread());
     }
 
     private PodState pod(PodName name) throws Unanswerable {

@@ -1,11 +1,5 @@
 package dev.holdfast.dryrun;
 
-import dev.holdfast.presets.format.Resources;
-import dev.holdfast.presets.Presets;
-import dev.holdfast.presets.PresetCheck;
-import dev.holdfast.presets.format.Preset;
-import dev.holdfast.presets.generate.Init;
-import dev.holdfast.presets.discovery.Databases;
 import static dev.holdfast.presets.testkit.PresetExamples.YAML;
 import static dev.holdfast.presets.testkit.PresetExamples.cluster;
 import static dev.holdfast.presets.testkit.PresetExamples.example;
@@ -16,10 +10,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.holdfast.dryrun.lint.Lint;
-import dev.holdfast.presets.testkit.PresetExamples.Example;
 import dev.holdfast.policy.document.Committed;
 import dev.holdfast.policy.document.Decoded;
 import dev.holdfast.policy.document.PolicyDecoder;
+import dev.holdfast.presets.PresetCheck;
+import dev.holdfast.presets.Presets;
+import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.presets.format.Preset;
+import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.generate.Init;
+import dev.holdfast.presets.testkit.PresetExamples.Example;
 import dev.holdfast.reason.Severity;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;

@@ -1,17 +1,17 @@
 package dev.holdfast.dryrun;
 
-import dev.holdfast.presets.testkit.ProtectedNamespace;
-import dev.holdfast.presets.Presets;
 import static dev.holdfast.testkit.Answers.NOW;
 
 import dev.holdfast.dryrun.advice.Advice;
 import dev.holdfast.dryrun.advice.Budget;
-import dev.holdfast.presets.discovery.Databases;
-import dev.holdfast.presets.format.Resources;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.dryrun.survive.Survive;
 import dev.holdfast.policy.Role;
 import dev.holdfast.policy.WellKnown;
+import dev.holdfast.presets.Presets;
+import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.testkit.ProtectedNamespace;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.PodState;
@@ -81,6 +81,9 @@ public final class Examples {
 
     /** What people would ask about a protected namespace. */
     static Questions about(ProtectedNamespace db) {
-        return new Questions(new Situation(db.cluster.view(), Presets.builtIn(), db.resources, NOW, true, List.of()), () -> 0);
+        return new Questions(
+                new Situation(
+                        db.cluster.view(), Presets.builtIn(), db.resources, NOW, true, List.of()),
+                () -> 0);
     }
 }

@@ -1,10 +1,5 @@
 package dev.holdfast.dryrun;
 
-import dev.holdfast.presets.generate.UnreadSettings;
-import dev.holdfast.presets.testkit.ProtectedNamespace;
-import dev.holdfast.presets.Presets;
-import dev.holdfast.presets.generate.Init;
-import dev.holdfast.presets.discovery.Evidence;
 import static dev.holdfast.presets.testkit.ProtectedNamespace.ETCD;
 import static dev.holdfast.testkit.Answers.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -16,6 +11,11 @@ import dev.holdfast.eviction.ScaleDown;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.PolicySpec.Enforcement;
 import dev.holdfast.policy.document.Documents;
+import dev.holdfast.presets.Presets;
+import dev.holdfast.presets.discovery.Evidence;
+import dev.holdfast.presets.generate.Init;
+import dev.holdfast.presets.generate.UnreadSettings;
+import dev.holdfast.presets.testkit.ProtectedNamespace;
 import dev.holdfast.status.PolicyReview;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Change;

@@ -1,6 +1,5 @@
 package dev.holdfast.dryrun;
 
-import dev.holdfast.presets.testkit.ProtectedNamespace;
 import static dev.holdfast.presets.testkit.ProtectedNamespace.ETCD;
 import static dev.holdfast.testkit.Answers.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -13,6 +12,7 @@ import dev.holdfast.eviction.Eviction;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.ScaleDown;
 import dev.holdfast.policy.PolicySpec.Enforcement;
+import dev.holdfast.presets.testkit.ProtectedNamespace;
 import dev.holdfast.reason.PolicyRemedy;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.replica.FormerMembers;

@@ -4,9 +4,9 @@ import static dev.holdfast.testkit.Answers.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.holdfast.presets.format.Resources;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.dryrun.text.Lines;
+import dev.holdfast.presets.format.Resources;
 import dev.holdfast.testkit.SmallCluster;
 import java.util.List;
 import java.util.Map;

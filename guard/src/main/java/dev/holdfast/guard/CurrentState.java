@@ -5,7 +5,10 @@ import dev.holdfast.eviction.Exemption;
 import dev.holdfast.eviction.StorageNode;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.view.ClaimState;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.DatabaseFacts;
 import dev.holdfast.view.PodState;
+import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.ReportState;
 import java.io.IOException;
 import java.time.Instant;
@@ -100,6 +103,14 @@ public interface CurrentState {
             read.of(name).ifPresent(object -> found.put(name, object));
         }
         return found;
+    }
+
+    /**
+     * The facts of a policy's namespace, with what presets read on its members as this view has
+     * them.
+     */
+    default DatabaseFacts facts(ClusterView view, PolicyMembers policy) {
+        return view.facts(policy.policy().namespace());
     }
 
     /** The PodDisruptionBudgets of a namespace. */

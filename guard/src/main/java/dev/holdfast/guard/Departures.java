@@ -14,6 +14,7 @@ import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.Need;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
@@ -69,6 +70,10 @@ final class Departures implements Turn.Judge {
                 calls.stream().map(call -> ((Call.Leave) call.question()).pod()).toList();
         latest.readReports(departures.concerned(asked));
         departures.readMembers(asked);
+        for (PolicyMembers policy : latest.policies()) {
+            latest.refreshFacts(policy.policy().key());
+            departures.readNeeded(policy);
+        }
         latest.correctMembers();
         for (LedgerDraft ledger : latest.ledgers()) {
             departures.correct(ledger);
@@ -113,6 +118,22 @@ final class Departures implements Turn.Judge {
         }
         for (CurrentPod pod : asked) {
             latest.read(pod.pod().namespace(), List.of(pod.pod().name()));
+        }
+    }
+
+    /** A large one, such as Ceph, counts as the watch has it: no list may grow with the cluster. */
+    private void readNeeded(PolicyMembers policy) throws IOException {
+        for (Need need : Need.allOf(latest.view(), policy.policy().key())) {
+            List<String> names =
+                    latest.view().judging(need).policy(need.policy()).stream()
+                            .flatMap(needed -> StorageDrain.members(needed).stream())
+                            .map(PodState::name)
+                            .distinct()
+                            .toList();
+            if (names.size() <= MOST_BY_NAME) {
+                latest.read(need.namespace(), names);
+                latest.refreshFacts(need.policy());
+            }
         }
     }
 
@@ -189,6 +210,10 @@ final class Departures implements Turn.Judge {
         @Nullable CurrentPod found = latest.pod(before.namespace(), before.name()).orElse(null);
         if (found == null || !found.pod().uid().equals(before.uid())) {
             // The request may take another pod of that name.
+            return Optional.of(new Verdict.Busy());
+        }
+        if (Call.keys(latest.policies()).stream()
+                .anyMatch(key -> latest.view().factsOf(key).pending().contains(key))) {
             return Optional.of(new Verdict.Busy());
         }
         Optional<String> own = found.storageNode().map(StorageNode::name);

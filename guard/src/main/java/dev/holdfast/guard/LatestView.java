@@ -3,6 +3,7 @@ package dev.holdfast.guard;
 import dev.holdfast.guard.CurrentState.CurrentPod;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.DatabaseFacts;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.ReportState;
@@ -133,6 +134,18 @@ final class LatestView {
                 }
             }
         }
+    }
+
+    /** Makes the facts of a policy as fresh as its pods, which were read before. */
+    void refreshFacts(String key) {
+        view.policy(key)
+                .ifPresent(policy -> {
+                    String namespace = policy.policy().namespace();
+                    DatabaseFacts facts = current.facts(view, policy);
+                    if (!facts.equals(view.facts(namespace))) {
+                        apply(new Change.FactsPut(namespace, facts));
+                    }
+                });
     }
 
     private void note(String namespace, String name, Optional<CurrentPod> found) {

@@ -85,6 +85,7 @@ public final class ScaleDowns {
         for (PolicyMembers policy : policies) {
             read.readAll(policy);
             read.readReports(StorageDrain.members(policy));
+            read.refreshFacts(policy.policy().key());
         }
         EvictionAnswer answer =
                 Eviction.ofEnforcedRoles(

@@ -95,7 +95,7 @@ record DeletedData(GroupState state) {
      * quorum holds the eviction up. Once it is down, only this does.
      */
     private boolean strandsItsData(PodState pod) {
-        return !pod.ready()
+        return (!pod.ready() || state.context().health().whyDown(pod).isPresent())
                 && state.context().policy().policy().generated()
                 && state.context().role().replication().factor() == 1;
     }

@@ -34,6 +34,7 @@ final class DownMembers {
         SETTLING,
         VOLUME,
         POD,
+        HEALTH,
         PARKED,
         /** The group has fewer members than its factor, and nobody makes more. */
         TOO_FEW
@@ -81,7 +82,10 @@ final class DownMembers {
 
     private Optional<Cause> cause(PodState pod, Predicate<PodState> hasVolumes) {
         if (!context.isUp(pod)) {
-            return Optional.of(podCause(pod));
+            return Optional.of(
+                    context.health().whyDown(pod).isPresent() && !pod.terminating()
+                            ? Cause.HEALTH
+                            : podCause(pod));
         }
         if (settling.names().contains(pod.name())) {
             return Optional.of(Cause.SETTLING);
@@ -100,6 +104,11 @@ final class DownMembers {
             @Nullable Cause cause = causes.get(pod.name());
             if (cause == Cause.PARKED) {
                 names.add(pod.name() + " (parked)");
+            } else if (cause == Cause.HEALTH) {
+                names.add(
+                        "%s (%s)"
+                                .formatted(
+                                        pod.name(), context.health().whyDown(pod).orElseThrow()));
             } else if (cause == Cause.VOLUME) {
                 names.add(pod.name() + " (its volume lacks copies)");
             } else if (cause != null) {
@@ -184,6 +193,7 @@ final class DownMembers {
                             .or(() -> MoveRemedies.newClaimsFor(context.view(), pods))
                             .or(() -> onlyClaims(pods))
                             .orElse(new Remedy.WaitForMembers(names));
+            case HEALTH -> new Remedy.WaitForHealth(names);
             case PARKED -> new Remedy.Unpark(pods.getFirst().namespace(), names);
             case TOO_FEW -> new Remedy.AddMembers(absentMembers());
         };

@@ -34,8 +34,16 @@ public final class Eviction {
      * data goes with it.
      */
     public static EvictionAnswer of(ClusterView view, PodState pod, Instant now) {
-        return together(
-                view, List.of(pod), now, NodeDrain.isStatic(pod) ? Back.HERE : Back.ELSEWHERE);
+        ClusterView then = view.at(now);
+        EvictionAnswer own =
+                together(
+                        then,
+                        List.of(pod),
+                        now,
+                        NodeDrain.isStatic(pod) ? Back.HERE : Back.ELSEWHERE);
+        return own.allowed() && !view.facts(pod.namespace()).needs().found().isEmpty()
+                ? own.and(NeededDatabases.onSameNode(then, pod, now))
+                : own;
     }
 
     /**
@@ -103,6 +111,9 @@ public final class Eviction {
             if (!covered) {
                 notCovered.add(pod);
             }
+        }
+        if (pods.size() == 1) {
+            findings.offerExemption(pods.iterator().next());
         }
         if (notCovered.isEmpty()) {
             return findings.answer().about(view, pods);

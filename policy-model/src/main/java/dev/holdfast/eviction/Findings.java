@@ -8,6 +8,7 @@ import dev.holdfast.reason.PolicyRemedy;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.reason.Remedy;
+import dev.holdfast.replica.RoleContext;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.RoleMembers;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** What was found over all groups of one question. */
 final class Findings {
@@ -50,11 +52,27 @@ final class Findings {
 
     /** Adds a remedy to each reason that has none of its kind. */
     void suggest(Remedy remedy) {
+        suggest(remedy, _ -> true);
+    }
+
+    /** Bad health may never pass. So a person may let the one pod go, unless data goes with it. */
+    void offerExemption(PodState pod) {
+        if (!reasons.isEmpty()
+                && reasons.stream().noneMatch(reason -> reason.code() == ReasonCode.LAST_COPY)) {
+            suggest(
+                    new Remedy.Exempt(pod.namespace(), pod.name()),
+                    reason ->
+                            reason.remedies().stream()
+                                    .anyMatch(Remedy.WaitForHealth.class::isInstance));
+        }
+    }
+
+    private void suggest(Remedy remedy, Predicate<Reason> where) {
         List<Reason> found = List.copyOf(reasons);
         reasons.clear();
         for (Reason reason : found) {
             List<Remedy> all = new ArrayList<>(reason.remedies());
-            if (all.stream().noneMatch(remedy.getClass()::isInstance)) {
+            if (where.test(reason) && all.stream().noneMatch(remedy.getClass()::isInstance)) {
                 all.add(remedy);
             }
             reasons.add(Reason.of(reason.code(), reason.message(), all));
@@ -79,7 +97,15 @@ final class Findings {
      *
      * @param group its name for people
      */
-    void add(Findings found, Role role, String group) {
+    void add(Findings found, RoleContext context, String group) {
+        Role role = context.role();
+        Optional<Uncertainty> ofHealth = context.health().doubt();
+        if (found.reasons.isEmpty() && ofHealth.isPresent()) {
+            unknown(
+                    "whether %s keeps working is unknown: %s"
+                            .formatted(group, ofHealth.get().because()),
+                    List.of(new Remedy.WaitForHealth(List.of(context.policy().policy().key()))));
+        }
         Optional<Uncertainty> ofYes = role.doubtOf(Result.HOLD);
         Optional<Uncertainty> ofNo = role.doubtOf(Result.FAIL);
         if (found.reasons.isEmpty() && ofYes.isPresent()) {

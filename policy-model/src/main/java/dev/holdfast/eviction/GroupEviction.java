@@ -92,7 +92,7 @@ final class GroupEviction {
             data.judgeLostCopies(outside, findings);
         }
         if (!gone.isEmpty() || !deleted.isEmpty() || !outside.isEmpty()) {
-            answer();
+            answer(gone);
         }
     }
 
@@ -109,7 +109,17 @@ final class GroupEviction {
         return back != Back.NEVER && !staysWithNode(pod) && data.isHeldBy(pod);
     }
 
-    private void answer() {
+    /**
+     * @param gone the members that serve, and stop to
+     */
+    private void answer(Set<String> gone) {
+        addFindings();
+        if (!gone.isEmpty() && back != Back.NEVER) {
+            NeededDatabases.judge(context, gone, answer);
+        }
+    }
+
+    private void addFindings() {
         if (state.reported().isPresent()) {
             remedies.ofStaleReport().ifPresent(findings::suggest);
             answer.addReported(findings);
@@ -123,7 +133,7 @@ final class GroupEviction {
                                 List.of(
                                         new Remedy.RenewReport(
                                                 context.policy().policy().namespace()))));
-        answer.add(findings, context.role(), state.name());
+        answer.add(findings, context, state.name());
     }
 
     private boolean staysWithNode(PodState pod) {
@@ -143,7 +153,7 @@ final class GroupEviction {
         }
         if (!gone.isEmpty()) {
             judge(gone);
-            answer();
+            answer(gone);
         }
     }
 

@@ -39,7 +39,7 @@ public record Lag(String member, Kind kind, String text) {
         RoleContext context = RoleContext.now(view, policy, role);
         List<Lag> lags = new ArrayList<>();
         for (String name : Survival.down(view, policy, role)) {
-            lags.add(new Lag(name, Kind.DOWN, down(context.members().all().get(name))));
+            lags.add(new Lag(name, Kind.DOWN, down(context, context.members().all().get(name))));
         }
         List<PodState> up =
                 context.members().all().values().stream().filter(context::isUp).toList();
@@ -63,14 +63,18 @@ public record Lag(String member, Kind kind, String text) {
         return lags;
     }
 
-    private static String down(@Nullable PodState pod) {
+    private static String down(RoleContext context, @Nullable PodState pod) {
         if (pod == null) {
             return "has no pod";
         }
         if (pod.terminating()) {
             return "is terminating";
         }
-        return pod.node().map(node -> "is not Ready on " + node).orElse("has no node");
+        return context.health()
+                .whyDown(pod)
+                .map("counts as down: "::concat)
+                .or(() -> pod.node().map("is not Ready on "::concat))
+                .orElse("has no node");
     }
 
     private static Optional<String> reported(ReportState report, PodState pod, Instant now) {

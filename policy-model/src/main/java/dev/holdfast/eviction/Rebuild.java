@@ -69,10 +69,12 @@ public final class Rebuild {
             new DeletedData(state).judgeLostCopies(List.of(pod), found);
         }
         doubtReports(now);
+        NeededDatabases.notWorking(state.context())
+                .forEach(cause -> unknown(cause.text(), List.of(cause.remedy())));
         if (state.reported().isPresent()) {
             findings.addReported(found);
         } else {
-            findings.add(found, state.context().role(), state.name());
+            findings.add(found, state.context(), state.name());
         }
     }
 

@@ -132,6 +132,7 @@ public final class ScaleDown {
                 || reason.remedies().stream()
                         .anyMatch(remedy ->
                                 remedy instanceof Remedy.WaitForMembers
+                                        || remedy instanceof Remedy.WaitForHealth
                                         || remedy instanceof Remedy.OnlyClaims
                                         || remedy instanceof Remedy.UncordonFor
                                         || remedy instanceof Remedy.WaitToSettle

@@ -7,6 +7,7 @@ import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.reason.Remedy;
 import dev.holdfast.replica.DataVolume;
+import dev.holdfast.replica.RoleHealth;
 import dev.holdfast.status.Survival;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
@@ -154,7 +155,10 @@ public final class StorageDrain {
             return answer;
         }
         for (PodState pod : needed().on(node)) {
-            Result writes = pod.ready() || evicted.contains(pod) ? Result.HOLD : writes(pod, now);
+            Result writes =
+                    RoleHealth.isHealthy(view.at(now), pod) || evicted.contains(pod)
+                            ? Result.HOLD
+                            : writes(pod, now);
             if (writes != Result.HOLD) {
                 return EvictionAnswer.unknown(
                         "%s needs its copy on %s to start, and %s"

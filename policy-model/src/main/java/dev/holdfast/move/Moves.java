@@ -9,6 +9,7 @@ import dev.holdfast.placement.PlacementDecision;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.replica.Nodes;
+import dev.holdfast.replica.RoleHealth;
 import dev.holdfast.report.Member;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClaimState;
@@ -242,7 +243,9 @@ public final class Moves {
     /** Null for a member that is down. */
     private @Nullable NodeState runsOn(PodState pod) {
         @Nullable NodeState node = pod.node().map(view::node).orElse(null);
-        return node != null && node.ready() && pod.ready() && !pod.terminating() ? node : null;
+        return node != null && node.ready() && RoleHealth.isHealthy(view, pod) && !pod.terminating()
+                ? node
+                : null;
     }
 
     /** Its own node is taken to have room: the member leaves it. */

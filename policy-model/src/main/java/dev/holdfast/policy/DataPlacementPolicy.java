@@ -3,6 +3,7 @@ package dev.holdfast.policy;
 import dev.holdfast.policy.PolicyStatus.NewMember;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -131,5 +132,11 @@ public record DataPlacementPolicy(
                         spec.operators(),
                         spec.routing(),
                         spec.moveBack()));
+    }
+
+    /** This policy, whose roles have other goals. */
+    public DataPlacementPolicy withGoals(Function<Role, List<Goal>> goals) {
+        return withRoles(
+                spec.roles().stream().map(role -> role.withGoals(goals.apply(role))).toList());
     }
 }

@@ -188,4 +188,21 @@ public record Replication(
                     int data,
             @Doc("Parity units (m).") @Schema.Required @Schema.Range(min = 0, max = 1000)
                     int parity) {}
+
+    /** The same where any so many members may hold a piece of the data. */
+    public Replication amongAny(int units) {
+        return new Replication(
+                Optional.of(By.Any),
+                units,
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                external,
+                unitsPerMember,
+                witness,
+                nonVoting,
+                erasure,
+                annotation,
+                votes);
+    }
 }

@@ -248,4 +248,25 @@ public record Role(
             return false;
         }
     }
+
+    /** This role with other goals. */
+    public Role withGoals(List<Goal> goals) {
+        return new Role(
+                name,
+                selector,
+                members,
+                initializers,
+                replication,
+                quorum,
+                goals,
+                spread,
+                volume,
+                dataLocality,
+                disruption,
+                overrides,
+                uncertain,
+                reports,
+                enforcement,
+                converge);
+    }
 }

@@ -39,13 +39,17 @@ public record Reason(ReasonCode code, String message, String field, List<Remedy>
         return remedies.stream().map(Remedy::text).toList();
     }
 
-    /** Some reasons in one line, and then the first fix of each. */
+    /** Some reasons in one line, then the first fix of each, and last how to overrule them. */
     public static String withFixes(List<Reason> reasons) {
+        Stream<Remedy> first =
+                reasons.stream().flatMap(reason -> reason.remedies.stream().limit(1));
+        Stream<Remedy> exemptions =
+                reasons.stream()
+                        .flatMap(reason -> reason.remedies.stream())
+                        .filter(Remedy.Exempt.class::isInstance);
         return Stream.concat(
                         reasons.stream().map(Reason::toString),
-                        reasons.stream()
-                                .flatMap(reason -> reason.fixes().stream().limit(1))
-                                .distinct())
+                        Stream.concat(first, exemptions).map(Remedy::text).distinct())
                 .collect(Collectors.joining("; "));
     }
 

@@ -37,6 +37,16 @@ public interface Remedy {
         }
     }
 
+    /** Members or databases say that something is wrong, although their pods may be Ready. */
+    record WaitForHealth(List<String> names) implements Remedy {
+        @Override
+        public String action() {
+            return "wait until "
+                    + subject(names, "is", "are")
+                    + " healthy; if that does not come, repair the database";
+        }
+    }
+
     /** Members are down, and the nodes that one of them can use are cordoned. */
     record UncordonFor(List<String> members, String node) implements Remedy {
         @Override

@@ -22,5 +22,4 @@ public record ToDo(String text, List<String> commands) {
     public static ToDo of(Remedy remedy) {
         return new ToDo(remedy.action(), remedy.command().stream().toList());
     }
-
 }

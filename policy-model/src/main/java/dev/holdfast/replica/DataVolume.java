@@ -86,9 +86,7 @@ public record DataVolume(
      */
     public static VolumeState placed(ClusterView view, VolumeState volume) {
         @Nullable String key =
-                volume.copies() instanceof VolumeState.Copies.Unknown
-                        ? view.claimOf(volume.name())
-                        : null;
+                volume.copies() instanceof Listed ? null : view.claimOf(volume.name());
         int slash = key == null ? -1 : key.indexOf('/');
         @Nullable ClaimState claim =
                 key == null ? null : view.claim(key.substring(0, slash), key.substring(slash + 1));
@@ -100,6 +98,12 @@ public record DataVolume(
 
     private static DataVolume bound(
             ClusterView view, PodState.Mount mount, ClaimState claim, VolumeState volume) {
+        @Nullable String keeper =
+                view.facts(claim.namespace()).needs().keepers().get(volume.name());
+        if (keeper != null && !(volume.copies() instanceof Listed)) {
+            VolumeState kept = volume.withCopies(new VolumeState.Copies.Elsewhere(keeper));
+            return new DataVolume(mount, claim, kept, volume.affinity(), null);
+        }
         // A system that keeps copies on nodes must never be declared to outlive them.
         if (!(volume.copies() instanceof VolumeState.Copies.Unknown unknown) || unknown.silent()) {
             return new DataVolume(mount, claim, volume, volume.affinity(), null);

@@ -7,6 +7,7 @@ import dev.holdfast.policy.Spread;
 import dev.holdfast.quorum.Failover;
 import dev.holdfast.quorum.ReplicaGroup;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.DatabaseFacts;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
@@ -49,6 +50,7 @@ public final class RoleContext {
     private final Map<List<Object>, StorageQuorum> quorums = new HashMap<>();
     private final int roleIndex;
     private @Nullable JoiningMembers joining;
+    private @Nullable RoleHealth health;
 
     private enum Purpose {
         STATE,
@@ -151,6 +153,16 @@ public final class RoleContext {
         return joining;
     }
 
+    /** What presets say is wrong now. A place lasts for years, so placement is told nothing. */
+    public RoleHealth health() {
+        if (health == null) {
+            DatabaseFacts facts =
+                    placing() ? DatabaseFacts.NONE : view.facts(policy.policy().namespace());
+            health = new RoleHealth(this, facts.signs());
+        }
+        return health;
+    }
+
     /** A storage system's quorum without some nodes. Its voters are counted once for all groups. */
     StorageQuorum quorum(StorageSystemState system, Set<String> lost) {
         return quorums.computeIfAbsent(
@@ -200,11 +212,12 @@ public final class RoleContext {
         return policy.roles().size() == 1 ? role() : policy.firstRoleOf(pod, role());
     }
 
-    /** Whether a member serves, as far as its pod and its node are concerned. */
+    /** Whether a member serves, as far as its pod, its health and its node are concerned. */
     public boolean isUp(PodState pod) {
         return pod.ready()
                 && !pod.terminating()
-                && pod.node().filter(node -> isAlive(view.nodeId(node))).isPresent();
+                && pod.node().filter(node -> isAlive(view.nodeId(node))).isPresent()
+                && health().whyDown(pod).isEmpty();
     }
 
     /** Whether a node is there and alive. */

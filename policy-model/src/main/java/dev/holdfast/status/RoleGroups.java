@@ -41,7 +41,7 @@ public record RoleGroups(
     }
 
     static RoleGroups of(RoleContext context) {
-        Role role = context.role();
+        Role role = context.health().doubt().map(context.role()::doubted).orElse(context.role());
         Collection<PodState> missing =
                 ExpectedMembers.of(context.view(), context.policy(), context.roleIndex());
         Map<String, List<PodState>> declared = Survival.groups(context.members(), missing);

@@ -241,7 +241,8 @@ final class RoleTally {
                     result == Result.FAIL ? outage() : Optional.empty(),
                     worstReported == null
                             ? List.of()
-                            : ReportFacts.of(worstReported, context.view().time()));
+                            : ReportFacts.of(worstReported, context.view().time()),
+                    Optional.empty());
         }
     }
 }

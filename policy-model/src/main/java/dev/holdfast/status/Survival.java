@@ -10,6 +10,7 @@ import dev.holdfast.replica.GroupBounds;
 import dev.holdfast.replica.GroupBuilder;
 import dev.holdfast.replica.RoleContext;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.Need;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.RoleMembers;
@@ -24,7 +25,10 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 
-/** Whether the data of a policy survives its goals, as things stand. */
+/**
+ * Whether the data of a policy survives its goals, as things stand. A goal holds only if the
+ * databases that it needs survive the same failure.
+ */
 public final class Survival {
     private Survival() {}
 
@@ -66,6 +70,7 @@ public final class Survival {
      * @param unknown what is unknown
      * @param outage what is down already; absent unless something is and the goal fails
      * @param reported why it fails, in the database's words; empty unless a report's group does
+     * @param needed the database that makes the answer worse than its own members do
      */
     public record GoalReport(
             int index,
@@ -77,7 +82,8 @@ public final class Survival {
             String group,
             List<Remark> unknown,
             Optional<Outage> outage,
-            List<String> reported) {
+            List<String> reported,
+            Optional<Needed> needed) {
         public GoalReport {
             lost = List.copyOf(lost);
             unknown = List.copyOf(unknown);
@@ -104,9 +110,13 @@ public final class Survival {
                     group,
                     causes.stream().map(Remark::of).toList(),
                     Optional.empty(),
-                    List.of());
+                    List.of(),
+                    Optional.empty());
         }
     }
+
+    /** A needed database, and what stands for it after the same failure. */
+    public record Needed(Need need, GoalReport report) {}
 
     /** Judges every goal of every role. */
     public static List<RoleReport> of(ClusterView view, PolicyMembers policy) {
@@ -117,10 +127,18 @@ public final class Survival {
 
     /** Judges every goal of one role. */
     public static RoleReport role(ClusterView view, PolicyMembers policy, int roleIndex) {
-        return role(RoleContext.now(view, policy, roleIndex));
+        RoleReport own = role(RoleContext.now(view, policy, roleIndex));
+        return new RoleReport(
+                own.name(),
+                own.groups(),
+                own.members(),
+                own.missing(),
+                Dependence.goals(view, policy, own.goals()),
+                own.conditions(),
+                own.exposure());
     }
 
-    /** The same for a role as its context sees it. */
+    /** The same for a role as its context sees it, by its own members only. */
     public static RoleReport role(RoleContext context) {
         RoleMembers members = context.members();
         RoleGroups judged = RoleGroups.of(context);
@@ -149,6 +167,22 @@ public final class Survival {
                 tally.exposure().doubtedBy(judged.role()));
     }
 
+    /** Whether a role has members, a StatefulSet is to make some, or its database is stopped. */
+    public static boolean isInUse(ClusterView view, PolicyMembers policy, int role) {
+        if (!policy.roles().get(role).all().isEmpty()
+                || Stopped.of(view, policy)
+                        .filter(stopped -> !stopped.claims().isEmpty())
+                        .isPresent()) {
+            return true;
+        }
+        return view
+                .statefulSets(policy.policy().namespace(), policy.policy().spec().selector())
+                .stream()
+                .anyMatch(statefulSet ->
+                        statefulSet.replicas() > 0
+                                && policy.rolesOf(statefulSet.pod(0)).contains(role));
+    }
+
     /** The names of the members of one role that do not serve, or are missing, sorted. */
     public static List<String> down(ClusterView view, PolicyMembers policy, int roleIndex) {
         RoleContext context = RoleContext.now(view, policy, roleIndex);
@@ -164,6 +198,11 @@ public final class Survival {
 
     /** What stands for every goal of one role. Costs less than the full report. */
     public static List<GoalReport> goals(ClusterView view, PolicyMembers policy, int roleIndex) {
+        return Dependence.goals(view, policy, ownGoals(view, policy, roleIndex));
+    }
+
+    /** The same by its own members only. For what to change about them; it is no answer. */
+    public static List<GoalReport> ownGoals(ClusterView view, PolicyMembers policy, int roleIndex) {
         RoleContext context = RoleContext.now(view, policy, roleIndex);
         RoleGroups judged = RoleGroups.of(context);
         return doubted(tally(context, judged, false).goals(), judged.role());

@@ -49,6 +49,9 @@ public final class Wording {
      *     only some of it
      */
     public static String because(boolean chosen, GoalReport goal) {
+        if (goal.needed().isPresent() && goal.result() != Result.UNKNOWN) {
+            return because(goal.needed().get());
+        }
         return switch (goal.result()) {
             case HOLD -> spare(goal.margin().orElse(0));
             case UNKNOWN -> String.join("; ", Remark.texts(goal.unknown()));
@@ -60,6 +63,13 @@ public final class Wording {
                 yield fails(chosen ? "some data" : "the data" + group, goal);
             }
         };
+    }
+
+    private static String because(Survival.Needed needed) {
+        return needed.need().text()
+                + (needed.report().result() == Result.HOLD
+                        ? ", which is down until it starts elsewhere"
+                        : ": " + because(false, needed.report()));
     }
 
     private static String spare(int margin) {
@@ -91,6 +101,9 @@ public final class Wording {
     private static String whyNot(GoalReport goal) {
         if (goal.result() == Result.UNKNOWN) {
             return goal.unknown().getFirst().labelled();
+        }
+        if (goal.needed().isPresent()) {
+            return because(goal.needed().get());
         }
         return goal.reported().isEmpty()
                 ? fails(goal.group().isEmpty() ? "data" : "data of " + goal.group(), goal)

@@ -57,6 +57,9 @@ public sealed interface Change {
     /** A DataReport is gone. */
     record ReportGone(String namespace, String name) implements Change {}
 
+    /** What presets know about the databases of a namespace has changed. */
+    record FactsPut(String namespace, DatabaseFacts facts) implements Change {}
+
     /** A namespace is protected in this way, or not at all. */
     record ProtectionPut(String namespace, Optional<Enforcement> enforcement) implements Change {}
 

@@ -8,11 +8,14 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +36,9 @@ public final class ClusterView {
     private final NextView parts;
 
     private final Memo memo;
+
+    /** Made on demand. Threads that ask at once may each make one. */
+    private volatile @Nullable Map<Object, Object> answers;
 
     private ClusterView(NextView parts) {
         this(parts, new Memo());
@@ -159,6 +165,41 @@ public final class ClusterView {
         parts.reports.byName().forEach(consumer);
     }
 
+    /** What presets know about the databases of a namespace. */
+    public DatabaseFacts facts(String namespace) {
+        return Objects.requireNonNullElse(parts.facts.get(namespace), DatabaseFacts.NONE);
+    }
+
+    /** The same for the namespace of a policy, which is given by its key. */
+    public DatabaseFacts factsOf(String policy) {
+        return parts.facts.isEmpty()
+                ? DatabaseFacts.NONE
+                : facts(policy.substring(0, policy.indexOf('/')));
+    }
+
+    /** This view without what presets know. */
+    public ClusterView withoutFacts() {
+        NextView next = new NextView(parts);
+        next.facts = PersistentMap.empty();
+        return new ClusterView(next);
+    }
+
+    /** This view, with the {@link AssumedPolicy} of a needed database if it has no other. */
+    public ClusterView judging(Need need) {
+        @Nullable AssumedPolicy assumed =
+                facts(need.namespace()).needs().assumed().get(need.policy());
+        return assumed == null || policy(need.policy()).isPresent()
+                ? this
+                : shared(ClusterView.class, need.policy(), () -> assumed.addTo(this));
+    }
+
+    /** This view with the workloads and policies of one namespace only. */
+    public ClusterView only(String namespace) {
+        NextView next = new NextView(parts);
+        next.keepOnly(namespace);
+        return new ClusterView(next);
+    }
+
     /** The domains of a policy's nodes. */
     public Topology topology(DataPlacementPolicy policy) {
         return parts.nodes.grouping(policy.spec().domains()).topology();
@@ -187,6 +228,25 @@ public final class ClusterView {
      */
     public <Q, A> A remembered(Class<A> type, Q question, Function<Q, A> compute) {
         return memo.answer(type, question, compute);
+    }
+
+    /**
+     * An answer that is kept for as long as this very view, so it may depend on its time and
+     * reports. It is for the few questions that many databases share.
+     */
+    public <A> A shared(Class<A> type, Object question, Supplier<A> compute) {
+        @Nullable Map<Object, Object> known = answers;
+        if (known == null) {
+            known = new ConcurrentHashMap<>();
+            answers = known;
+        }
+        // Not computeIfAbsent: one answer may need another.
+        @Nullable Object answer = known.get(question);
+        if (answer == null) {
+            answer = compute.get();
+            known.put(question, answer);
+        }
+        return type.cast(answer);
     }
 
     /** The answer that {@link #keepAboutNodes} got in a view with the same nodes, or null. */
@@ -306,9 +366,14 @@ public final class ClusterView {
         return parts.pods(namespace, selector);
     }
 
+    /** Whether it has a pod of a namespace. */
+    public boolean hasPods(String namespace) {
+        return parts.pods.size(namespace) > 0;
+    }
+
     /** Whether it has pods of kube-system, as each cluster has them: then none was left out. */
     public boolean hasEveryPod() {
-        return parts.pods.size("kube-system") > 0;
+        return hasPods("kube-system");
     }
 
     /** Every pod of every namespace, in no order. */

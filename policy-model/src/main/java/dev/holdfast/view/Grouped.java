@@ -68,4 +68,13 @@ final class Grouped<V> {
         PersistentMap<String, V> rest = found.without(name);
         return new Grouped<>(rest.isEmpty() ? groups.without(group) : groups.with(group, rest));
     }
+
+    /** One group of these. */
+    Grouped<V> only(String group) {
+        @Nullable PersistentMap<String, V> found = groups.get(group);
+        return found == null
+                ? empty()
+                : new Grouped<>(
+                        PersistentMap.<String, PersistentMap<String, V>>empty().with(group, found));
+    }
 }

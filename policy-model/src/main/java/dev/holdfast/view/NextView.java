@@ -27,6 +27,7 @@ final class NextView {
     Grouped<DataPlacementPolicy> yielded = Grouped.empty();
 
     ReportIndex reports = ReportIndex.EMPTY;
+    PersistentMap<String, DatabaseFacts> facts = PersistentMap.empty();
     PersistentMap<String, Enforcement> protections = PersistentMap.empty();
 
     /** Names of namespaces, each mapped to itself; the empty name stands for all. */
@@ -64,6 +65,7 @@ final class NextView {
         pending = before.pending;
         yielded = before.yielded;
         reports = before.reports;
+        facts = before.facts;
         protections = before.protections;
         halfRead = before.halfRead;
         time = before.time;
@@ -72,6 +74,17 @@ final class NextView {
         idleClaims = before.idleClaims;
         claimByVolume = before.claimByVolume;
         searches = before.searches;
+    }
+
+    /** Drops the pods, claims, StatefulSets and policies of all other namespaces. */
+    void keepOnly(String namespace) {
+        pods = pods.only(namespace);
+        ended = ended.only(namespace);
+        claims = claims.only(namespace);
+        idleClaims = idleClaims.only(namespace);
+        owners = owners.only(namespace);
+        policies = policies.only(namespace);
+        yielded = yielded.only(namespace);
     }
 
     /** Indexes the labels of a namespace from now on. */
@@ -162,6 +175,11 @@ final class NextView {
             case Change.ReportPut(ReportState report) -> reports = reports.with(report);
             case Change.ReportGone(String namespace, String name) ->
                     reports = reports.without(namespace, name);
+            case Change.FactsPut(String namespace, DatabaseFacts its) ->
+                    facts =
+                            its.equals(DatabaseFacts.NONE)
+                                    ? facts.without(namespace)
+                                    : facts.with(namespace, its);
             case Change.ProtectionPut(String namespace, var enforcement) ->
                     protections =
                             enforcement.isPresent()

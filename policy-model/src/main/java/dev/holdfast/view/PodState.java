@@ -16,6 +16,8 @@ import java.util.regex.Pattern;
  * @param reservedNode the node that a nomination holds for it while it is not bound
  * @param ready condition Ready is True
  * @param readySince when it turned Ready, seconds since the epoch; 0 when unknown
+ * @param unreadySince when it turned not Ready, or was created; 0 when it is Ready, or that is
+ *     unknown
  * @param past whether it was ever Ready
  * @param created when it was created, seconds since the epoch; 0 when unknown
  * @param terminating it has a deletion timestamp
@@ -39,6 +41,7 @@ public record PodState(
         Optional<String> reservedNode,
         boolean ready,
         long readySince,
+        long unreadySince,
         Past past,
         long created,
         boolean terminating,
@@ -58,6 +61,7 @@ public record PodState(
         annotations = Map.copyOf(annotations);
         claims = List.copyOf(claims);
         past = ready ? Past.WAS_READY : past;
+        unreadySince = ready ? 0 : unreadySince;
     }
 
     /** A pod without labels and claims that waits for a node. */
@@ -121,6 +125,7 @@ public record PodState(
             pod.ready = false;
             pod.terminating = false;
             pod.created = 0;
+            pod.unreadySince = 0;
         });
     }
 
@@ -154,6 +159,7 @@ public record PodState(
         public Optional<String> reservedNode = Optional.empty();
         public boolean ready;
         public long readySince;
+        public long unreadySince;
         public Past past = Past.UNKNOWN;
         public long created;
         public boolean terminating;
@@ -182,6 +188,7 @@ public record PodState(
             reservedNode = pod.reservedNode;
             ready = pod.ready;
             readySince = pod.readySince;
+            unreadySince = pod.unreadySince;
             past = pod.past;
             created = pod.created;
             terminating = pod.terminating;
@@ -208,6 +215,7 @@ public record PodState(
                     reservedNode,
                     ready,
                     readySince,
+                    unreadySince,
                     past,
                     created,
                     terminating,

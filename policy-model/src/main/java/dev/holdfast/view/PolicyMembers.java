@@ -1,12 +1,14 @@
 package dev.holdfast.view;
 
 import dev.holdfast.policy.DataPlacementPolicy;
+import dev.holdfast.policy.Goal;
 import dev.holdfast.policy.PolicySpec;
 import dev.holdfast.policy.Role;
 import dev.holdfast.policy.Uncertainty;
 import dev.holdfast.policy.check.PolicyValidator;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * A policy with the members of its roles.
@@ -55,6 +57,13 @@ public record PolicyMembers(DataPlacementPolicy policy, List<RoleMembers> roles)
                         .map(role ->
                                 role.role().onlyWarns() ? RoleMembers.nobody(role.role()) : role)
                         .toList());
+    }
+
+    /** The same members, whose roles have other goals. */
+    public PolicyMembers withGoals(Function<Role, List<Goal>> goals) {
+        return new PolicyMembers(
+                policy.withGoals(goals),
+                roles.stream().map(its -> its.withGoals(goals.apply(its.role()))).toList());
     }
 
     /** Whether the policy speaks for the pod, with or without a role for it. */

@@ -3,6 +3,7 @@ package dev.holdfast.view;
 import com.google.re2j.Matcher;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
+import dev.holdfast.policy.Goal;
 import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.policy.NamePattern;
 import dev.holdfast.policy.Replication;
@@ -127,6 +128,10 @@ public final class RoleMembers {
             captures.add(capture == null ? "" : capture);
         }
         return List.of(String.join("/", captures));
+    }
+
+    RoleMembers withGoals(List<Goal> goals) {
+        return new RoleMembers(role.withGoals(goals), pattern, groups, ungrouped, all);
     }
 
     RoleMembers with(PodState pod) {

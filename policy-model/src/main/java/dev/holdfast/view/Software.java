@@ -5,8 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What a pod runs, and with which settings. Only presets look at it, so the service's watch reads
- * it only for protected namespaces.
+ * What a pod runs, and with which settings. Only presets look at it.
  *
  * @param containers without the init containers; empty when they were not read
  * @param configMaps the names of those that are volumes of the pod

@@ -1,10 +1,10 @@
 package dev.holdfast.whatif;
 
-import dev.holdfast.whatif.BoundPods.Placed;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodNeeds;
 import dev.holdfast.view.PodState;
+import dev.holdfast.whatif.BoundPods.Placed;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

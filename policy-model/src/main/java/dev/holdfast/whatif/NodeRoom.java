@@ -1,7 +1,5 @@
 package dev.holdfast.whatif;
 
-import dev.holdfast.whatif.BoundPods.Placed;
-import dev.holdfast.whatif.Obstacle.Kind;
 import dev.holdfast.placement.FreeRoom;
 import dev.holdfast.placement.Plan;
 import dev.holdfast.replica.DataVolume;
@@ -10,6 +8,8 @@ import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodNeeds;
 import dev.holdfast.view.PodState;
+import dev.holdfast.whatif.BoundPods.Placed;
+import dev.holdfast.whatif.Obstacle.Kind;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Comparator;

@@ -1,18 +1,18 @@
 package dev.holdfast.whatif;
 
-import dev.holdfast.reason.ToDo;
-import dev.holdfast.whatif.Obstacle.Kind;
 import dev.holdfast.placement.Placement;
 import dev.holdfast.placement.PlacementDecision;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.reason.Kubectl;
 import dev.holdfast.reason.Reason;
+import dev.holdfast.reason.ToDo;
 import dev.holdfast.replica.Nodes;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
+import dev.holdfast.whatif.Obstacle.Kind;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;

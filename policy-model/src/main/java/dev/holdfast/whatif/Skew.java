@@ -1,9 +1,9 @@
 package dev.holdfast.whatif;
 
-import dev.holdfast.whatif.BoundPods.Placed;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodNeeds;
 import dev.holdfast.view.PodState;
+import dev.holdfast.whatif.BoundPods.Placed;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;

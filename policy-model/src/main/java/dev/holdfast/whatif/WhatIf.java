@@ -4,9 +4,6 @@ import dev.holdfast.eviction.NodeDrain;
 import dev.holdfast.eviction.ScaleDown;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.Domain;
-import dev.holdfast.policy.Goal;
-import dev.holdfast.policy.PolicySpec;
-import dev.holdfast.policy.Role;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClaimState;
@@ -25,14 +22,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** What may happen to a cluster. Each change gives a new view and leaves the old one as it is. */
 public final class WhatIf {
-    /** The goal that data can be read and written with nothing more lost or restarted. */
-    public static final Goal WORKS_NOW = new Goal(Map.of(), List.of(), Optional.of(Goal.After.Now));
 
     /** The taint that Kubernetes keeps on a node while it is cordoned. */
     private static final String UNSCHEDULABLE = "node.kubernetes.io/unschedulable";
@@ -238,45 +232,6 @@ public final class WhatIf {
                         claim.volume(),
                         Optional.of(byDefault.getFirst().name()),
                         false);
-    }
-
-    /** A policy whose roles have other goals. */
-    public static DataPlacementPolicy withGoals(
-            DataPlacementPolicy policy, Function<Role, List<Goal>> goals) {
-        PolicySpec spec = policy.spec();
-        return policy.with(
-                new PolicySpec(
-                        spec.enforcement(),
-                        spec.maxWait(),
-                        spec.selector(),
-                        spec.domains(),
-                        spec.roles().stream()
-                                .map(role -> withGoals(role, goals.apply(role)))
-                                .toList(),
-                        spec.expose(),
-                        spec.operators(),
-                        spec.routing(),
-                        spec.moveBack()));
-    }
-
-    private static Role withGoals(Role role, List<Goal> goals) {
-        return new Role(
-                role.name(),
-                role.selector(),
-                role.members(),
-                role.initializers(),
-                role.replication(),
-                role.quorum(),
-                goals,
-                role.spread(),
-                role.volume(),
-                role.dataLocality(),
-                role.disruption(),
-                role.overrides(),
-                role.uncertain(),
-                role.reports(),
-                role.enforcement(),
-                role.converge());
     }
 
     /** Whether a pod is bound to a node that is not Ready. */

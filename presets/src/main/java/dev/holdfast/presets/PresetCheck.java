@@ -1,21 +1,21 @@
 package dev.holdfast.presets;
 
-import dev.holdfast.presets.recognition.Settings;
-import dev.holdfast.presets.discovery.VolumeKeepers;
-import dev.holdfast.presets.format.Source;
-import dev.holdfast.presets.format.ReportSection;
-import dev.holdfast.presets.recognition.Recognition;
-import dev.holdfast.presets.format.Reading;
-import dev.holdfast.presets.format.Preset;
-import dev.holdfast.presets.format.Pool;
-import dev.holdfast.presets.recognition.PolicyTree;
-import dev.holdfast.presets.expression.Expression;
-import dev.holdfast.presets.expression.Names;
-import dev.holdfast.presets.expression.Template;
-import dev.holdfast.presets.format.Preset.PresetRole;
 import dev.holdfast.policy.check.Finding;
 import dev.holdfast.policy.check.PolicyValidator;
 import dev.holdfast.policy.document.ValuePath;
+import dev.holdfast.presets.expression.Expression;
+import dev.holdfast.presets.expression.Names;
+import dev.holdfast.presets.expression.Template;
+import dev.holdfast.presets.facts.VolumeKeeper;
+import dev.holdfast.presets.format.Pool;
+import dev.holdfast.presets.format.Preset;
+import dev.holdfast.presets.format.Preset.PresetRole;
+import dev.holdfast.presets.format.Reading;
+import dev.holdfast.presets.format.ReportSection;
+import dev.holdfast.presets.format.Source;
+import dev.holdfast.presets.recognition.PolicyTree;
+import dev.holdfast.presets.recognition.Recognition;
+import dev.holdfast.presets.recognition.Settings;
 import dev.holdfast.reason.PolicyCode;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -120,7 +120,7 @@ public final class PresetCheck {
                 Stream.concat(
                         role.members().stream(), role.when().flatMap(Preset.When::holds).stream()));
         Set<String> ofVolumes = new HashSet<>(names);
-        ofVolumes.addAll(VolumeKeepers.NAMES);
+        ofVolumes.addAll(VolumeKeeper.NAMES);
         role.serves().ifPresent(serves -> known(serves, ofVolumes));
         makesPolicy(role.role());
         for (Reading reading : role.read()) {

@@ -1,10 +1,10 @@
 package dev.holdfast.presets;
 
-import dev.holdfast.presets.format.BuiltIn;
-import dev.holdfast.presets.format.Preset;
-import dev.holdfast.presets.format.InvalidPresetException;
-import dev.holdfast.presets.expression.Expression;
 import dev.holdfast.policy.document.RecordDocument;
+import dev.holdfast.presets.expression.Expression;
+import dev.holdfast.presets.format.BuiltIn;
+import dev.holdfast.presets.format.InvalidPresetException;
+import dev.holdfast.presets.format.Preset;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -26,7 +26,6 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /** The presets: those that are built in, and those of an administrator's files. */
 public final class Presets {
-
 
     private static final RecordDocument<Preset> DOCUMENT =
             new RecordDocument<>(
@@ -53,7 +52,6 @@ public final class Presets {
     public static List<Preset> builtIn() {
         return Loaded.ALL;
     }
-
 
     private static Preset builtIn(String name) {
         return DOCUMENT.read(builtInTree(name));

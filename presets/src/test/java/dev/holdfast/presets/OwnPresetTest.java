@@ -1,14 +1,14 @@
 package dev.holdfast.presets;
 
-import dev.holdfast.presets.format.Resources;
-import dev.holdfast.presets.format.InvalidPresetException;
-import dev.holdfast.presets.discovery.Databases;
 import static dev.holdfast.presets.testkit.PresetExamples.nodes;
 import static dev.holdfast.presets.testkit.PresetExamples.policies;
 import static dev.holdfast.presets.testkit.PresetExamples.results;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.presets.format.InvalidPresetException;
+import dev.holdfast.presets.format.Resources;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

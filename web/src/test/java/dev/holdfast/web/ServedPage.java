@@ -2,9 +2,9 @@ package dev.holdfast.web;
 
 import dev.holdfast.cluster.Dump;
 import dev.holdfast.cluster.document.UnreadableDocumentException;
+import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.presets.Presets;
 import dev.holdfast.presets.format.Resources;
-import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.serving.Limits;
 import dev.holdfast.serving.ListenAt;
 import dev.holdfast.serving.Routes;

@@ -4,9 +4,9 @@ import dev.holdfast.app.exit.CommandFailed;
 import dev.holdfast.app.exit.ExitCode;
 import dev.holdfast.app.report.Asking;
 import dev.holdfast.dryrun.Questions;
-import dev.holdfast.presets.discovery.Databases;
-import dev.holdfast.presets.discovery.Needs;
 import dev.holdfast.dryrun.situation.Situation;
+import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.view.Need;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import java.io.PrintWriter;
@@ -92,7 +92,7 @@ final class Ask {
         Set<String> policies = new HashSet<>();
         pods.stream().filter(about).flatMap(pod -> policies(databases, pod)).forEach(policies::add);
         for (String policy : List.copyOf(policies)) {
-            databases.needs().of(policy).stream().map(Needs.Need::policy).forEach(policies::add);
+            databases.needs(policy).stream().map(Need::policy).forEach(policies::add);
         }
         return pods.stream()
                 .filter(pod -> policies(databases, pod).anyMatch(policies::contains))

@@ -8,13 +8,13 @@ import dev.holdfast.cluster.document.ObjectSink;
 import dev.holdfast.dryrun.PodName;
 import dev.holdfast.dryrun.Questions;
 import dev.holdfast.dryrun.Unanswerable;
-import dev.holdfast.presets.format.InvalidPresetException;
-import dev.holdfast.presets.discovery.Judging;
-import dev.holdfast.presets.format.Preset;
-import dev.holdfast.presets.Presets;
-import dev.holdfast.presets.generate.UnreadSettings;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.policy.DataPlacementPolicy;
+import dev.holdfast.presets.Presets;
+import dev.holdfast.presets.discovery.Judging;
+import dev.holdfast.presets.format.InvalidPresetException;
+import dev.holdfast.presets.format.Preset;
+import dev.holdfast.presets.generate.UnreadSettings;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PolicyMembers;
@@ -140,7 +140,7 @@ final class ClusterOptions {
         files.addAll(more);
         List<Preset> known = presets();
         State source = options.state(files, place, wanted, known, false, err);
-        Dump read = complete(source.read());
+        Dump read = files.isEmpty() ? source.read() : complete(source.read());
         source.requireUsable(withoutNodes);
         return new Situation(
                 UnreadSettings.applied(read.view(), known, source.resources()),
@@ -167,7 +167,7 @@ final class ClusterOptions {
         Optional<String> place =
                 files.isEmpty() ? Optional.of(namespace().orElse("")) : Optional.empty();
         State source = options.state(files, place, Set.of(), known, true, err);
-        Dump read = complete(source.read());
+        Dump read = files.isEmpty() ? source.read() : complete(source.read());
         source.requireUsable(ExitCode.DATA);
         return new DumpObjects(source, known, given).all(now.or(source::now).or(read::newest));
     }

@@ -4,6 +4,7 @@ import dev.holdfast.cluster.Dump;
 import dev.holdfast.cluster.live.Listing;
 import dev.holdfast.cluster.object.ApiResource;
 import dev.holdfast.cluster.object.ObjectId;
+import dev.holdfast.controller.facts.WatchedResources;
 import dev.holdfast.presets.format.Preset;
 import dev.holdfast.presets.format.Resources;
 import dev.holdfast.presets.format.Resources.Kind;
@@ -24,14 +25,15 @@ import java.util.stream.Stream;
  * @param found those that there are
  * @param indexed the same by their kinds and namespaces
  */
-record OperatorResources(Map<ObjectId, Map<?, ?>> found, Resources indexed) implements Resources {
+public record OperatorResources(Map<ObjectId, Map<?, ?>> found, Resources indexed)
+        implements Resources {
     @Override
     public Optional<Map<String, Map<?, ?>>> in(Kind kind, String namespace) {
         return indexed.in(kind, namespace);
     }
 
     /** The kinds that presets may read, as {@link ObjectId#type}. */
-    static Set<String> types(Collection<Preset> presets) {
+    public static Set<String> types(Collection<Preset> presets) {
         return Stream.concat(
                         Stream.of(Kind.CONFIG_MAP, Kind.DEPLOYMENT),
                         presets.stream().flatMap(Preset::kinds))
@@ -40,7 +42,7 @@ record OperatorResources(Map<ObjectId, Map<?, ?>> found, Resources indexed) impl
     }
 
     /** Those of a dump that was read with {@link #types}. */
-    static OperatorResources of(Dump read) {
+    public static OperatorResources of(Dump read) {
         Resources all = Resources.of(read.others().values());
         Set<String> unlisted =
                 read.infos().stream()
@@ -87,9 +89,7 @@ record OperatorResources(Map<ObjectId, Map<?, ?>> found, Resources indexed) impl
         }
 
         Resources list(KubernetesClient client, Map<ObjectId, Map<?, ?>> found) {
-            String version = kind.group().isEmpty() || kind.equals(Kind.DEPLOYMENT) ? "v1" : "";
-            ApiResource resource =
-                    new ApiResource(kind.group(), version, kind.plural(), kind.kind(), true);
+            ApiResource resource = WatchedResources.resource(kind);
             Listing.Others others =
                     Listing.others(
                             client,

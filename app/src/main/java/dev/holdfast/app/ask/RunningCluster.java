@@ -2,16 +2,19 @@ package dev.holdfast.app.ask;
 
 import dev.holdfast.app.exit.CommandFailed;
 import dev.holdfast.app.kubeconfig.Kubeconfig;
+import dev.holdfast.cluster.Dump;
+import dev.holdfast.cluster.Finding;
 import dev.holdfast.cluster.live.Kinds;
 import dev.holdfast.cluster.live.Listing;
 import dev.holdfast.cluster.object.ObjectId;
+import dev.holdfast.cluster.object.ObjectReader;
 import dev.holdfast.cluster.storage.StorageProfile;
 import dev.holdfast.dryrun.PodName;
-import dev.holdfast.presets.discovery.Databases;
-import dev.holdfast.presets.format.Preset;
-import dev.holdfast.presets.dump.ReadSettings;
 import dev.holdfast.dryrun.situation.Coverage;
 import dev.holdfast.dryrun.situation.Situation.Unread;
+import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.presets.dump.ReadSettings;
+import dev.holdfast.presets.format.Preset;
 import dev.holdfast.view.ClusterView;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -19,6 +22,7 @@ import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Reads a cluster from its API server, as kubectl does. */
 record RunningCluster(Kubeconfig cluster) {
@@ -59,12 +63,20 @@ record RunningCluster(Kubeconfig cluster) {
                     listing.read(),
                     resources,
                     Optional.of(Instant.now()),
-                    listing.refused().keySet().stream()
-                            // Without reports an answer is as good as its evidence says.
-                            .filter(resource -> !resource.equals(Kinds.name(Kinds.REPORT)))
-                            .sorted()
-                            .map(resource ->
-                                    new Unread(resource, Kinds.needed().contains(resource)))
+                    Stream.concat(
+                                    unreadable(listing.read(), err).stream(),
+                                    listing
+                                            .refused()
+                                            .keySet()
+                                            .stream() // Without reports an answer is as good as its
+                                            // evidence says.
+                                            .filter(resource ->
+                                                    !resource.equals(Kinds.name(Kinds.REPORT)))
+                                            .sorted()
+                                            .map(resource ->
+                                                    new Unread(
+                                                            resource,
+                                                            Kinds.needed().contains(resource))))
                             .toList(),
                     namespaces.isEmpty(),
                     Listing.budgets(
@@ -88,6 +100,36 @@ record RunningCluster(Kubeconfig cluster) {
             return Listing.has(client, Kinds.POD, pod.namespace(), pod.name())
                     && !Listing.has(client, Kinds.NODE, "", pod.name());
         }
+    }
+
+    /** Any tenant may write such an object, so it must not end the answer for all others. */
+    private static List<Unread> unreadable(Dump read, PrintWriter err) {
+        Finding.lines(read.errors()).forEach(line -> err.println("holdfast: warning: " + line));
+        return read.errors().stream()
+                .map(error -> unreadable(read.view(), error))
+                .distinct()
+                .toList();
+    }
+
+    private static Unread unreadable(ClusterView view, Finding error) {
+        String text =
+                "%s cannot be read (%s)"
+                        .formatted(error.object(), (error.path() + " " + error.message()).strip());
+        return error.id()
+                .flatMap(id -> namespaceOf(view, id))
+                .map(namespace ->
+                        new Unread(
+                                text, namespace, true, true, Optional.of(error.node().orElse(""))))
+                .orElseGet(() -> new Unread(text, "", true, true));
+    }
+
+    /** Empty for nodes and the objects of storage systems, which may concern any database. */
+    private static Optional<String> namespaceOf(ClusterView view, ObjectId id) {
+        if (id.is("", Kinds.VOLUME.kind())) {
+            return Optional.ofNullable(view.claimOf(id.name()))
+                    .map(claim -> claim.substring(0, claim.indexOf('/')));
+        }
+        return ObjectReader.isOfTenant(id) ? Optional.of(id.namespace()) : Optional.empty();
     }
 
     private static Optional<String> unusable(Listing listing) {

@@ -1,8 +1,6 @@
 package dev.holdfast.app.drain;
 
 import dev.holdfast.dryrun.Questions;
-import dev.holdfast.presets.discovery.Databases;
-import dev.holdfast.whatif.WhatIf;
 import dev.holdfast.eviction.Lag;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.status.Survival;
@@ -11,6 +9,7 @@ import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.Topology;
 import dev.holdfast.view.VolumeState;
+import dev.holdfast.whatif.WhatIf;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;

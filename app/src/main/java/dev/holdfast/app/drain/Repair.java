@@ -1,15 +1,11 @@
 package dev.holdfast.app.drain;
 
-import dev.holdfast.presets.format.ReportSection.Place;
 import dev.holdfast.app.drain.Progress.Event;
 import dev.holdfast.app.exit.CommandFailed;
 import dev.holdfast.app.exit.ExitCode;
 import dev.holdfast.dryrun.PodName;
 import dev.holdfast.dryrun.Questions;
 import dev.holdfast.dryrun.Unanswerable;
-import dev.holdfast.presets.discovery.Databases;
-import dev.holdfast.whatif.NodeRoom;
-import dev.holdfast.whatif.WhatIf;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.move.Moves;
 import dev.holdfast.move.Stay;
@@ -20,6 +16,8 @@ import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
+import dev.holdfast.whatif.NodeRoom;
+import dev.holdfast.whatif.WhatIf;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package dev.holdfast.app.report;
 
-import dev.holdfast.presets.report.Askable;
 import dev.holdfast.policy.document.ValuePath;
+import dev.holdfast.presets.report.Askable;
 import dev.holdfast.reporters.target.Access;
 import dev.holdfast.reporters.target.Pod;
 import dev.holdfast.reporters.target.Target;

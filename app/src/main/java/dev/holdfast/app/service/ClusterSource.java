@@ -11,6 +11,7 @@ import dev.holdfast.cluster.storage.Profiles;
 import dev.holdfast.cluster.storage.StorageProfile;
 import dev.holdfast.controller.certificate.OwnCertificates;
 import dev.holdfast.eviction.DisruptionBudgets;
+import dev.holdfast.presets.format.Resources;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.Schedulers;
 import dev.holdfast.view.ViewState;
@@ -73,6 +74,9 @@ sealed interface ClusterSource permits DumpSource, LiveSource {
 
     /** The PodDisruptionBudgets, for people's questions. */
     DisruptionBudgets budgets();
+
+    /** What presets read besides the view, as it is now. */
+    Resources resources();
 
     /** The schedulers, with what is known of our own now. */
     Schedulers schedulers();

@@ -1,5 +1,6 @@
 package dev.holdfast.app.service;
 
+import dev.holdfast.app.ask.OperatorResources;
 import dev.holdfast.app.exit.CommandFailed;
 import dev.holdfast.app.exit.ExitCode;
 import dev.holdfast.cluster.Dump;
@@ -7,26 +8,39 @@ import dev.holdfast.cluster.Finding;
 import dev.holdfast.cluster.document.UnreadableDocumentException;
 import dev.holdfast.cluster.storage.StorageProfile;
 import dev.holdfast.eviction.DisruptionBudgets;
+import dev.holdfast.presets.Presets;
+import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.generate.UnreadSettings;
 import dev.holdfast.view.Schedulers;
 import dev.holdfast.view.ViewState;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A cluster that was read once, from files. */
-record DumpSource(ViewState state, Instant now, Schedulers schedulers, DisruptionBudgets budgets)
+record DumpSource(
+        ViewState state,
+        Instant now,
+        Schedulers schedulers,
+        DisruptionBudgets budgets,
+        Resources resources)
         implements ClusterSource {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterSource.class);
 
     static DumpSource read(List<Path> state, List<StorageProfile> profiles, Schedulers schedulers)
             throws CommandFailed {
         try {
-            Dump read = Dump.read(state, new Dump.Options(profiles, Set.of(), Dump.MAX_BYTES));
+            Dump read =
+                    Dump.read(
+                            state,
+                            new Dump.Options(
+                                    profiles,
+                                    OperatorResources.types(Presets.builtIn()),
+                                    Dump.MAX_BYTES));
             Finding.lines(read.warnings()).forEach(warning -> LOG.atWarn().log("{}", warning));
             // A service has no way to say that something is unknown because of a file.
             if (!read.lacks().isEmpty()) {
@@ -42,11 +56,14 @@ record DumpSource(ViewState state, Instant now, Schedulers schedulers, Disruptio
             if (read.view().nodeCount() == 0) {
                 LOG.atWarn().log("the state has no nodes");
             }
+            Resources resources = OperatorResources.of(read);
             return new DumpSource(
-                    new ViewState.Ready(read.view()),
+                    new ViewState.Ready(
+                            UnreadSettings.applied(read.view(), Presets.builtIn(), resources)),
                     read.newest().orElseGet(Instant::now),
                     schedulers,
-                    read.budgets());
+                    read.budgets(),
+                    resources);
         } catch (UnreadableDocumentException e) {
             throw new CommandFailed(ExitCode.DATA, e.getMessage());
         }

@@ -53,7 +53,10 @@ final class Guarding implements AutoCloseable {
         Ledgers ledgers = new Ledgers(impatient);
         CurrentState current =
                 new ApiServerState(
-                        impatient, ledgers, Profiles.with(configuration.source().profiles()));
+                        impatient,
+                        ledgers,
+                        Profiles.with(configuration.source().profiles()),
+                        source::resources);
         Guard guard =
                 new Guard(
                         current,

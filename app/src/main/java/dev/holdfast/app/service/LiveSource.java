@@ -8,9 +8,13 @@ import dev.holdfast.cluster.live.LiveOptions;
 import dev.holdfast.cluster.live.LiveView;
 import dev.holdfast.cluster.live.Protect;
 import dev.holdfast.cluster.live.ViewListener;
+import dev.holdfast.controller.facts.PresetFactMaker;
+import dev.holdfast.controller.facts.WatchedResources;
 import dev.holdfast.controller.metrics.ControllerMetrics;
 import dev.holdfast.controller.metrics.SourceGauges;
 import dev.holdfast.eviction.DisruptionBudgets;
+import dev.holdfast.presets.Presets;
+import dev.holdfast.presets.format.Resources;
 import dev.holdfast.view.Schedulers;
 import dev.holdfast.view.ViewState;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -56,7 +60,9 @@ record LiveSource(
                             client, configuration.leader(), cluster, hooks, schedulers, registry);
             listener = resources.add(leader).listener();
         }
-        LiveView view = resources.add(cluster.start(client, listener));
+        LiveView view =
+                resources.add(
+                        cluster.start(client, new PresetFactMaker(Presets::builtIn), listener));
         ControllerMetrics.register(view, registry);
         resources.add(SourceGauges.start(view::sources, registry));
         return new LiveSource(client, cluster, hooks, schedulers);
@@ -76,6 +82,11 @@ record LiveSource(
     public DisruptionBudgets budgets() {
         return DisruptionBudgets.notRead(
                 "an installation does not watch them, but holdfast drain-check without --server reads them");
+    }
+
+    @Override
+    public Resources resources() {
+        return new WatchedResources(cluster.objects());
     }
 
     @Override

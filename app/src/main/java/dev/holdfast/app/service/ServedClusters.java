@@ -2,19 +2,16 @@ package dev.holdfast.app.service;
 
 import dev.holdfast.cluster.live.ClusterClient;
 import dev.holdfast.cluster.live.Listing;
-import dev.holdfast.presets.format.Preset;
-import dev.holdfast.presets.Presets;
-import dev.holdfast.presets.format.Resources;
 import dev.holdfast.dryrun.situation.Coverage;
 import dev.holdfast.dryrun.situation.Situation;
+import dev.holdfast.presets.Presets;
+import dev.holdfast.presets.format.Preset;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.ViewState;
 import dev.holdfast.web.snapshot.Snapshot;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The cluster of the service for people's questions, databases without a policy among it. */
@@ -64,8 +61,7 @@ final class ServedClusters implements Snapshot.Source {
     }
 
     private Snapshot dumped(ClusterView view, Instant now) {
-        return Snapshot.of(
-                situation(view, Resources.NONE, now, view.hasEveryPod(), List.of()), "");
+        return Snapshot.of(situation(view, now, view.hasEveryPod(), List.of()), "");
     }
 
     private Snapshot watched(ClusterView view, Instant now, boolean everyPod) {
@@ -77,35 +73,20 @@ final class ServedClusters implements Snapshot.Source {
                 unread.add(new Situation.Unread(text, namespace, true, true));
             }
         });
-        Situation situation = situation(view, new NotRead(view, everyPod), now, everyPod, unread);
+        Situation situation = situation(view, now, everyPod, unread);
         return everyPod ? Snapshot.of(situation, "") : Snapshot.ofWatched(situation);
     }
 
     private Situation situation(
-            ClusterView view,
-            Resources resources,
-            Instant now,
-            boolean everyPod,
-            List<Situation.Unread> unread) {
+            ClusterView view, Instant now, boolean everyPod, List<Situation.Unread> unread) {
         return new Situation(
-                view, presets, resources, now, everyPod, unread, source.budgets(), Coverage.ALL);
-    }
-
-    /**
-     * Only the leader lists what presets read. Where it does, no answer here may take these objects
-     * for absent, and so be better than the leader's.
-     */
-    private record NotRead(ClusterView view, boolean anywhere) implements Resources {
-        @Override
-        public Optional<Map<String, Map<?, ?>>> in(Kind kind, String namespace) {
-            return anywhere || view.protection(namespace).isPresent()
-                    ? Optional.empty()
-                    : Resources.NONE.in(kind, namespace);
-        }
-
-        @Override
-        public String whyUnlisted(Kind kind) {
-            return "Unlike holdfast survive, an installation does not read " + kind.resource();
-        }
+                view,
+                presets,
+                source.resources(),
+                now,
+                everyPod,
+                unread,
+                source.budgets(),
+                Coverage.ALL);
     }
 }

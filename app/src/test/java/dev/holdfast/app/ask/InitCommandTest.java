@@ -121,11 +121,12 @@ final class InitCommandTest {
     }
 
     @Test
-    void commentsSayWhatAPolicyOnRookCannotFollow() {
+    void aPolicyOnRookNeedsNoWordAboutItsVolumes() {
         Run init = Run.of("init", FIELD + "incidents/postgres-on-rook-volumes/cluster.yaml");
 
         assertThat(words(init))
-                .contains("cannot say that it needs Ceph", "add volume: {copies: 0}", "its health");
+                .contains("name: postgres-main")
+                .doesNotContain("copies: 0", "Nothing says where the volumes");
     }
 
     @Test

@@ -1,12 +1,14 @@
 package dev.holdfast.app.oneanswer;
 
-import dev.holdfast.controller.status.Statuses;
 import static dev.holdfast.app.oneanswer.SeededCluster.POLICY;
 import static dev.holdfast.testkit.Answers.NOW;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdfast.app.Run;
+import dev.holdfast.app.service.Running;
+import dev.holdfast.controller.status.Statuses;
 import dev.holdfast.dryrun.PodName;
 import dev.holdfast.dryrun.Questions;
 import dev.holdfast.dryrun.Unanswerable;
@@ -22,17 +24,25 @@ import dev.holdfast.dryrun.plan.PlacementReview.Status;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.dryrun.survive.GoalAnswer;
 import dev.holdfast.dryrun.why.Why;
+import dev.holdfast.eviction.DisruptionBudgets;
+import dev.holdfast.eviction.Eviction;
+import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.StorageNode;
 import dev.holdfast.guard.Guard;
 import dev.holdfast.guard.Verdict;
-import dev.holdfast.policy.PolicyStatus;
+import dev.holdfast.move.check.Decision;
+import dev.holdfast.move.check.MoveCheck;
 import dev.holdfast.policy.PolicyStatus.Result;
+import dev.holdfast.presets.format.Resources;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Change;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.DatabaseFacts;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
-import dev.holdfast.view.Schedulers;
+import dev.holdfast.whatif.NodeRoom;
+import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -40,6 +50,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * On random clusters, the commands, the page, the status and the guard give one answer to one
@@ -48,6 +59,8 @@ import org.junit.jupiter.api.Test;
  */
 final class OneAnswerTest {
     private static final int CLUSTERS = Integer.getInteger("holdfast.clusters", 200);
+    private static final int WITH_PRESETS = Math.max(60, CLUSTERS / 2);
+    private static final List<String> MEMBERS = List.of("db-0", "db-1", "db-2");
 
     /** Checks one cluster, and notes the answers that it has compared. */
     private interface Property {
@@ -70,13 +83,7 @@ final class OneAnswerTest {
     void surviveTheStatusAndPlanSayTheSameOfEachGoal() {
         forAllClusters((cluster, seen) -> {
             List<Result> survive = goals(cluster.questions());
-            PolicyStatus status =
-                    Statuses.of(cluster.view(), POLICY, NOW);
-
-            assertThat(
-                            status.roles().getFirst().goals().stream()
-                                    .map(goal -> goal.now().orElseThrow().result()))
-                    .containsExactlyElementsOf(survive);
+            assertThat(status(cluster.view())).isEqualTo(survive);
             assertThat(
                             plan(cluster.questions(), List.of(), List.of()).goals().stream()
                                     .map(goal -> goal.before().orElseThrow().result()))
@@ -124,7 +131,7 @@ final class OneAnswerTest {
         forAllClusters((cluster, seen) -> {
             Guard guard =
                     new Guard(
-                            new ViewAsApiServer(cluster.view()),
+                            new ViewAsApiServer(cluster.view(), Resources.NONE),
                             view -> view,
                             InstantSource.fixed(NOW),
                             Runnable::run);
@@ -252,6 +259,185 @@ final class OneAnswerTest {
                     .hasMessageContaining("you may not list persistentvolumes");
             seen.addAll(goals(cluster.questions()));
         });
+    }
+
+    /** Checks one cluster; true if what presets know has changed the answer. */
+    private interface PresetProperty {
+        boolean check(PresetCluster cluster) throws Exception;
+    }
+
+    /** Each kind of fact must decide some answer. */
+    private static void forClustersWithPresets(Path folder, int count, PresetProperty property) {
+        Set<PresetCluster.Kind> deciding = EnumSet.noneOf(PresetCluster.Kind.class);
+        for (int seed = 0; seed < count; seed++) {
+            try {
+                if (property.check(new PresetCluster(seed, folder))) {
+                    deciding.add(PresetCluster.kind(seed));
+                }
+            } catch (Exception | AssertionError e) {
+                throw new AssertionError("seed " + seed + ": " + e.getMessage(), e);
+            }
+        }
+        assertThat(deciding).containsExactly(PresetCluster.Kind.values());
+    }
+
+    @Test
+    void theStatusKnowsWhatPresetsTellSurviveAndThePage(@TempDir Path folder) {
+        forClustersWithPresets(
+                folder,
+                WITH_PRESETS,
+                cluster -> {
+                    Questions questions = cluster.questions();
+                    List<Result> survive =
+                            questions.surviveBy(POLICY).roles().getFirst().answers().stream()
+                                    .map(GoalAnswer::result)
+                                    .toList();
+                    Overview.Database page = questions.overview().database(POLICY).orElseThrow();
+
+                    assertThat(status(cluster.serviceView())).isEqualTo(survive);
+                    assertThat(List.of(page.anyZone().result(), page.anyNode().result()))
+                            .isEqualTo(survive);
+                    return !status(cluster.plainView()).equals(survive);
+                });
+    }
+
+    @Test
+    void theGuardKnowsWhatPresetsTellDrainCheck(@TempDir Path folder) {
+        forClustersWithPresets(
+                folder,
+                WITH_PRESETS,
+                cluster -> {
+                    Questions questions = cluster.questions();
+                    // The watch has not shown the signs yet, so the guard must find them on the
+                    // pods.
+                    ClusterView seen = cluster.serviceView();
+                    ClusterView late =
+                            seen.apply(
+                                    new Change.FactsPut(
+                                            "ns",
+                                            seen.facts("ns").with(DatabaseFacts.NONE.signs())));
+                    Guard guard =
+                            new Guard(
+                                    new ViewAsApiServer(seen, cluster.resources()),
+                                    view -> view,
+                                    InstantSource.fixed(NOW),
+                                    Runnable::run);
+                    boolean decides = false;
+                    for (String pod : MEMBERS) {
+                        EvictionAnswer check = questions.evict(new PodName("ns", pod)).answer();
+                        Verdict verdict = Guard.await(guard.evict(late, "ns", pod, "", true));
+
+                        assertThat(
+                                        verdict instanceof Verdict.Refused refused
+                                                ? refused.reasons()
+                                                : List.<Reason>of())
+                                .as(pod)
+                                .isEqualTo(check.reasons());
+                        assertThat(check.reasons())
+                                .as(pod)
+                                .allMatch(reason -> !reason.remedies().isEmpty(), "has a way out");
+                        decides |=
+                                check.allowed()
+                                        != Eviction.of(
+                                                        cluster.plainView(),
+                                                        requireNonNull(seen.pod("ns", pod)),
+                                                        NOW)
+                                                .allowed();
+                    }
+                    return decides;
+                });
+    }
+
+    @Test
+    void moveAndParkTakeNoMemberThatMayNotGo(@TempDir Path folder) {
+        forClustersWithPresets(
+                folder,
+                WITH_PRESETS,
+                cluster -> {
+                    boolean decides = false;
+                    for (String name : MEMBERS) {
+                        PodName pod = new PodName("ns", name);
+                        PodState member = requireNonNull(cluster.plainView().pod("ns", name));
+                        // A member on a cordoned node has a reason to move.
+                        NodeState node =
+                                requireNonNull(
+                                        cluster.plainView().node(member.node().orElseThrow()));
+                        Situation cordoned =
+                                cluster.questions()
+                                        .situation()
+                                        .with(List.of(new Change.NodePut(node.cordoned())));
+                        Questions questions = new Questions(cordoned, () -> 0);
+                        boolean moves =
+                                questions.move(pod, Decision.Aim.ANY_PLACE, true)
+                                        instanceof Decision.Go;
+
+                        if (!questions.evict(pod).answer().allowed()) {
+                            assertThat(moves).as(name).isFalse();
+                        }
+                        if (!Eviction.together(questions.databases().view(), List.of(member), NOW)
+                                .allowed()) {
+                            assertThat(questions.park(pod))
+                                    .as(name)
+                                    .isInstanceOf(Decision.Refused.class);
+                        }
+                        ClusterView plain = cordoned.view();
+                        decides |=
+                                moves
+                                        != new MoveCheck(
+                                                                plain,
+                                                                new NodeRoom(plain),
+                                                                DisruptionBudgets.NONE,
+                                                                NOW,
+                                                                true)
+                                                        .of(member, Decision.Aim.ANY_PLACE)
+                                                instanceof Decision.Go;
+                    }
+                    return decides;
+                });
+    }
+
+    @Test
+    void aServerAndItsPageKnowWhatPresetsTellTheCommandLine(@TempDir Path folder) {
+        Set<PresetCluster.Kind> asked = EnumSet.noneOf(PresetCluster.Kind.class);
+        int[] seed = {0};
+        forClustersWithPresets(
+                folder,
+                WITH_PRESETS,
+                cluster -> {
+                    // A service takes long to start, so it gets one telling cluster of each kind.
+                    PresetCluster.Kind kind = PresetCluster.kind(seed[0]++);
+                    if (status(cluster.plainView()).equals(status(cluster.serviceView()))
+                            || !asked.add(kind)) {
+                        return false;
+                    }
+                    try (Running running = Running.onDump(cluster.file())) {
+                        String server =
+                                " --server http://127.0.0.1:" + running.service().pagePort();
+                        for (String question :
+                                List.of("survive", "drain-check ns/db-0", "drain-check a1")) {
+                            assertThat(Run.of((question + server).split(" ", -1)))
+                                    .isEqualTo(
+                                            Run.of(
+                                                    (question + " --state " + cluster.file())
+                                                            .split(" ", -1)));
+                        }
+                        assertThat(
+                                        running.service()
+                                                .clusters()
+                                                .read()
+                                                .questions()
+                                                .overview()
+                                                .databases())
+                                .isEqualTo(cluster.questions().overview().databases());
+                    }
+                    return true;
+                });
+    }
+
+    private static List<Result> status(ClusterView view) {
+        return Statuses.of(view, POLICY, NOW).roles().getFirst().goals().stream()
+                .map(goal -> goal.now().orElseThrow().result())
+                .toList();
     }
 
     private static List<PodState> aloneOnTheirNodes(SeededCluster cluster) {

@@ -3,9 +3,9 @@ package dev.holdfast.app.oneanswer;
 import static dev.holdfast.testkit.Answers.NOW;
 
 import dev.holdfast.dryrun.Questions;
-import dev.holdfast.presets.format.Resources;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.policy.Amount;
+import dev.holdfast.presets.format.Resources;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeAffinity;

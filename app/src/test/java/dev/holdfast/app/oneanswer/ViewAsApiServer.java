@@ -4,8 +4,13 @@ import dev.holdfast.eviction.DisruptionBudget;
 import dev.holdfast.guard.CurrentState;
 import dev.holdfast.guard.Ledger;
 import dev.holdfast.policy.DataPlacementPolicy;
+import dev.holdfast.presets.Presets;
+import dev.holdfast.presets.facts.HealthSigns;
+import dev.holdfast.presets.format.Resources;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.DatabaseFacts;
 import dev.holdfast.view.PodState;
+import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.ReportState;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -15,7 +20,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /** An API server that has just what a view has, for the guard's dry runs. */
-record ViewAsApiServer(ClusterView view) implements CurrentState {
+record ViewAsApiServer(ClusterView view, Resources resources) implements CurrentState {
     private static final String VERSION = "1";
 
     @Override
@@ -71,6 +76,11 @@ record ViewAsApiServer(ClusterView view) implements CurrentState {
     @Override
     public List<DisruptionBudget> budgets(String namespace) {
         return List.of();
+    }
+
+    @Override
+    public DatabaseFacts facts(ClusterView latest, PolicyMembers policy) {
+        return HealthSigns.refreshed(latest, policy, Presets.builtIn(), resources);
     }
 
     @Override

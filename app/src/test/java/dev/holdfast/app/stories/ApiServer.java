@@ -6,7 +6,9 @@ import dev.holdfast.guard.Ledger;
 import dev.holdfast.guard.Owners;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.DatabaseFacts;
 import dev.holdfast.view.PodState;
+import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.ReportState;
 import java.time.Instant;
 import java.util.HashMap;
@@ -14,14 +16,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /** What the guard reads and writes. It has one caller at a time, so no write conflicts. */
 final class ApiServer implements CurrentState, Owners {
     private final Supplier<ClusterView> view;
+    private final BiFunction<ClusterView, PolicyMembers, DatabaseFacts> facts;
     private final Map<String, Ledger> ledgers = new HashMap<>();
 
-    ApiServer(Supplier<ClusterView> view) {
+    ApiServer(
+            Supplier<ClusterView> view,
+            BiFunction<ClusterView, PolicyMembers, DatabaseFacts> facts) {
+        this.facts = facts;
         this.view = view;
     }
 
@@ -75,6 +82,11 @@ final class ApiServer implements CurrentState, Owners {
     @Override
     public Optional<CurrentPod> touch(CurrentPod pod, String node) {
         return Optional.of(pod);
+    }
+
+    @Override
+    public DatabaseFacts facts(ClusterView latest, PolicyMembers policy) {
+        return facts.apply(latest, policy);
     }
 
     // --- what stories do not have

@@ -2,8 +2,8 @@ package dev.holdfast.app.stories;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.holdfast.presets.format.Preset;
 import dev.holdfast.presets.Presets;
+import dev.holdfast.presets.format.Preset;
 import dev.holdfast.presets.format.Resources;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,7 +14,12 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** A database of {@code databases.yaml}. */
-record Database(Preset preset, String image, List<Part> parts, Resources resources) {
+record Database(
+        Preset preset,
+        String image,
+        List<Part> parts,
+        Resources resources,
+        Troubles.Kind troubles) {
     private static final YAMLMapper YAML = new YAMLMapper();
 
     static final List<Database> ALL =
@@ -53,7 +58,12 @@ record Database(Preset preset, String image, List<Part> parts, Resources resourc
                                                 .isPresent()
                                         ? own
                                         : Map.of());
-        return new Database(preset, entry.path("image").asString("db"), parts, resources);
+        return new Database(
+                preset,
+                entry.path("image").asString("db"),
+                parts,
+                resources,
+                Troubles.Kind.valueOf(entry.path("troubles").asString("NONE")));
     }
 
     private static Part part(String name, JsonNode entry, JsonNode set) {

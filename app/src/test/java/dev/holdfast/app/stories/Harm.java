@@ -1,6 +1,6 @@
 package dev.holdfast.app.stories;
 
-/** A story has broken one of its five promises. */
+/** A story has broken one of its promises. */
 final class Harm extends AssertionError {
     private static final long serialVersionUID = 1;
 
@@ -20,7 +20,9 @@ final class Harm extends AssertionError {
         /** A database that was scaled has the spec and the verdicts of one that was made so. */
         NO_MEMORY,
         /** A printed command makes no answer worse, and says so if it cannot be undone. */
-        ADVICE_HELPS
+        ADVICE_HELPS,
+        /** The guard and the status say what the command line says, and a refusal has a way out. */
+        ONE_ANSWER
     }
 
     final Promise promise;

@@ -9,13 +9,13 @@ import static java.util.Objects.requireNonNull;
 import dev.holdfast.dryrun.PodName;
 import dev.holdfast.dryrun.Unanswerable;
 import dev.holdfast.dryrun.advice.Suggestion;
-import dev.holdfast.move.check.Decision;
 import dev.holdfast.dryrun.survive.Survive;
 import dev.holdfast.eviction.Caller;
 import dev.holdfast.guard.Guard;
 import dev.holdfast.guard.Restarts;
 import dev.holdfast.guard.ScaleDowns;
 import dev.holdfast.guard.Verdict;
+import dev.holdfast.move.check.Decision;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.status.Survival;
 import dev.holdfast.view.Change;
@@ -58,7 +58,9 @@ final class Life {
         START,
         /** The database is deleted, and made again. */
         DELETE,
-        FOLLOW_ADVICE
+        FOLLOW_ADVICE,
+        /** Only for a database that has {@link Troubles}. */
+        TROUBLE
     }
 
     /** Its number picks the node, the size and so on, so that it fits into any story. */
@@ -95,6 +97,7 @@ final class Life {
             log.add("create " + part.name() + " with " + world.set(part.name()).replicas());
         }
         world.settle();
+        world.findFacts();
         promises.afterStep();
     }
 
@@ -135,14 +138,22 @@ final class Life {
                             .forEach(it -> world.podsOn(it).forEach(world::delete));
             case REPLACE -> replace(node);
             case HEAL -> world.heal(node.name());
-            case HEAL_ALL -> world.nodes().forEach(it -> world.heal(it.name()));
-            case WAIT -> world.pass(11 * 60);
+            case HEAL_ALL -> {
+                world.nodes().forEach(it -> world.heal(it.name()));
+                world.troubles.end();
+            }
+            case TROUBLE -> {
+                world.troubles.begin(step.number);
+                world.findFacts();
+            }
+            case WAIT -> world.pass(World.MAX_WAIT + 60);
             case STOP -> stop();
             case START -> start();
             case DELETE -> delete(step.number);
             case FOLLOW_ADVICE -> followAdvice(step.number);
         }
         world.settle();
+        world.findFacts();
         promises.afterStep();
     }
 

@@ -3,13 +3,18 @@ package dev.holdfast.app.stories;
 import static dev.holdfast.app.stories.Harm.Promise.NOT_STUCK;
 import static dev.holdfast.app.stories.Harm.Promise.NO_HARM;
 import static dev.holdfast.app.stories.Harm.Promise.NO_MEMORY;
+import static dev.holdfast.app.stories.Harm.Promise.ONE_ANSWER;
 import static dev.holdfast.app.stories.Harm.Promise.SAFE;
 import static dev.holdfast.app.stories.World.NAMESPACE;
+import static java.util.Objects.requireNonNull;
 
+import dev.holdfast.dryrun.Questions;
 import dev.holdfast.eviction.Eviction;
 import dev.holdfast.guard.Guard;
 import dev.holdfast.guard.Verdict;
 import dev.holdfast.policy.DataPlacementPolicy;
+import dev.holdfast.policy.Role;
+import dev.holdfast.reason.Reason;
 import dev.holdfast.status.Survival;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClaimState;
@@ -31,6 +36,11 @@ record Promises(World world) {
     }
 
     private boolean isUp(PodState member) {
+        return runs(member)
+                && !Troubles.isSick(requireNonNull(world.view().pod(NAMESPACE, member.name())));
+    }
+
+    private boolean runs(PodState member) {
         PodState pod = world.view().pod(NAMESPACE, member.name());
         return pod != null && pod.ready();
     }
@@ -82,12 +92,62 @@ record Promises(World world) {
     /** Once the world stands still. */
     void afterStep() throws IOException {
         noHarm();
+        oneAnswer();
         if (world.nodes().stream().allMatch(World::isOpen)) {
             boolean allRun = allWithDisksRun();
             if (allRun && !world.pods().isEmpty()) {
                 anySpareMemberMayGo();
                 noMemory();
             }
+        }
+    }
+
+    private void oneAnswer() throws IOException {
+        Questions questions = world.questions(world.view());
+        ClusterView asked = questions.databases().view();
+        for (PolicyMembers policy : world.view().policies(NAMESPACE)) {
+            for (int role = 0; role < policy.roles().size(); role++) {
+                var status = Survival.goals(world.view().at(world.now()), policy, role);
+                var survive =
+                        Survival.goals(
+                                asked, asked.policy(policy.policy().key()).orElseThrow(), role);
+                Harm.unless(
+                        status.equals(survive),
+                        ONE_ANSWER,
+                        "the status has %s, and survive %s",
+                        status,
+                        survive);
+            }
+        }
+        for (PodState pod : world.pods()) {
+            if (world.view().policiesOf(pod).stream()
+                            .anyMatch(policy ->
+                                    policy.policy().spec().roles().stream()
+                                            .anyMatch(Role::onlyWarns))
+                    || Eviction.enforcing(world.view(), pod).isEmpty()) {
+                continue;
+            }
+            Verdict verdict =
+                    Guard.await(world.guard.evict(world.view(), NAMESPACE, pod.name(), "", true));
+            List<Reason> guard =
+                    verdict instanceof Verdict.Refused refused ? refused.reasons() : List.of();
+            List<Reason> check =
+                    Eviction.of(
+                                    asked,
+                                    requireNonNull(asked.pod(NAMESPACE, pod.name())),
+                                    world.now())
+                            .reasons();
+            Harm.unless(
+                    guard.equals(check),
+                    ONE_ANSWER,
+                    "the guard says %s, and drain-check %s",
+                    guard,
+                    check);
+            Harm.unless(
+                    guard.stream().noneMatch(reason -> reason.remedies().isEmpty()),
+                    ONE_ANSWER,
+                    "%s has no way out",
+                    guard);
         }
     }
 
@@ -112,7 +172,7 @@ record Promises(World world) {
         boolean all = true;
         for (StatefulSetState set : world.view().statefulSets(NAMESPACE)) {
             for (PodState pod : IntStream.range(0, set.replicas()).mapToObj(set::pod).toList()) {
-                if (!isUp(pod)) {
+                if (!runs(pod)) {
                     Harm.unless(
                             world.scheduler.offered(pod).isEmpty(),
                             NOT_STUCK,
@@ -130,7 +190,10 @@ record Promises(World world) {
 
     private void anySpareMemberMayGo() throws IOException {
         for (PodState pod : world.pods()) {
-            if (lostWithout(is(pod)).isEmpty()) {
+            if (Troubles.isSick(pod)
+                    || (lostWithout(is(pod)).isEmpty()
+                            && works()
+                            && !world.troubles.mayHoldUp(pod.node().orElse("")))) {
                 Verdict verdict =
                         Guard.await(
                                 world.guard.evict(world.view(), NAMESPACE, pod.name(), "", true));
@@ -142,6 +205,14 @@ record Promises(World world) {
                         verdict);
             }
         }
+    }
+
+    /**
+     * Sick members may have taken the quorum. Then those that serve stay, as when the others are
+     * down.
+     */
+    private boolean works() {
+        return world.pods().stream().noneMatch(Troubles::isSick) || failing(this::isUp).isEmpty();
     }
 
     private void noMemory() {

@@ -2,9 +2,9 @@ package dev.holdfast.app.stories;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.presets.Presets;
 import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.presets.format.Preset;
-import dev.holdfast.presets.Presets;
 import dev.holdfast.view.PolicyMembers;
 import java.io.IOException;
 import java.util.ArrayList;

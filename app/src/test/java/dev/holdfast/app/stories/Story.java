@@ -22,7 +22,7 @@ record Story(World.Setting setting, List<Step> before, int size, List<Step> step
     /** These tell more than the others, so they come more often. */
     private static final List<Kind> KINDS =
             Stream.concat(
-                            Stream.of(Kind.values()),
+                            Stream.of(Kind.values()).filter(kind -> kind != Kind.TROUBLE),
                             Stream.of(
                                     Kind.SCALE,
                                     Kind.SCALE,
@@ -65,7 +65,17 @@ record Story(World.Setting setting, List<Step> before, int size, List<Step> step
                                 new Step(
                                         random.nextBoolean() ? Kind.CORDON_ZONE : Kind.FILL_ZONE,
                                         random.nextInt(1000)));
-        return new Story(setting, before, random.nextInt(1000), steps);
+        int size = random.nextInt(1000);
+        List<Step> all = new ArrayList<>(steps);
+        for (int i = 0; i < 2 && setting.database().troubles() != Troubles.Kind.NONE; i++) {
+            // Early and before a wait, so that some troubles last in a cluster that is whole.
+            int at = random.nextInt(i == 0 ? 2 : all.size());
+            all.addAll(
+                    at,
+                    List.of(new Step(Kind.TROUBLE, random.nextInt(1000)), new Step(Kind.WAIT, 0))
+                            .subList(0, 1 + random.nextInt(2)));
+        }
+        return new Story(setting, before, size, all);
     }
 
     /** What went wrong, and all that happened before. */

@@ -2,21 +2,25 @@ package dev.holdfast.app.stories;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.holdfast.app.oneanswer.ServiceFacts;
 import dev.holdfast.dryrun.Questions;
-import dev.holdfast.presets.generate.Generation;
-import dev.holdfast.presets.format.Resources;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.guard.Guard;
 import dev.holdfast.policy.PolicySpec.Enforcement;
 import dev.holdfast.policy.WellKnown;
+import dev.holdfast.presets.facts.HealthSigns;
+import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.generate.Generation;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.DatabaseFacts;
 import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodNeeds;
 import dev.holdfast.view.PodState;
+import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.Software;
 import dev.holdfast.view.StatefulSetState;
 import dev.holdfast.view.StorageClassState;
@@ -39,6 +43,9 @@ import java.util.stream.IntStream;
 final class World {
     static final String NAMESPACE = "db";
 
+    /** The default, in seconds. */
+    static final int MAX_WAIT = 10 * 60;
+
     enum Disks {
         ZONAL,
         LOCAL,
@@ -56,7 +63,8 @@ final class World {
 
     final Setting setting;
     final Scheduler scheduler = new Scheduler(this);
-    final ApiServer api = new ApiServer(this::view);
+    final ApiServer api = new ApiServer(this::view, this::refreshed);
+    final Troubles troubles;
     final Guard guard = new Guard(api, UnaryOperator.identity(), this::now, Runnable::run);
 
     /** The pods that have been Ready and were not scaled away, with the last node of each. */
@@ -70,6 +78,7 @@ final class World {
 
     World(Setting setting) {
         this.setting = setting;
+        this.troubles = new Troubles(this, setting.database.troubles());
         put(new Change.ProtectionPut(NAMESPACE, Optional.of(Enforcement.Enforce)));
         put(
                 new Change.StorageClassPut(
@@ -110,13 +119,7 @@ final class World {
     Questions questions(ClusterView state) {
         AtomicLong clock = new AtomicLong();
         return new Questions(
-                new Situation(
-                        state,
-                        List.of(setting.database.preset()),
-                        resources(),
-                        now,
-                        true,
-                        List.of()),
+                new Situation(state, troubles.presets(), resources(), now, true, List.of()),
                 () -> clock.addAndGet(10_000_000));
     }
 
@@ -189,7 +192,7 @@ final class World {
                                                     new Software.Container(
                                                             setting.database.image(),
                                                             List.of(),
-                                                            Map.of(),
+                                                            troubles.env(),
                                                             List.of())),
                                             List.of(),
                                             Map.of());
@@ -270,6 +273,18 @@ final class World {
                                         now.getEpochSecond())));
             }
         }
+    }
+
+    // --- every instance
+
+    /** Lets the service find the facts of the world as it is. */
+    void findFacts() {
+        troubles.runNeeded();
+        view = ServiceFacts.added(view, NAMESPACE, troubles.presets(), resources());
+    }
+
+    private DatabaseFacts refreshed(ClusterView latest, PolicyMembers policy) {
+        return HealthSigns.refreshed(latest, policy, troubles.presets(), resources());
     }
 
     // --- the leader

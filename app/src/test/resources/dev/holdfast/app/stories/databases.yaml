@@ -1,5 +1,6 @@
 # One or more databases for each preset, made of StatefulSets also where an operator makes the pods itself.
 # "~" stands for "app.kubernetes.io/". A set has one of its sizes, by default 1 to 5.
+# troubles: what may go wrong while its pods are Ready.
 # standalone: a further pod of the set would be an empty database of its own. Model-labelled, from the charts.
 - {preset: alertmanager, labels: ~name=alertmanager alertmanager=db}
 - preset: cassandra
@@ -53,8 +54,9 @@
   sets:
     controller: {labels: strimzi.io/controller-role=true, sizes: [1, 3]}
     broker: {labels: strimzi.io/broker-role=true, sizes: [3, 4, 5]}
-- {preset: kafka-bitnami, labels: ~name=kafka ~instance=db ~component=controller-eligible}
+- {preset: kafka-bitnami, troubles: ZOOKEEPER, labels: ~name=kafka ~instance=db ~component=controller-eligible}
 - preset: kafka-bitnami
+  troubles: ZOOKEEPER
   labels: ~name=kafka ~instance=db
   sets: {controller: {labels: ~component=controller-eligible, sizes: [1, 3]}, broker: {labels: ~component=broker, sizes: [1, 2, 3]}}
 - {preset: kafka-zookeeper, labels: strimzi.io/cluster=db strimzi.io/name=db-zookeeper}
@@ -98,8 +100,8 @@
   labels: postgres-operator.crunchydata.com/cluster=db postgres-operator.crunchydata.com/data=postgres ~managed-by=percona-postgresql-operator
 - {preset: postgres-repmgr, labels: ~name=postgresql-ha ~instance=db ~component=postgresql}
 - {preset: postgres-stackgres, labels: app=StackGresCluster stackgres.io/cluster=true stackgres.io/cluster-name=db}
-- {preset: postgres-zalando, labels: application=spilo cluster-name=db}
-- {preset: postgres-zalando, labels: application=spilo cluster-name=db, resource: {spec: {patroni: {synchronous_mode: true}}}}
+- {preset: postgres-zalando, troubles: START_FAILED, labels: application=spilo cluster-name=db}
+- {preset: postgres-zalando, troubles: START_FAILED, labels: application=spilo cluster-name=db, resource: {spec: {patroni: {synchronous_mode: true}}}}
 - {preset: prometheus, labels: ~name=prometheus operator.prometheus.io/name=db operator.prometheus.io/shard=0}
 - preset: pulsar
   labels: cluster=db
@@ -133,7 +135,7 @@
 - preset: tidb-v1
   labels: ~name=tidb-cluster ~managed-by=tidb-operator ~instance=db
   sets: {pd: {labels: ~component=pd, sizes: [3, 5]}, tikv: {labels: ~component=tikv, sizes: [1, 3, 4]}}
-- {preset: vault, labels: ~name=vault ~instance=db component=server}
+- {preset: vault, troubles: SEALED, labels: ~name=vault ~instance=db component=server}
 - {preset: victoriametrics, labels: ~instance=db, image: vmstorage, sets: {db: {sizes: [1, 3]}}}
 - preset: vitess
   labels: planetscale.com/cluster=db planetscale.com/component=vttablet planetscale.com/tablet-type=replica planetscale.com/keyspace=k planetscale.com/shard=x-x

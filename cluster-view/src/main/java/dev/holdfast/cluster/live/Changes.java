@@ -4,6 +4,7 @@ import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +29,7 @@ final class Changes {
             case Change.ClaimGone(String namespace, _) -> namespaces.add(namespace);
             case Change.PolicyPut(var policy) -> namespaces.add(policy.namespace());
             case Change.PolicyGone(String namespace, _) -> namespaces.add(namespace);
+            case Change.FactsPut(String namespace, _) -> namespaces.add(namespace);
             case Change.ProtectionPut(String namespace, _) -> namespaces.add(namespace);
             case Change.HalfRead(String namespace, _) when namespace.isEmpty() -> nodes = true;
             case Change.HalfRead(String namespace, _) -> namespaces.add(namespace);
@@ -44,8 +46,17 @@ final class Changes {
         }
     }
 
-    /** Tells the listener, if there was anything, and forgets it. */
-    void tell(ClusterView view, ViewListener listener) {
+    /** Something has changed for the members of a namespace, though not in it. */
+    void addBusy(String namespace) {
+        busy.add(namespace);
+    }
+
+    /**
+     * Tells the listener, if there was anything, and forgets it.
+     *
+     * @param needing gives the namespaces whose databases may need those of one
+     */
+    void tell(ClusterView view, ViewListener listener, Function<String, Set<String>> needing) {
         boolean any = nodes || !busy.isEmpty() || !namespaces.isEmpty() || !volumes.isEmpty();
         for (String volume : volumes) {
             @Nullable String claim = view.claimOf(volume);
@@ -53,6 +64,9 @@ final class Changes {
                 namespaces.add(claim.substring(0, claim.indexOf('/')));
             }
         }
+        namespaces.forEach(namespace -> busy.addAll(needing.apply(namespace)));
+        reports.forEach(
+                report -> busy.addAll(needing.apply(report.substring(0, report.indexOf('/')))));
         if (any || !reports.isEmpty()) {
             listener.changed(
                     view, Set.copyOf(namespaces), Set.copyOf(busy), Set.copyOf(reports), nodes);

@@ -41,6 +41,9 @@ sealed interface Event {
     record Polled(RestSource source, Map<ObjectId, List<StorageFact>> facts, long at)
             implements Event {}
 
+    /** An object has changed that presets read in a namespace. */
+    record Touched(String namespace) implements Event {}
+
     /** Time has passed. */
     record Tick() implements Event {}
 }

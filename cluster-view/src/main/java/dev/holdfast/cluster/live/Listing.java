@@ -26,6 +26,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -179,6 +180,28 @@ public record Listing(Dump read, Map<String, String> refused, List<String> names
         } catch (KubernetesClientException _) {
             return true;
         }
+    }
+
+    /**
+     * A kind in the first of its group's versions that has it; empty if the API server does not
+     * know it.
+     *
+     * @throws KubernetesClientException when the API server refuses a list of it, or fails
+     */
+    static Optional<ApiResource> served(
+            KubernetesClient client, ApiResource kind, String namespace) {
+        for (ApiResource resource : versions(client, kind)) {
+            try {
+                ResourceWatch.scoped(client, resource, namespace, Optional.empty())
+                        .list(new ListOptionsBuilder().withLimit(1L).build());
+                return Optional.of(resource);
+            } catch (KubernetesClientException e) {
+                if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
+                    throw e;
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     /** A resource in every version of its group, the preferred one first. */

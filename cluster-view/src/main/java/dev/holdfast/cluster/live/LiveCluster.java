@@ -24,8 +24,8 @@ public final class LiveCluster {
     }
 
     /** Starts the watch, once. The caller closes it, and the client stays the caller's. */
-    public LiveView start(KubernetesClient client, ViewListener listener) {
-        LiveView live = LiveView.start(client, options, listener);
+    public LiveView start(KubernetesClient client, FactMaker facts, ViewListener listener) {
+        LiveView live = LiveView.start(client, options, facts, listener);
         started = Optional.of(live);
         return live;
     }
@@ -59,6 +59,11 @@ public final class LiveCluster {
     /** How the cluster is watched. */
     public LiveOptions options() {
         return options;
+    }
+
+    /** As {@link LiveView#objects}, once the watch has started. */
+    public OperatorObjects objects() {
+        return started.orElseThrow(() -> new IllegalStateException(NOT_STARTED)).objects();
     }
 
     /** As {@link LiveView#refused}. */

@@ -26,10 +26,10 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The view of a running cluster. Nodes, PersistentVolumes, StorageClasses, policies and reports are
- * watched everywhere; pods, claims and StatefulSets in the namespaces that have a policy or are
- * protected, so that a cluster costs no more than its database namespaces. Of every object only
- * what rules read is kept. All events go through one queue to one thread, which publishes the view
- * in a volatile field: readers never wait.
+ * watched everywhere; pods, claims and StatefulSets in the namespaces that have a policy, are
+ * protected, or have a database that others need, so that a cluster costs no more than its database
+ * namespaces. Of every object only what rules read is kept. All events go through one queue to one
+ * thread, which publishes the view in a volatile field: readers never wait.
  *
  * <p>A policy enters the view when the first lists of its namespace are in. Objects that cannot be
  * read are reported by {@link #refused} and leave what was known of them before in place.
@@ -53,10 +53,11 @@ public final class LiveView implements AutoCloseable {
     /** Why the API server did not answer the last probe; the log has it once. */
     private @Nullable String unreachable;
 
-    private LiveView(KubernetesClient client, LiveOptions options, ViewListener listener) {
+    private LiveView(
+            KubernetesClient client, LiveOptions options, FactMaker facts, ViewListener listener) {
         this.impatient = ClusterClient.impatient(client);
         this.options = options;
-        this.updater = new ViewUpdater(client, options, listener);
+        this.updater = new ViewUpdater(client, options, facts, restores::get, listener);
         this.thread = Thread.ofPlatform().name("holdfast-view").daemon().unstarted(updater);
     }
 
@@ -68,7 +69,13 @@ public final class LiveView implements AutoCloseable {
     /** Starts to watch; does not wait. The client stays the caller's. */
     public static LiveView start(
             KubernetesClient client, LiveOptions options, ViewListener listener) {
-        LiveView live = new LiveView(client, options, listener);
+        return start(client, options, FactMaker.NONE, listener);
+    }
+
+    /** The same for a view that has what presets know. */
+    static LiveView start(
+            KubernetesClient client, LiveOptions options, FactMaker facts, ViewListener listener) {
+        LiveView live = new LiveView(client, options, facts, listener);
         live.thread.start();
         var _ =
                 live.prober.scheduleWithFixedDelay(
@@ -122,6 +129,11 @@ public final class LiveView implements AutoCloseable {
      */
     public long restores() {
         return restores.get();
+    }
+
+    /** What presets read besides the view. */
+    public OperatorObjects objects() {
+        return updater.objects();
     }
 
     /** How each watched resource and each REST server is. */

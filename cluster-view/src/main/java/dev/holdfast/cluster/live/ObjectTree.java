@@ -4,6 +4,7 @@ import dev.holdfast.cluster.object.ApiResource;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.OwnerReference;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The plain tree of an object that fabric8 gave, as the readers want it. */
 public final class ObjectTree {
+    private static final int BYTES_OF_A_VALUE = 64;
+
     private ObjectTree() {}
 
     /** The tree of an object of a resource, with the metadata that somebody reads. */
@@ -56,5 +59,16 @@ public final class ObjectTree {
         if (value != null) {
             tree.put(key, value);
         }
+    }
+
+    /** What a tree takes in memory, roughly. */
+    public static long bytes(@Nullable Object value) {
+        return BYTES_OF_A_VALUE
+                + switch (value) {
+                    case String text -> text.length();
+                    case Map<?, ?> map -> bytes(map.keySet()) + bytes(map.values());
+                    case Collection<?> items -> items.stream().mapToLong(ObjectTree::bytes).sum();
+                    case null, default -> 0;
+                };
     }
 }

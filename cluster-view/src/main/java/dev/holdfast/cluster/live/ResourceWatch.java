@@ -102,7 +102,7 @@ final class ResourceWatch implements FirstLists.Resource {
         return made;
     }
 
-    private static FilterWatchListDeletable<GenericKubernetesResource, ?, ?> scoped(
+    static FilterWatchListDeletable<GenericKubernetesResource, ?, ?> scoped(
             KubernetesClient client,
             ApiResource resource,
             String namespace,
@@ -293,7 +293,7 @@ final class ResourceWatch implements FirstLists.Resource {
         }
     }
 
-    private boolean isWatching() {
+    boolean isWatching() {
         try {
             return informer.isWatching();
         } catch (NullPointerException _) {

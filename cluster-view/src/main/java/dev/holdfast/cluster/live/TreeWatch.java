@@ -62,6 +62,16 @@ public final class TreeWatch implements AutoCloseable {
         return watch.isListed();
     }
 
+    /** Whether it is listed, and hears of changes now. */
+    boolean isWatching() {
+        return watch.isListed() && watch.isWatching();
+    }
+
+    /** Whether its last attempt failed for the lack of a permission. */
+    boolean isForbidden() {
+        return watch.isForbidden() && watch.problem() != null;
+    }
+
     /** Why what was told may be older than this, as a clause; empty when it is not. */
     public Optional<String> lag(Duration limit) {
         if (watch.isUpToDate(limit)) {

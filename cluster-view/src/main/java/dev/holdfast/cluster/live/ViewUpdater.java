@@ -14,6 +14,7 @@ import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.policy.document.Printable;
 import dev.holdfast.policy.document.Problem;
+import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PendingPolicy;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -25,6 +26,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -35,6 +37,7 @@ final class ViewUpdater implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(ViewUpdater.class);
     private static final int BATCH = 4096;
     private static final long TICK_MILLIS = 500;
+    private static final long FACTS_MILLIS = 10;
 
     private final KubernetesClient client;
     private final LiveOptions options;
@@ -49,6 +52,8 @@ final class ViewUpdater implements Runnable {
     private final FirstLists lists = new FirstLists();
     private final ResourceWatch labels;
     private final WatchedNamespaces namespaces;
+    private final OperatorObjects objects;
+    private final LiveFacts facts;
     private final Map<ObjectId, List<Problem>> refused = new ConcurrentSkipListMap<>();
     private volatile ClusterView view = ClusterView.EMPTY;
     private volatile List<ResourceWatch> sources = List.of();
@@ -65,11 +70,19 @@ final class ViewUpdater implements Runnable {
     private boolean reportsUnknown;
     private long lookedAt = System.nanoTime();
 
-    ViewUpdater(KubernetesClient client, LiveOptions options, ViewListener listener) {
+    /**
+     * @param restores as {@link LiveView#restores}
+     */
+    ViewUpdater(
+            KubernetesClient client,
+            LiveOptions options,
+            FactMaker maker,
+            LongSupplier restores,
+            ViewListener listener) {
         this.client = client;
         this.options = options;
         this.listener = listener;
-        this.assembly = new Assembly(options.speakers(), changes::add);
+        this.assembly = new Assembly(options.speakers(), this::changed);
         this.storage = new StorageReader(options.profiles());
         this.copies = new StorageSources(options);
         this.health = new WatchHealth(options.lostAfter());
@@ -86,6 +99,26 @@ final class ViewUpdater implements Runnable {
         Kinds.EVERYWHERE.forEach(resource -> everywhere.add(queued(resource)));
         this.namespaces =
                 new WatchedNamespaces(options, assembly, this::watch, lists, refused::containsKey);
+        this.objects =
+                new OperatorObjects(
+                        client, options, restores, namespace -> tell(new Event.Touched(namespace)));
+        this.facts =
+                new LiveFacts(
+                        maker,
+                        objects,
+                        assembly,
+                        namespaces,
+                        name -> labels.has(new ObjectId("", Kinds.NAMESPACE.kind(), "", name)),
+                        changes);
+    }
+
+    private void changed(Change change) {
+        changes.add(change);
+        facts.note(change);
+    }
+
+    OperatorObjects objects() {
+        return objects;
     }
 
     ClusterView view() {
@@ -128,7 +161,10 @@ final class ViewUpdater implements Runnable {
         List<Event> batch = new ArrayList<>(BATCH);
         try {
             while (!Thread.currentThread().isInterrupted()) {
-                @Nullable Event first = queue.poll(TICK_MILLIS, TimeUnit.MILLISECONDS);
+                @Nullable Event first =
+                        queue.poll(
+                                facts.hasWork() ? FACTS_MILLIS : TICK_MILLIS,
+                                TimeUnit.MILLISECONDS);
                 batch.add(first == null ? new Event.Tick() : first);
                 queue.drainTo(batch, BATCH);
                 batch.forEach(this::applied);
@@ -140,6 +176,7 @@ final class ViewUpdater implements Runnable {
         } finally {
             allSources().forEach(ResourceWatch::stop);
             rest.forEach(RestSource::close);
+            objects.close();
         }
     }
 
@@ -203,6 +240,7 @@ final class ViewUpdater implements Runnable {
                 assembly.put(facts);
                 source.heard(at);
             }
+            case Event.Touched(String namespace) -> facts.touch(namespace);
             case Event.Tick _, Event.Put _, Event.Refused _, Event.Gone _, Event.Listed _ -> {}
         }
     }
@@ -219,6 +257,7 @@ final class ViewUpdater implements Runnable {
         switch (fact) {
             case ObservedObject.OfPolicy(DataPlacementPolicy policy) -> namespaces.put(id, policy);
             case ObservedObject.OfNamespace(Optional<String> label, boolean terminating) -> {
+                facts.noteNamespace(id.name());
                 // The API server creates no policy in a namespace that is being deleted.
                 namespaces.protect(
                         id.name(),
@@ -240,6 +279,7 @@ final class ViewUpdater implements Runnable {
 
     private void gone(ObjectId id) {
         if (id.is("", Kinds.NAMESPACE.kind())) {
+            facts.noteNamespace(id.name());
             namespaces.protect(id.name(), Optional.empty());
             return;
         }
@@ -253,6 +293,9 @@ final class ViewUpdater implements Runnable {
         if (!source.isListed()) {
             source.markListed();
             namespaces.listedFirst(source);
+            if (!source.namespace().isEmpty()) {
+                facts.touch(source.namespace());
+            }
         }
     }
 
@@ -263,13 +306,13 @@ final class ViewUpdater implements Runnable {
         return source;
     }
 
-    private ResourceWatch watch(ApiResource resource, String namespace, boolean forPresets) {
+    private ResourceWatch watch(ApiResource resource, String namespace, boolean everyPod) {
         return new ResourceWatch(
                 client,
                 resource,
                 namespace,
-                options.podSelector().filter(_ -> resource.equals(Kinds.POD) && !forPresets),
-                new ObjectReader(storage, forPresets)::read,
+                options.podSelector().filter(_ -> resource.equals(Kinds.POD) && !everyPod),
+                new ObjectReader(storage, true)::read,
                 this::tell);
     }
 
@@ -293,9 +336,16 @@ final class ViewUpdater implements Runnable {
         lookAtSources();
         assembly.halfRead(
                 "", !labels.isUpToDate(options.staleAfter()) || namespaces.areAllBehind());
+        @Nullable String unlisted = missing == null ? null : stillMissing();
+        if (unlisted == null) {
+            facts.proceed();
+        }
         view = assembly.view();
         if (missing != null) {
-            missing = stillMissing();
+            missing =
+                    unlisted == null && facts.hasPending()
+                            ? "the operators' resources are not listed yet"
+                            : unlisted;
             changes.becomeOne();
         }
         if (missing == null) {
@@ -305,7 +355,7 @@ final class ViewUpdater implements Runnable {
 
     private void tellListener() {
         try {
-            changes.tell(view, listener);
+            changes.tell(view, listener, facts::needing);
         } catch (RuntimeException e) {
             LOG.atError().setCause(e).log("listener of the view failed");
         }
@@ -334,6 +384,7 @@ final class ViewUpdater implements Runnable {
             @Nullable String problem = source.problem();
             boolean optional =
                     (problem != null && copies.contains(source))
+                            || namespaces.isOnlyNeeded(source)
                             || ((source == reports || source == labels) && source.isForbidden());
             if (!source.isListed() && !optional) {
                 return source.place() + " are not listed yet" + because(problem);

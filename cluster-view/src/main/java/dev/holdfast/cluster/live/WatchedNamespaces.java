@@ -18,8 +18,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The namespaces that have a policy or are protected, and the watches of their workloads. A policy
- * waits until those are listed: before, it would take its members for absent. For one thread.
+ * The namespaces that have a policy, are protected, or have a database that others need, and the
+ * watches of their workloads. A policy waits until those are listed: before, it would take its
+ * members for absent. For one thread.
  */
 final class WatchedNamespaces {
     private final LiveOptions options;
@@ -41,11 +42,17 @@ final class WatchedNamespaces {
         /** Whether its policies are in the view, so that they are only as good as its watches. */
         boolean spoke;
 
-        Watched(String name, boolean forPresets) {
+        boolean needed;
+
+        Watched(String name, boolean everyPod) {
             this.name = name;
             this.watches =
                     everywhere == null
-                            ? new WorkloadWatches(name, forPresets, opener, lists)
+                            ? new WorkloadWatches(
+                                    name,
+                                    everyPod || options.podSelector().isEmpty(),
+                                    opener,
+                                    lists)
                             : everywhere;
         }
 
@@ -107,6 +114,38 @@ final class WatchedNamespaces {
         }
     }
 
+    /** Sets whether databases of other namespaces may need one of this. */
+    void need(String namespace, boolean needed) {
+        Watched watched = namespaces.computeIfAbsent(namespace, name -> new Watched(name, true));
+        watched.needed = needed;
+        settle(watched);
+    }
+
+    /** Whether a first list of a namespace is worth waiting for. */
+    boolean isListing(String namespace) {
+        @Nullable Watched watched = namespaces.get(namespace);
+        return watched != null && watched.watches.isListing();
+    }
+
+    /** Why a watched namespace could not be listed, as a sentence without its end. */
+    Optional<String> whyUnlisted(String namespace) {
+        return Optional.ofNullable(namespaces.get(namespace)).stream()
+                .flatMap(watched -> watched.watches.sources().stream())
+                .filter(source -> !source.isListed() && !source.isListing())
+                .findFirst()
+                .map(source ->
+                        (source.isForbidden()
+                                        ? "Holdfast needs the permission to list and watch "
+                                        : "Holdfast could not list ")
+                                + source.place());
+    }
+
+    /** Whether a watch serves only the databases of other namespaces, which can do without it. */
+    boolean isOnlyNeeded(ResourceWatch source) {
+        @Nullable Watched watched = namespaces.get(source.namespace());
+        return watched != null && !watched.isProtected() && watched.policies.isEmpty();
+    }
+
     /** A policy is gone. */
     void remove(ObjectId id) {
         @Nullable Watched watched = namespaces.get(id.namespace());
@@ -120,7 +159,7 @@ final class WatchedNamespaces {
 
     /** Watches a namespace as it now needs it, or not any more. */
     private void settle(Watched watched) {
-        boolean wanted = watched.isProtected() || !watched.policies.isEmpty();
+        boolean wanted = watched.isProtected() || watched.needed || !watched.policies.isEmpty();
         if (!wanted) {
             namespaces.remove(watched.name);
         }
@@ -130,7 +169,11 @@ final class WatchedNamespaces {
         if (wanted) {
             // A generated policy outlives the label for a moment, and podSelector may hide its
             // members.
-            watched.watches.readForPresets(watched.isProtected() || !watched.generated.isEmpty());
+            watched.watches.readEveryPod(
+                    options.podSelector().isEmpty()
+                            || watched.needed
+                            || watched.isProtected()
+                            || !watched.generated.isEmpty());
         } else {
             watched.watches.stop();
             assembly.forget(watched.name);

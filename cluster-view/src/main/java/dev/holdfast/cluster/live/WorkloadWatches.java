@@ -18,7 +18,7 @@ final class WorkloadWatches {
     /** Each takes the place of the current watch when its turn to list comes. */
     private final Map<ApiResource, ResourceWatch> successors = new LinkedHashMap<>();
 
-    private boolean forPresets;
+    private boolean everyPod;
 
     /** Makes a watch that has not started. */
     @FunctionalInterface
@@ -26,32 +26,32 @@ final class WorkloadWatches {
         /**
          * A watch of one resource.
          *
-         * @param forPresets whether it reads every pod, and what pods run
+         * @param everyPod whether the selector of pods does not apply
          */
-        ResourceWatch open(ApiResource resource, String namespace, boolean forPresets);
+        ResourceWatch open(ApiResource resource, String namespace, boolean everyPod);
     }
 
     /**
      * @param namespace empty: all
      */
-    WorkloadWatches(String namespace, boolean forPresets, Opener opener, FirstLists lists) {
+    WorkloadWatches(String namespace, boolean everyPod, Opener opener, FirstLists lists) {
         this.namespace = namespace;
-        this.forPresets = forPresets;
+        this.everyPod = everyPod;
         this.opener = opener;
         this.lists = lists;
         for (ApiResource resource : List.of(Kinds.CLAIM, Kinds.STATEFUL_SET, Kinds.POD)) {
-            ResourceWatch watch = opener.open(resource, namespace, forPresets);
+            ResourceWatch watch = opener.open(resource, namespace, everyPod);
             current.put(resource, watch);
             lists.add(watch);
         }
     }
 
     /** Lists pods and StatefulSets anew if they were read in the other way. */
-    void readForPresets(boolean wanted) {
-        if (wanted == forPresets) {
+    void readEveryPod(boolean wanted) {
+        if (wanted == everyPod) {
             return;
         }
-        forPresets = wanted;
+        everyPod = wanted;
         for (ApiResource resource : List.of(Kinds.STATEFUL_SET, Kinds.POD)) {
             ResourceWatch next = opener.open(resource, namespace, wanted);
             Optional.ofNullable(successors.put(resource, next)).ifPresent(ResourceWatch::stop);
@@ -66,6 +66,11 @@ final class WorkloadWatches {
 
     boolean isListed() {
         return successors.isEmpty() && current.values().stream().allMatch(ResourceWatch::isListed);
+    }
+
+    /** Whether a first list is worth waiting for. */
+    boolean isListing() {
+        return current.values().stream().anyMatch(ResourceWatch::isListing);
     }
 
     /** Whether nothing was missed for longer than this. */

@@ -73,6 +73,11 @@ Pod.status.conditions lastProbeTime observedGeneration
         this.software = software;
     }
 
+    /** Whether an object of this kind speaks only of the databases in its own namespace. */
+    public static boolean isOfTenant(ObjectId id) {
+        return NAMESPACED.contains(id.type());
+    }
+
     /** The identity of an object; objects in files may leave out the namespace {@code default}. */
     public static ObjectId id(Map<?, ?> object) {
         ObjectId stated = ObjectId.of(object);

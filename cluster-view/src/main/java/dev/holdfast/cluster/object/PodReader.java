@@ -44,6 +44,8 @@ public final class PodReader {
         Field ready = Metadata.condition(pod, "Ready");
         Optional<String> node = spec.at("nodeName").nonEmptyText();
         List<PodState.Mount> mounts = mounts(spec, name);
+        long changed = Metadata.seconds(ready.at("lastTransitionTime"));
+        long created = Metadata.seconds(metadata.at("creationTimestamp"));
         return new PodState(
                 namespace,
                 name,
@@ -54,9 +56,10 @@ public final class PodReader {
                 node,
                 node.isPresent() ? Optional.empty() : status.at("nominatedNodeName").nonEmptyText(),
                 Metadata.isTrue(ready),
-                Metadata.isTrue(ready) ? Metadata.seconds(ready.at("lastTransitionTime")) : 0,
+                Metadata.isTrue(ready) ? changed : 0,
+                changed == 0 ? created : changed,
                 past(pod, ready),
-                Metadata.seconds(metadata.at("creationTimestamp")),
+                created,
                 metadata.at("deletionTimestamp").isPresent(),
                 FINISHED.contains(status.at("phase").text()),
                 mounts,

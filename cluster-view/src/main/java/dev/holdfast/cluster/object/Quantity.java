@@ -3,13 +3,18 @@ package dev.holdfast.cluster.object;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Quantities as Kubernetes writes them (apimachinery, {@code resource.Quantity}). */
 final class Quantity {
-    private static final int LONGEST = 64;
-    private static final Pattern NUMBER = Pattern.compile("[+-]?[0-9.]+([eE][+-]?[0-9]{1,2})?");
+    private static final Pattern NUMBER =
+            Pattern.compile("([+-]?+)0*+([0-9]*+)\\.?+([0-9]*+)(?:[eE]([+-]?+)0*+([0-9]*+))?+");
+
+    /** So many digits are read, and a larger exponent says no more than this one. */
+    private static final int DIGITS = 64;
 
     private static final Map<String, BigDecimal> UNITS =
             Map.ofEntries(
@@ -60,15 +65,39 @@ final class Quantity {
         }
         @Nullable BigDecimal times = UNITS.get(text.substring(unit));
         String number = text.substring(0, unit);
-        // To write out a number with a huge exponent takes minutes.
-        if (times == null || text.length() > LONGEST || !NUMBER.matcher(number).matches()) {
+        Matcher parts = NUMBER.matcher(number);
+        if (times == null || number.chars().noneMatch(Character::isDigit) || !parts.matches()) {
             throw new NumberFormatException("\"" + text + "\" is no quantity");
         }
-        BigDecimal amount =
-                new BigDecimal(number)
-                        .multiply(times)
-                        .movePointRight(3)
-                        .setScale(0, RoundingMode.CEILING);
-        return amount.min(BigDecimal.valueOf(Long.MAX_VALUE)).longValue();
+        BigDecimal largest = BigDecimal.valueOf(Long.MAX_VALUE);
+        return value(parts)
+                .multiply(times)
+                .movePointRight(3)
+                .setScale(0, RoundingMode.CEILING)
+                .min(largest)
+                .max(largest.negate())
+                .longValue();
+    }
+
+    /**
+     * The API server takes any length and exponent, and to write such a number out takes minutes.
+     */
+    private static BigDecimal value(Matcher parts) {
+        String all = parts.group(2) + parts.group(3);
+        String digits = all.replaceFirst("^0++", "");
+        if (digits.isEmpty()) {
+            return BigDecimal.ZERO;
+        }
+        String written = Objects.requireNonNullElse(parts.group(5), "");
+        long exponent = written.length() > 9 ? Integer.MAX_VALUE : Long.parseLong("0" + written);
+        long point =
+                parts.group(2).length()
+                        - (all.length() - digits.length())
+                        + ("-".equals(parts.group(4)) ? -exponent : exponent);
+        return new BigDecimal(
+                        parts.group(1)
+                                + "0."
+                                + digits.substring(0, Math.min(DIGITS, digits.length())))
+                .scaleByPowerOfTen(Math.clamp(point, -DIGITS, DIGITS));
     }
 }

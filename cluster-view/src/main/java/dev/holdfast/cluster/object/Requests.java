@@ -69,6 +69,11 @@ public final class Requests {
     }
 
     private static void add(Map<String, Long> sum, Map<String, Long> more) {
-        more.forEach((resource, amount) -> sum.merge(resource, amount, Long::sum));
+        more.forEach((resource, amount) -> sum.merge(resource, amount, Requests::sum));
+    }
+
+    /** What is too large for a long stays the largest long. */
+    private static long sum(long one, long other) {
+        return other > 0 && one > Long.MAX_VALUE - other ? Long.MAX_VALUE : one + other;
     }
 }

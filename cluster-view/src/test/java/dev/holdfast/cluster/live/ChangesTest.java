@@ -18,7 +18,8 @@ final class ChangesTest {
     private void tell() {
         changes.tell(
                 ClusterView.EMPTY,
-                (_, namespaces, busy, _, nodes) -> told.add(new Told(namespaces, busy, nodes)));
+                (_, namespaces, busy, _, nodes) -> told.add(new Told(namespaces, busy, nodes)),
+                _ -> Set.of());
     }
 
     @Test

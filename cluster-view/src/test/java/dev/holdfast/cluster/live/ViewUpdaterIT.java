@@ -31,7 +31,12 @@ final class ViewUpdaterIT {
         try (KubernetesClient client =
                 ClusterClient.of(new ConfigBuilder().withMasterUrl("http://127.0.0.1:1").build())) {
             ViewUpdater updater =
-                    new ViewUpdater(client, LiveOptions.defaults(), ViewListener.NONE);
+                    new ViewUpdater(
+                            client,
+                            LiveOptions.defaults(),
+                            FactMaker.NONE,
+                            () -> 0,
+                            ViewListener.NONE);
             ResourceWatch source =
                     new ResourceWatch(
                             client,

@@ -16,24 +16,24 @@ final class QuantityTest {
         "64Gi, 68719476736000",
         "1e3, 1000000",
         "1E, 9223372036854775807",
-        "1e99, 9223372036854775807"
+        "1e99, 9223372036854775807",
+        "1e102, 9223372036854775807",
+        "1e100000064, 9223372036854775807",
+        "1e-100000064, 1",
+        "0e999, 0",
+        "12e-3, 12",
+        "0.05, 50",
+        "+.5, 500",
+        "5., 5000",
+        "-2, -2000",
+        "0000000000000000000000000000000000000000000000000000000000000000000002, 2000"
     })
     void isReadInThousandths(String text, long thousandths) {
         assertThat(Quantity.thousandths(text)).isEqualTo(thousandths);
     }
 
-    /** To write out a number with a huge exponent takes minutes. */
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "",
-                "Gi",
-                "1Xi",
-                "1e100000064",
-                "1e100000064Gi",
-                "1e-100000064m",
-                "1e\u0661\u0660\u0660"
-            })
+    @ValueSource(strings = {"", "Gi", "1Xi", ".", "1.2.3", "1e\u0661\u0660\u0660"})
     void whatIsNoneIsRefusedAtOnce(String text) {
         assertThatThrownBy(() -> Quantity.thousandths(text))
                 .isInstanceOf(NumberFormatException.class);

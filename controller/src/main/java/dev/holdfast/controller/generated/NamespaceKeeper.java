@@ -2,11 +2,11 @@ package dev.holdfast.controller.generated;
 
 import dev.holdfast.controller.event.GenerationEvents;
 import dev.holdfast.controller.generated.GeneratedPolicies.Write;
-import dev.holdfast.presets.generate.GeneratedPolicy;
-import dev.holdfast.presets.generate.Generation;
-import dev.holdfast.presets.format.Resources;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.PolicySpec.Enforcement;
+import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.generate.GeneratedPolicy;
+import dev.holdfast.presets.generate.Generation;
 import dev.holdfast.reason.PolicyRemedy;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;

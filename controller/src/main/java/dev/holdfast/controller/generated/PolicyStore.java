@@ -2,12 +2,12 @@ package dev.holdfast.controller.generated;
 
 import dev.holdfast.cluster.live.ClusterClient;
 import dev.holdfast.cluster.live.Kinds;
-import dev.holdfast.presets.generate.GeneratedPolicy;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.policy.document.Decoded;
 import dev.holdfast.policy.document.KeptMarks;
 import dev.holdfast.policy.document.PolicyDecoder;
+import dev.holdfast.presets.generate.GeneratedPolicy;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;

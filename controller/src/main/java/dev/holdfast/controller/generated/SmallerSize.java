@@ -50,7 +50,7 @@ final class SmallerSize {
     private static Optional<Goal> failing(ClusterView view, DataPlacementPolicy policy, int role) {
         ClusterView then = view.apply(new Change.PolicyPut(policy));
         return Optional.ofNullable(then.policy(policy.namespace(), policy.name())).stream()
-                .flatMap(members -> Survival.goals(then, members, role).stream())
+                .flatMap(members -> Survival.ownGoals(then, members, role).stream())
                 .filter(report -> report.result() == Result.FAIL)
                 .map(GoalReport::goal)
                 .findFirst();

@@ -18,7 +18,13 @@ import dev.holdfast.guard.Ledger;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.policy.WellKnown;
+import dev.holdfast.presets.Presets;
+import dev.holdfast.presets.facts.HealthSigns;
+import dev.holdfast.presets.format.Resources;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.DatabaseFacts;
 import dev.holdfast.view.PodState;
+import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.ReportState;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResourceList;
@@ -55,6 +61,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -66,18 +73,25 @@ public final class ApiServerState implements CurrentState {
     /** So many pods are held in full while a list is read. */
     private static final long PAGE = 200;
 
-    private static final ObjectReader READER = new ObjectReader(new StorageReader(List.of()));
+    private static final ObjectReader READER = new ObjectReader(new StorageReader(List.of()), true);
 
     private final KubernetesClient client;
     private final Ledgers ledgers;
     private final List<StorageProfile> storage;
+    private final Supplier<Resources> resources;
 
     /**
      * The client stays the caller's.
      *
      * @param storage tells which pods serve copies of volumes
+     * @param resources what presets read besides the pods
      */
-    public ApiServerState(KubernetesClient client, Ledgers ledgers, List<StorageProfile> storage) {
+    public ApiServerState(
+            KubernetesClient client,
+            Ledgers ledgers,
+            List<StorageProfile> storage,
+            Supplier<Resources> resources) {
+        this.resources = resources;
         this.client = client;
         this.ledgers = ledgers;
         this.storage = storage;
@@ -256,6 +270,11 @@ public final class ApiServerState implements CurrentState {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
         }
+    }
+
+    @Override
+    public DatabaseFacts facts(ClusterView view, PolicyMembers policy) {
+        return HealthSigns.refreshed(view, policy, Presets.builtIn(), resources.get());
     }
 
     @Override

@@ -1,15 +1,14 @@
 package dev.holdfast.controller.move;
 
 import dev.holdfast.controller.move.Step.Wait;
-import dev.holdfast.move.check.Decision;
-import dev.holdfast.move.check.MoveCheck;
-import dev.holdfast.whatif.NodeRoom;
 import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.eviction.Lag;
 import dev.holdfast.move.Move;
 import dev.holdfast.move.MoveAnswer;
 import dev.holdfast.move.Moves;
 import dev.holdfast.move.Stay;
+import dev.holdfast.move.check.Decision;
+import dev.holdfast.move.check.MoveCheck;
 import dev.holdfast.policy.MoveBack;
 import dev.holdfast.policy.MoveBackStatus.MoveStatus;
 import dev.holdfast.policy.PolicyStatus.Result;
@@ -21,6 +20,7 @@ import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.Schedulers;
+import dev.holdfast.whatif.NodeRoom;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -95,7 +95,7 @@ final class NextMove {
     /** The worst result of all goals. */
     Result result() {
         return IntStream.range(0, policy.roles().size())
-                .mapToObj(role -> Survival.goals(view, policy, role))
+                .mapToObj(role -> Survival.ownGoals(view, policy, role))
                 .flatMap(List::stream)
                 .map(Survival.GoalReport::result)
                 .reduce(Result.HOLD, Result::worse);

@@ -3,15 +3,15 @@ package dev.holdfast.controller.protect;
 import dev.holdfast.cluster.live.Causes;
 import dev.holdfast.cluster.live.ClusterClient;
 import dev.holdfast.cluster.live.Listing;
-import dev.holdfast.cluster.object.ApiResource;
+import dev.holdfast.cluster.live.ObjectTree;
 import dev.holdfast.cluster.object.ObjectId;
+import dev.holdfast.controller.facts.WatchedResources;
 import dev.holdfast.presets.format.Resources;
 import dev.holdfast.presets.format.Resources.Kind;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.Serial;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -22,7 +22,6 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The operators' resources, Deployments and ConfigMaps that presets read in protected namespaces.
@@ -43,7 +42,6 @@ public final class PresetInputs {
     private static final long PAGE_OF_CONFIG_MAPS = 10;
 
     private static final long PAGE = 100;
-    private static final int BYTES_OF_A_VALUE = 64;
 
     private final KubernetesClient client;
     private final LongSupplier nanos;
@@ -139,7 +137,7 @@ public final class PresetInputs {
         }
 
         @Override
-        public String whyUnlisted(Kind kind) {
+        public String whyUnlisted(Kind kind, String namespace) {
             return kind.equals(Kind.CONFIG_MAP)
                             && new Answer.Refused(true).equals(answers.get(kind))
                     ? "Holdfast needs the chart's value readConfigMaps to list configmaps"
@@ -164,17 +162,17 @@ public final class PresetInputs {
     }
 
     private Answer list(Kind kind, String namespace) {
-        String version = kind.group().isEmpty() || kind.equals(Kind.DEPLOYMENT) ? "v1" : "";
+
         Map<String, Map<?, ?>> found = new TreeMap<>();
         long[] bytes = {0};
         try {
             Listing.ofAnyVersion(
                     client,
-                    new ApiResource(kind.group(), version, kind.plural(), kind.kind(), true),
+                    WatchedResources.resource(kind),
                     namespace,
                     kind.equals(Kind.CONFIG_MAP) ? PAGE_OF_CONFIG_MAPS : PAGE,
                     object -> {
-                        bytes[0] += bytes(object);
+                        bytes[0] += ObjectTree.bytes(object);
                         if (bytes[0] > MOST_BYTES) {
                             throw new TooLarge();
                         }
@@ -188,16 +186,6 @@ public final class PresetInputs {
                     ? new Answer.Refused(true)
                     : new Answer.Failed(kind.resource() + " cannot be listed: " + Causes.of(e));
         }
-    }
-
-    private static long bytes(@Nullable Object value) {
-        return BYTES_OF_A_VALUE
-                + switch (value) {
-                    case String text -> text.length();
-                    case Map<?, ?> map -> bytes(map.keySet()) + bytes(map.values());
-                    case Collection<?> items -> items.stream().mapToLong(PresetInputs::bytes).sum();
-                    case null, default -> 0;
-                };
     }
 
     /** Differs when an object came, went or changed, or when the list can be read again. */

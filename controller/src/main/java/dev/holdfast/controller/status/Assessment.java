@@ -19,6 +19,7 @@ import dev.holdfast.policy.check.PolicyValidator;
 import dev.holdfast.reason.Remedy;
 import dev.holdfast.reason.Severity;
 import dev.holdfast.replica.FormerMembers;
+import dev.holdfast.replica.RoleHealth;
 import dev.holdfast.status.Condition;
 import dev.holdfast.status.HeldMembers;
 import dev.holdfast.status.PolicyReview;
@@ -31,6 +32,7 @@ import dev.holdfast.status.Survival.RoleReport;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.Need;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.ReportState;
 import java.time.Duration;
@@ -43,6 +45,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** What the status of policies is to say, by one view. */
 final class Assessment {
@@ -54,6 +57,9 @@ final class Assessment {
 
     /** Type of the condition that Holdfast keeps a pending member from the nodes that have room. */
     static final String HELD = "MemberHeld";
+
+    /** Type of the condition that the answer does without something that presets read. */
+    static final String UNREAD = "ResourcesUnread";
 
     private static final int MOST_COMMANDS = 3;
     private static final int MOST_UNKNOWN = 64;
@@ -115,7 +121,7 @@ final class Assessment {
             conditions.add(HELD, Status.True, "WaitsForNode", String.join(". ", holds));
             // First, because the column of kubectl is cut.
             why = holds.getFirst() + ". Meanwhile: " + why;
-        } else if (state == Result.FAIL) {
+        } else if (state == Result.FAIL && failsByItself(roles)) {
             whatToDo = whatToDo(judged, reports, counts);
         }
         addSafe(state, why + whatToDo, conditions);
@@ -127,6 +133,7 @@ final class Assessment {
                                 Status.True,
                                 "Assumed",
                                 "Holdfast assumes that " + clause));
+        addUnread(members, conditions);
         addReports(members, reports, conditions);
         addAccepted(findings, unreadable, conditions);
         readiness.addTo(conditions, members);
@@ -201,6 +208,13 @@ final class Assessment {
         }
     }
 
+    /** Otherwise only a needed database fails, and the message names it. */
+    private static boolean failsByItself(List<RoleReport> roles) {
+        return roles.stream()
+                .flatMap(role -> role.goals().stream())
+                .anyMatch(goal -> goal.result() == Result.FAIL && goal.needed().isEmpty());
+    }
+
     private String whatToDo(PolicyMembers members, PolicyReports reports, MemberCounts counts) {
         String namespace = members.policy().namespace();
         Set<String> down = counts.down();
@@ -212,6 +226,14 @@ final class Assessment {
         if (down.isEmpty() && failsOnlyBy(reports, members)) {
             return ". All members run; look at the database itself, and at \"kubectl get datareports -n %s -o yaml\""
                     .formatted(namespace);
+        }
+        for (String name : down) {
+            Optional<String> why =
+                    Optional.ofNullable(view.pod(namespace, name))
+                            .flatMap(pod -> RoleHealth.whyDown(view, pod));
+            if (why.isPresent()) {
+                return ". %s is Ready, but counts as down: %s".formatted(name, why.get());
+            }
         }
         Optional<String> command = MemberCommands.of(view, members, down, now);
         if (command.isPresent()) {
@@ -247,6 +269,24 @@ final class Assessment {
                                     state.report().namespace(), state.report().name()));
         }
         return !reports.all().isEmpty() && worst(Survival.of(without, members)) != Result.FAIL;
+    }
+
+    private void addUnread(PolicyMembers members, Conditions conditions) {
+        String own = members.policy().key();
+        List<String> causes =
+                Stream.concat(Stream.of(own), Need.allOf(view, own).stream().map(Need::policy))
+                        .flatMap(key ->
+                                view.factsOf(key).unread().getOrDefault(key, List.of()).stream())
+                        .distinct()
+                        .toList();
+        if (!causes.isEmpty()) {
+            conditions.add(
+                    UNREAD,
+                    Status.True,
+                    "NotWatched",
+                    String.join(". ", causes)
+                            + ". The status and the guard do not count what these say about health and needed databases");
+        }
     }
 
     private void addReports(PolicyMembers members, PolicyReports reports, Conditions conditions) {

@@ -1,14 +1,14 @@
 package dev.holdfast.controller.status;
 
-import dev.holdfast.move.check.MoveCheck;
-import dev.holdfast.whatif.NodeRoom;
 import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.eviction.Rebuild;
+import dev.holdfast.move.check.MoveCheck;
 import dev.holdfast.reason.HoldfastCommand;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
+import dev.holdfast.whatif.NodeRoom;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;

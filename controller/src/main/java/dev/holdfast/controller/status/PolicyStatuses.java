@@ -176,7 +176,8 @@ public final class PolicyStatuses implements LeaderTask {
 
     @Override
     public void changed(Changed change) {
-        agenda.add(change.policies());
+        agenda.add(
+                change.policies().stream().filter(key -> !awaitsFacts(change.now(), key)).toList());
         addPending(change.before());
         change.busy()
                 .forEach(namespace -> scaleUps.changed(change.before(), change.now(), namespace));
@@ -262,7 +263,7 @@ public final class PolicyStatuses implements LeaderTask {
             moves.stored(key, Optional.empty());
             return;
         }
-        if (isListing(key, members, pending)) {
+        if (isListing(key, members, pending) || awaitsFacts(view, key)) {
             return;
         }
         try {
@@ -339,6 +340,11 @@ public final class PolicyStatuses implements LeaderTask {
         objects.write(id.namespace(), id.name(), status, before.flatMap(PolicyStatus::checkedAt));
         known.put(key, new Known(policy, status, now));
         return Optional.empty();
+    }
+
+    /** They come in a moment, with a change of the view. Until then a yes might be wrong. */
+    private static boolean awaitsFacts(ClusterView view, String key) {
+        return view.factsOf(key).pending().contains(key);
     }
 
     /** A new policy waits for a moment until its namespace is listed; that is no news. */

@@ -2,9 +2,9 @@ package dev.holdfast.controller.webhook;
 
 import static dev.holdfast.controller.webhook.Cel.condition;
 
-import dev.holdfast.presets.generate.NewPods;
 import dev.holdfast.policy.PolicySpec.Enforcement;
 import dev.holdfast.policy.WellKnown;
+import dev.holdfast.presets.generate.NewPods;
 import io.fabric8.kubernetes.api.model.LabelSelectorBuilder;
 import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.MatchCondition;

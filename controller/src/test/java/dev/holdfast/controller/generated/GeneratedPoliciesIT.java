@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.controller.LeaderTask;
 import dev.holdfast.controller.event.GenerationEvents;
-import dev.holdfast.presets.Presets;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.MoveBack;
 import dev.holdfast.policy.PolicySpec.Enforcement;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.policy.document.Decoded;
 import dev.holdfast.policy.document.PolicyDecoder;
+import dev.holdfast.presets.Presets;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;

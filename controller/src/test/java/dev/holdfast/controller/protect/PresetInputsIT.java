@@ -78,7 +78,7 @@ final class PresetInputsIT {
         assertThat(reading.in(Kind.CONFIG_MAP, "bus")).isEmpty();
         assertThat(reading.in(Kind.CONFIG_MAP, "bus")).isEmpty();
         assertThat(requests).hasValue(1);
-        assertThat(reading.whyUnlisted(Kind.CONFIG_MAP)).contains("readConfigMaps");
+        assertThat(reading.whyUnlisted(Kind.CONFIG_MAP, "db")).contains("readConfigMaps");
         assertThat(reading.failure()).isEmpty();
 
         replies.put(CONFIG_MAPS, new Reply(200, "{\"metadata\":{},\"items\":[]}"));
@@ -111,7 +111,7 @@ final class PresetInputsIT {
 
         assertThat(reading.in(Kind.CONFIG_MAP, "bus")).isEmpty();
         assertThat(reading.failure()).isEmpty();
-        assertThat(reading.whyUnlisted(Kind.CONFIG_MAP)).doesNotContain("readConfigMaps");
+        assertThat(reading.whyUnlisted(Kind.CONFIG_MAP, "db")).doesNotContain("readConfigMaps");
     }
 
     @Test

@@ -2,10 +2,10 @@ package dev.holdfast.controller.webhook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.presets.generate.NewPods;
-import dev.holdfast.presets.format.Preset;
-import dev.holdfast.presets.Presets;
 import dev.holdfast.policy.DataPlacementPolicy;
+import dev.holdfast.presets.Presets;
+import dev.holdfast.presets.format.Preset;
+import dev.holdfast.presets.generate.NewPods;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package dev.holdfast.dryrun.advice;
 
+import dev.holdfast.dryrun.situation.Coverage;
 import dev.holdfast.presets.discovery.Evidence;
 import dev.holdfast.presets.discovery.ReportUse;
-import dev.holdfast.dryrun.situation.Coverage;
 import dev.holdfast.status.Remark;
 import java.util.List;
 import java.util.Optional;

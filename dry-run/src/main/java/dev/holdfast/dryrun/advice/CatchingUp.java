@@ -1,7 +1,7 @@
 package dev.holdfast.dryrun.advice;
 
 import dev.holdfast.dryrun.advice.Trial.Option;
-import dev.holdfast.whatif.WhatIf;
+import dev.holdfast.replica.RoleHealth;
 import dev.holdfast.report.DataReport;
 import dev.holdfast.report.Group;
 import dev.holdfast.report.Member;
@@ -11,6 +11,7 @@ import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.ReportState;
+import dev.holdfast.whatif.WhatIf;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +53,9 @@ final class CatchingUp {
         return trial.failingReported(goal).stream()
                 .flatMap(
                         group -> group.members().stream().filter(pod -> group.isBehind(pod.name())))
-                .filter(pod -> pod.ready() && !WhatIf.isOnDownNode(trial.view(), pod))
+                .filter(pod ->
+                        RoleHealth.isHealthy(trial.view(), pod)
+                                && !WhatIf.isOnDownNode(trial.view(), pod))
                 .distinct()
                 .limit(MemberChanges.MOST)
                 .toList();

@@ -1,10 +1,10 @@
 package dev.holdfast.dryrun.advice;
 
-import dev.holdfast.presets.discovery.Databases;
-import dev.holdfast.presets.discovery.Databases.Known;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.policy.Uncertainty;
+import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.presets.discovery.Databases.Known;
 import dev.holdfast.reason.Kubectl;
 import dev.holdfast.reason.PolicyRemedy;
 import dev.holdfast.replica.Nodes;

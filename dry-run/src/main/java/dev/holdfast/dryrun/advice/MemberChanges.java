@@ -4,15 +4,13 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.holdfast.dryrun.advice.Step.Action;
 import dev.holdfast.dryrun.advice.Trial.Option;
-import dev.holdfast.whatif.PodPlaces;
-import dev.holdfast.whatif.Unparking;
-import dev.holdfast.whatif.WhatIf;
 import dev.holdfast.eviction.Eviction;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.LeftClaims;
 import dev.holdfast.eviction.Rebuild;
 import dev.holdfast.policy.DomainValue;
 import dev.holdfast.reason.Kubectl;
+import dev.holdfast.replica.RoleHealth;
 import dev.holdfast.status.Survival.GoalReport;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClaimState;
@@ -20,6 +18,9 @@ import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.Topology;
+import dev.holdfast.whatif.PodPlaces;
+import dev.holdfast.whatif.Unparking;
+import dev.holdfast.whatif.WhatIf;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -46,7 +47,10 @@ final class MemberChanges {
         List<PodState> members = trial.failing(goal);
         List<PodState> hit =
                 members.stream()
-                        .filter(pod -> pod.ready() && WhatIf.moves(pod) && isHit(trial, pod, goal))
+                        .filter(pod ->
+                                RoleHealth.isHealthy(trial.view(), pod)
+                                        && WhatIf.moves(pod)
+                                        && isHit(trial, pod, goal))
                         .limit(MOST)
                         .toList();
         boolean failover = trial.goals().get(goal).goal().afterFailover();
@@ -69,7 +73,7 @@ final class MemberChanges {
     /** Each member that runs, on a better node with its volumes. */
     Stream<Option> moves(Trial trial, Budget budget) {
         return trial.role().all().values().stream()
-                .filter(pod -> pod.ready() && WhatIf.moves(pod))
+                .filter(pod -> RoleHealth.isHealthy(trial.view(), pod) && WhatIf.moves(pod))
                 .sorted(Comparator.comparing(PodState::name))
                 .limit(MOST)
                 .takeWhile(_ -> !budget.isUsedUp())
@@ -122,7 +126,7 @@ final class MemberChanges {
         if (!node.ready()) {
             return Stream.of(restored(trial, node));
         }
-        return pod.ready() && !pod.terminating()
+        return RoleHealth.isHealthy(trial.view(), pod) && !pod.terminating()
                 ? Stream.empty()
                 : Stream.of(run(step(trial, Action.RestoreMember, pod, node), pod, node));
     }

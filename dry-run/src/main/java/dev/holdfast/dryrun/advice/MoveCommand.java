@@ -1,12 +1,12 @@
 package dev.holdfast.dryrun.advice;
 
 import dev.holdfast.dryrun.advice.Step.Action;
+import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.move.check.Decision;
 import dev.holdfast.move.check.MoveCheck;
-import dev.holdfast.whatif.NodeRoom;
-import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.reason.HoldfastCommand;
 import dev.holdfast.view.PodState;
+import dev.holdfast.whatif.NodeRoom;
 import java.util.ArrayList;
 import java.util.List;
 

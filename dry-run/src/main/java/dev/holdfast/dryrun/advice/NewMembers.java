@@ -2,7 +2,6 @@ package dev.holdfast.dryrun.advice;
 
 import dev.holdfast.dryrun.advice.Step.Action;
 import dev.holdfast.dryrun.advice.Trial.Option;
-import dev.holdfast.whatif.WhatIf;
 import dev.holdfast.policy.Amount;
 import dev.holdfast.policy.Goal;
 import dev.holdfast.policy.Replication;
@@ -12,6 +11,7 @@ import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.StatefulSetState;
+import dev.holdfast.whatif.WhatIf;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

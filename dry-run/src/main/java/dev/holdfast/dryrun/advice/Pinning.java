@@ -1,7 +1,6 @@
 package dev.holdfast.dryrun.advice;
 
 import dev.holdfast.dryrun.advice.Trial.Option;
-import dev.holdfast.whatif.WhatIf;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.policy.Goal;
 import dev.holdfast.view.Change;
@@ -13,6 +12,7 @@ import dev.holdfast.view.PodState;
 import dev.holdfast.view.SchedulingConstraints;
 import dev.holdfast.view.StatefulSetState;
 import dev.holdfast.view.Topology;
+import dev.holdfast.whatif.WhatIf;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.holdfast.dryrun.advice;
 
-import dev.holdfast.whatif.NodeRoom;
-import dev.holdfast.whatif.PodPlaces;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.Topology;
+import dev.holdfast.whatif.NodeRoom;
+import dev.holdfast.whatif.PodPlaces;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

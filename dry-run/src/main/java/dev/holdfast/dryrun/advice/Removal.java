@@ -6,6 +6,7 @@ import dev.holdfast.policy.Replication;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.replica.ExpectedMembers;
 import dev.holdfast.replica.ReportedGroup;
+import dev.holdfast.replica.RoleHealth;
 import dev.holdfast.status.RoleGroups;
 import dev.holdfast.status.Survival.GoalReport;
 import dev.holdfast.view.Change;
@@ -126,20 +127,22 @@ public record Removal(
                 unknown > 0
                         ? OptionalInt.empty()
                         : goals.stream().mapToInt(goal -> goal.margin().orElse(0)).min(),
-                judged.reported().stream().anyMatch(group -> needsCopyOf(group, pod))
+                judged.reported().stream().anyMatch(group -> needsCopyOf(now.view(), group, pod))
                         || (!judged.isReported()
                                 && (!others || now.role().role().replication().factor() == 1)));
     }
 
     /** Whether too few other current copies of a reported group run. */
-    private static boolean needsCopyOf(ReportedGroup group, PodState pod) {
+    private static boolean needsCopyOf(ClusterView view, ReportedGroup group, PodState pod) {
         if (!group.group().members().contains(pod.name())
                 || !group.member(pod.name()).holdsData()) {
             return false;
         }
         int others =
                 group.members().stream()
-                        .filter(other -> other.ready() && !other.name().equals(pod.name()))
+                        .filter(other ->
+                                RoleHealth.isHealthy(view, other)
+                                        && !other.name().equals(pod.name()))
                         .map(PodState::name)
                         .filter(other -> group.member(other).holdsData() && !group.isBehind(other))
                         .mapToInt(group.group()::copiesOf)
@@ -149,7 +152,9 @@ public record Removal(
 
     private static boolean hasOther(Trial now, String group, PodState pod) {
         return now.role().membersOf(group).stream()
-                .anyMatch(other -> other.ready() && !other.name().equals(pod.name()));
+                .anyMatch(other ->
+                        RoleHealth.isHealthy(now.view(), other)
+                                && !other.name().equals(pod.name()));
     }
 
     private static int count(List<GoalReport> goals, Result result) {
@@ -160,7 +165,10 @@ public record Removal(
         List<Cause> causes = new ArrayList<>();
         int id = pod.node().map(view::nodeId).orElse(-1);
         @Nullable NodeState node = id < 0 ? null : view.node(id);
-        if (!pod.ready() || pod.terminating() || node == null || !node.ready()) {
+        if (!RoleHealth.isHealthy(view, pod)
+                || pod.terminating()
+                || node == null
+                || !node.ready()) {
             causes.add(Cause.Down);
         } else if (!node.schedulable()) {
             causes.add(Cause.Cordoned);

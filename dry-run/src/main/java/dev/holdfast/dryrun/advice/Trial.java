@@ -7,6 +7,7 @@ import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.policy.Role;
 import dev.holdfast.replica.ExpectedMembers;
 import dev.holdfast.replica.ReportedGroup;
+import dev.holdfast.replica.RoleHealth;
 import dev.holdfast.status.RoleGroups;
 import dev.holdfast.status.Survival;
 import dev.holdfast.status.Survival.GoalReport;
@@ -57,6 +58,14 @@ record Trial(
         ClusterView changed = view;
         for (Change change : option.changes()) {
             changed = changed.apply(change);
+            // A step that lets a member run also repairs it.
+            if (change instanceof Change.PodPut(PodState pod) && pod.ready()) {
+                changed =
+                        changed.apply(
+                                new Change.FactsPut(
+                                        pod.namespace(),
+                                        changed.facts(pod.namespace()).withHealthy(pod.name())));
+            }
         }
         PolicyMembers after =
                 requireNonNull(changed.policy(policy.policy().namespace(), policy.policy().name()));
@@ -128,7 +137,7 @@ record Trial(
         @Nullable PodState pod = role().all().get(step.subject());
         return step.action() == Step.Action.Move
                 && pod != null
-                && pod.ready()
+                && RoleHealth.isHealthy(view, pod)
                 && question.test(moves(time), pod, step.to());
     }
 

@@ -1,9 +1,6 @@
 package dev.holdfast.dryrun.drain;
 
 import dev.holdfast.dryrun.lint.Lint;
-import dev.holdfast.presets.discovery.Databases;
-import dev.holdfast.presets.discovery.Evidence;
-import dev.holdfast.presets.discovery.ReportUse;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.dryrun.text.Lines;
 import dev.holdfast.dryrun.text.NodeNames;
@@ -13,6 +10,9 @@ import dev.holdfast.eviction.EvictionResult;
 import dev.holdfast.eviction.StorageDrain;
 import dev.holdfast.eviction.StorageNode;
 import dev.holdfast.policy.PolicyStatus;
+import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.presets.discovery.Evidence;
+import dev.holdfast.presets.discovery.ReportUse;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.reason.Remedy;
@@ -141,7 +141,7 @@ public record DrainCheck(
                                 .flatMap(notes -> notes)
                                 .toList(),
                         Lint.of(databases, pod));
-        return new Grounds(situation, databases).of(check, List.of(pod), List.of());
+        return new Grounds(databases).of(check, List.of(pod), List.of());
     }
 
     /**
@@ -192,7 +192,9 @@ public record DrainCheck(
                                 known == null ? List.of() : List.of(known)),
                         unreadBudgets(situation).stream().toList(),
                         Lint.of(databases));
-        return new Grounds(situation, databases).of(check, List.of(), copies.neededBy(node.name()));
+        return new Grounds(databases)
+                .of(check, List.of(), copies.neededBy(node.name()))
+                .knowingLess(new UnknownNodes(situation, databases).causes(List.of(node.name())));
     }
 
     /** A note where budgets could not be read. */

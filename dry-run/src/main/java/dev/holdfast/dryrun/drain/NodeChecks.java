@@ -1,12 +1,12 @@
 package dev.holdfast.dryrun.drain;
 
 import dev.holdfast.dryrun.lint.Lint;
-import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.JointDrain;
 import dev.holdfast.eviction.NodeDrain;
 import dev.holdfast.eviction.StorageDrain;
+import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.ClusterView;
@@ -39,15 +39,17 @@ final class NodeChecks {
     private final Grounds grounds;
 
     private final NodePods running;
+    private final UnknownNodes unknown;
 
     NodeChecks(Situation situation, Databases databases) {
         this.situation = situation;
         this.databases = databases;
         this.view = databases.view();
-        this.grounds = new Grounds(situation, databases);
+        this.grounds = new Grounds(databases);
         this.copies = StorageDrain.ofEverything(view);
         this.findings = Lint.of(databases);
         this.running = new NodePods(databases);
+        this.unknown = new UnknownNodes(situation, databases);
     }
 
     DrainCheck of(String node) {
@@ -87,7 +89,7 @@ final class NodeChecks {
                         BudgetHold.ofDrain(view, situation.budgets(), pods),
                         notes(pods, members, stopped),
                         findings);
-        return grounds.of(check, members, stopped);
+        return grounds.of(check, members, stopped).knowingLess(unknown.causes(nodes));
     }
 
     Map<String, DrainCheck> all(boolean replace) {
@@ -128,7 +130,8 @@ final class NodeChecks {
                         BudgetHold.ofDrain(view, situation.budgets(), running.on(node)),
                         notes(running.on(node), members, copies.neededBy(node)),
                         findings);
-        return grounds.of(check, members, copies.neededBy(node));
+        return grounds.of(check, members, copies.neededBy(node))
+                .knowingLess(unknown.causes(List.of(node)));
     }
 
     private Optional<List<String>> stranded(

@@ -1,8 +1,8 @@
 package dev.holdfast.dryrun.drain;
 
+import dev.holdfast.eviction.ControlPlane;
 import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.presets.discovery.ReportedRoles;
-import dev.holdfast.eviction.ControlPlane;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import java.util.ArrayList;

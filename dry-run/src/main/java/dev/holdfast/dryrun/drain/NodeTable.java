@@ -1,16 +1,16 @@
 package dev.holdfast.dryrun.drain;
 
-import dev.holdfast.policy.document.Printable;
 import dev.holdfast.dryrun.lint.Lint;
-import dev.holdfast.presets.discovery.Evidence;
 import dev.holdfast.dryrun.text.Lines;
 import dev.holdfast.dryrun.text.Lines.Cell;
-import dev.holdfast.whatif.WhatIf;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.policy.PolicyStatus.Result;
+import dev.holdfast.policy.document.Printable;
+import dev.holdfast.presets.discovery.Evidence;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.whatif.WhatIf;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.holdfast.dryrun.drain;
 
 import dev.holdfast.dryrun.lint.Lint;
-import dev.holdfast.presets.discovery.Evidence;
 import dev.holdfast.policy.PolicyStatus.Result;
+import dev.holdfast.presets.discovery.Evidence;
 import java.util.List;
 import java.util.Optional;
 

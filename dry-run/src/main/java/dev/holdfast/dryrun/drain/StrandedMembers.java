@@ -2,13 +2,13 @@ package dev.holdfast.dryrun.drain;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.holdfast.whatif.NodeRoom;
-import dev.holdfast.whatif.PodPlaces;
-import dev.holdfast.whatif.WhatIf;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
+import dev.holdfast.whatif.NodeRoom;
+import dev.holdfast.whatif.PodPlaces;
+import dev.holdfast.whatif.WhatIf;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

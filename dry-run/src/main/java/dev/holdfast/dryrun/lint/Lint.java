@@ -1,9 +1,9 @@
 package dev.holdfast.dryrun.lint;
 
-import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.dryrun.text.Lines;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.policy.check.Finding;
+import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.reason.Severity;
 import dev.holdfast.status.PolicyReview;
 import dev.holdfast.view.ClusterView;

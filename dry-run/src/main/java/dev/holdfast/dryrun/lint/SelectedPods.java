@@ -1,12 +1,12 @@
 package dev.holdfast.dryrun.lint;
 
-import dev.holdfast.presets.recognition.EmptyStatefulSets;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.policy.check.Finding;
 import dev.holdfast.reason.PolicyCode;
 import dev.holdfast.reason.Severity;
 import dev.holdfast.status.Stopped;
+import dev.holdfast.status.Survival;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PolicyMembers;
 import java.util.ArrayList;
@@ -60,7 +60,7 @@ final class SelectedPods {
         }
         boolean awaited =
                 IntStream.range(0, members.roles().size())
-                        .anyMatch(role -> EmptyStatefulSets.isInUse(view, members, role));
+                        .anyMatch(role -> Survival.isInUse(view, members, role));
         String hint =
                 elsewhere.isEmpty()
                         ? "pods there have " + String.join(", ", mostLikely(labels))

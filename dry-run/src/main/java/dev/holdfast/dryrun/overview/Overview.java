@@ -1,14 +1,14 @@
 package dev.holdfast.dryrun.overview;
 
 import dev.holdfast.dryrun.drain.DrainCheck;
-import dev.holdfast.presets.discovery.Databases;
-import dev.holdfast.presets.discovery.Evidence;
-import dev.holdfast.presets.discovery.Needs.Need;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.dryrun.situation.Situation.Unread;
-import dev.holdfast.dryrun.survive.Health;
 import dev.holdfast.dryrun.survive.Summary;
 import dev.holdfast.policy.PolicyStatus.Result;
+import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.presets.discovery.Evidence;
+import dev.holdfast.status.Health;
+import dev.holdfast.view.Need;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -6,22 +6,21 @@ import dev.holdfast.dryrun.overview.Overview.Database;
 import dev.holdfast.dryrun.overview.Overview.Hit;
 import dev.holdfast.dryrun.overview.Overview.Member;
 import dev.holdfast.dryrun.overview.Overview.OfNode;
-import dev.holdfast.presets.discovery.Databases;
-import dev.holdfast.presets.discovery.Needs.Need;
-import dev.holdfast.presets.discovery.ReportedRoles;
 import dev.holdfast.dryrun.situation.Situation;
-import dev.holdfast.dryrun.survive.Dependence;
-import dev.holdfast.dryrun.survive.Health;
-import dev.holdfast.dryrun.survive.Remaining;
-import dev.holdfast.whatif.WhatIf;
 import dev.holdfast.dryrun.why.VolumeCopies;
 import dev.holdfast.policy.Domain;
+import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.presets.discovery.ReportedRoles;
 import dev.holdfast.replica.ExpectedMembers;
 import dev.holdfast.replica.RoleContext;
+import dev.holdfast.status.Health;
+import dev.holdfast.status.Remaining;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.Need;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
+import dev.holdfast.whatif.WhatIf;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -29,11 +28,11 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Asks the engine the same question of the cluster without one zone or node after another. */
@@ -46,7 +45,7 @@ final class Survey {
 
     Survey(Databases databases) {
         this.databases = databases;
-        this.view = Remaining.asked(databases.view());
+        this.view = databases.view();
         for (int id = 0; id < view.nodeBound(); id++) {
             @Nullable NodeState node = view.node(id);
             if (node != null) {
@@ -65,9 +64,6 @@ final class Survey {
         loseNodes(policies, hits, anyNode);
         List<ClusterView> withoutZone = zones.stream().map(this::withoutZone).toList();
         List<Database> judged = new ArrayList<>();
-        List<Dependence> zoneNeeds =
-                withoutZone.stream().map(left -> new Dependence(databases, left)).toList();
-        Dependence now = new Dependence(databases, view);
         for (PolicyMembers policy : policies) {
             String key = policy.policy().key();
             judged.add(
@@ -76,20 +72,13 @@ final class Survey {
                             Optional.ofNullable(databases.known().get(key))
                                     .map(known -> known.database()),
                             members(policy),
-                            now.health(key, Remaining.NOW.of(view, policy), Remaining.NOW),
-                            IntStream.range(0, zones.size())
-                                    .mapToObj(i ->
-                                            zoneNeeds
-                                                    .get(i)
-                                                    .health(
-                                                            key,
-                                                            Remaining.AFTER_ZONE.of(
-                                                                    withoutZone.get(i), policy),
-                                                            Remaining.AFTER_ZONE))
+                            Remaining.NOW.of(view, key),
+                            withoutZone.stream()
+                                    .map(left -> Remaining.AFTER_ZONE.of(left, key))
                                     .toList(),
                             anyNode.getOrDefault(key, Health.WORKS),
                             databases.evidence(policy),
-                            databases.needs().of(key)));
+                            databases.needs(key)));
         }
         judged.sort(
                 Comparator.comparingInt(Database::weight)
@@ -118,44 +107,33 @@ final class Survey {
             List<PolicyMembers> policies,
             Map<String, List<Hit>> hits,
             Map<String, Health> anyNode) {
-        Map<String, List<PolicyMembers>> there = new TreeMap<>();
-        Dependence now = new Dependence(databases, view);
-        // A needed database is asked about its own nodes only, however many need it.
+        Map<String, List<String>> there = new TreeMap<>();
+        // The loss of a node also hits those that need a database there, and they may be thousands.
         Map<String, Set<Need>> needs = new HashMap<>();
         Map<Need, Health> worst = new HashMap<>();
         for (PolicyMembers policy : policies) {
-            for (Need need : databases.needs().of(policy.policy().key())) {
-                needs.computeIfAbsent(need.policy(), _ -> new HashSet<>()).add(need);
-                worst.put(need, now.health(need, Remaining.AFTER_NODE));
-            }
-        }
-        for (PolicyMembers policy : policies) {
-            anyNode.put(policy.policy().key(), Remaining.AFTER_NODE.of(view, policy));
+            String key = policy.policy().key();
+            databases
+                    .needs(key)
+                    .forEach(need ->
+                            needs.computeIfAbsent(need.policy(), _ -> new HashSet<>()).add(need));
+            anyNode.put(key, Remaining.AFTER_NODE.of(view, key));
             places(policy)
-                    .forEach(node ->
-                            there.computeIfAbsent(node, _ -> new ArrayList<>()).add(policy));
+                    .forEach(node -> there.computeIfAbsent(node, _ -> new ArrayList<>()).add(key));
         }
         there.forEach((node, hit) -> {
             ClusterView left = without(view, node);
             List<Hit> found = new ArrayList<>();
-            Dependence then = new Dependence(databases, left);
             Map<Need, Health> touched = new HashMap<>();
-            hit.forEach(policy ->
-                    needs.getOrDefault(policy.policy().key(), Set.of())
-                            .forEach(need ->
-                                    touched.put(need, then.health(need, Remaining.AFTER_NODE))));
+            for (String key : hit) {
+                Health health = Remaining.AFTER_NODE.of(left, key);
+                found.add(new Hit(key, health));
+                anyNode.merge(key, health, Overview::worse);
+                needs.getOrDefault(key, Set.of())
+                        .forEach(need -> touched.put(need, Remaining.AFTER_NODE.of(left, need)));
+            }
             touched.forEach((need, health) -> worst.merge(need, health, Overview::worse));
             needed.put(node, touched);
-            for (PolicyMembers policy : hit) {
-                Health health =
-                        databases.needs().of(policy.policy().key()).stream()
-                                .map(need ->
-                                        touched.getOrDefault(
-                                                need, now.health(need, Remaining.AFTER_NODE)))
-                                .reduce(Remaining.AFTER_NODE.of(left, policy), Health::and);
-                found.add(new Hit(policy.policy().key(), health));
-                anyNode.merge(policy.policy().key(), health, Overview::worse);
-            }
             found.sort(
                     Comparator.comparingInt((Hit each) -> each.health().weight())
                             .reversed()
@@ -163,9 +141,10 @@ final class Survey {
             hits.put(node, found);
         });
         anyNode.replaceAll((key, own) ->
-                databases.needs().of(key).stream()
-                        .map(need -> worst.getOrDefault(need, Health.WORKS))
-                        .reduce(own, Health::and));
+                databases.needs(key).stream()
+                        .map(worst::get)
+                        .filter(Objects::nonNull)
+                        .reduce(own, Overview::worse));
     }
 
     /** The nodes where a database has a member, or a copy of a volume. */

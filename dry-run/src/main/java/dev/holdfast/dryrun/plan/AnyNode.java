@@ -1,12 +1,12 @@
 package dev.holdfast.dryrun.plan;
 
-import dev.holdfast.whatif.NodeRoom;
-import dev.holdfast.whatif.Obstacle;
-import dev.holdfast.whatif.WhatIf;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
+import dev.holdfast.whatif.NodeRoom;
+import dev.holdfast.whatif.Obstacle;
+import dev.holdfast.whatif.WhatIf;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -2,12 +2,10 @@ package dev.holdfast.dryrun.plan;
 
 import dev.holdfast.dryrun.plan.PlacementReview.GoalChange;
 import dev.holdfast.dryrun.plan.PlacementReview.GoalState;
-import dev.holdfast.presets.discovery.Databases;
-import dev.holdfast.presets.recognition.EmptyStatefulSets;
-import dev.holdfast.dryrun.survive.Dependence;
 import dev.holdfast.dryrun.survive.Results;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.policy.Replication;
+import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.status.Stopped;
 import dev.holdfast.status.Survival;
 import dev.holdfast.status.Survival.GoalReport;
@@ -23,7 +21,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.BiFunction;
 
 /** The goals of some policies in two states of a cluster. */
 final class GoalChanges {
@@ -56,14 +53,8 @@ final class GoalChanges {
             ClusterView after,
             Set<String> policies,
             Scope scope) {
-        Map<Key, GoalState> then =
-                outcomes(
-                        before.view(),
-                        policies,
-                        scope,
-                        new Dependence(before, before.view())::goal);
-        Map<Key, GoalState> now =
-                outcomes(after, policies, scope, new Dependence(databases, after)::goal);
+        Map<Key, GoalState> then = outcomes(before.view(), policies, scope, true);
+        Map<Key, GoalState> now = outcomes(after, policies, scope, true);
         Set<Key> keys = new TreeSet<>(now.keySet());
         keys.addAll(then.keySet());
         keys.removeIf(key -> databases.reported().repeats(key.policy, key.role));
@@ -85,23 +76,14 @@ final class GoalChanges {
      */
     static boolean hold(ClusterView view, String policy, Scope scope) {
         boolean lost = !scope.lost().isEmpty();
-        return outcomes(
-                        view,
-                        Set.of(policy),
-                        scope,
-                        (_, own) -> new Dependence.Answer(own, Optional.empty()))
-                .values()
-                .stream()
+        return outcomes(view, Set.of(policy), scope, false).values().stream()
                 .allMatch(outcome ->
                         outcome.result() == Result.HOLD
                                 || (lost && outcome.result() == Result.FAIL && outcome.works()));
     }
 
     private static Map<Key, GoalState> outcomes(
-            ClusterView view,
-            Set<String> policies,
-            Scope scope,
-            BiFunction<PolicyMembers, GoalReport, Dependence.Answer> withNeeds) {
+            ClusterView view, Set<String> policies, Scope scope, boolean withNeeds) {
         Map<Key, GoalState> outcomes = new TreeMap<>();
         List<PolicyMembers> found = new ArrayList<>();
         view.forEachPolicy(found::add);
@@ -109,10 +91,13 @@ final class GoalChanges {
             for (int role = 0; role < policy.roles().size(); role++) {
                 RoleMembers members = policy.roles().get(role);
                 if (policies.contains(policy.policy().key())
-                        && EmptyStatefulSets.isInUse(view, policy, role)
+                        && Survival.isInUse(view, policy, role)
                         // Only a loss concerns a stopped database.
                         && !(scope.lost().isEmpty() && Stopped.of(view, policy).isPresent())) {
-                    List<GoalReport> goals = Survival.goals(view, policy, role);
+                    List<GoalReport> goals =
+                            withNeeds
+                                    ? Survival.goals(view, policy, role)
+                                    : Survival.ownGoals(view, policy, role);
                     // Trouble changes nothing about a moot goal, and nobody asked for a generated
                     // one.
                     boolean mayLeaveOut = scope.isTrouble() || policy.policy().generated();
@@ -122,15 +107,14 @@ final class GoalChanges {
                                             !mayLeaveOut || !Results.isMoot(view, policy, goal))
                                     .toList();
                     for (GoalReport goal : telling.isEmpty() ? goals : telling) {
-                        Dependence.Answer answer = withNeeds.apply(policy, goal);
                         outcomes.put(
                                 new Key(
                                         policy.policy().key(),
                                         members.role().name(),
                                         goal.index(),
-                                        Wording.goal(goal.goal()),
-                                        Wording.failure(answer.report().goal())),
-                                outcome(members, answer));
+                                        Wording.goal(members.role().survive().get(goal.index())),
+                                        Wording.failure(goal.goal())),
+                                outcome(members, goal));
                     }
                 }
             }
@@ -138,8 +122,7 @@ final class GoalChanges {
         return outcomes;
     }
 
-    private static GoalState outcome(RoleMembers members, Dependence.Answer answer) {
-        GoalReport goal = answer.report();
+    private static GoalState outcome(RoleMembers members, GoalReport goal) {
         Replication replication = members.role().replication();
         boolean chosen =
                 replication.sharing() == Replication.By.Any
@@ -148,7 +131,6 @@ final class GoalChanges {
                 goal.result() == Result.HOLD
                         || (goal.result() == Result.FAIL
                                 && !goal.breakingFailure().orElse(List.of()).isEmpty());
-        return new GoalState(
-                goal.result(), works, answer.because().orElse(Wording.because(chosen, goal)));
+        return new GoalState(goal.result(), works, Wording.because(chosen, goal));
     }
 }

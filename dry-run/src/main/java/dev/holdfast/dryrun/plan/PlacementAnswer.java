@@ -1,25 +1,24 @@
 package dev.holdfast.dryrun.plan;
 
 import dev.holdfast.dryrun.drain.BudgetHold;
-import dev.holdfast.dryrun.drain.Grounds;
+import dev.holdfast.dryrun.drain.UnknownNodes;
 import dev.holdfast.dryrun.plan.PlacementReview.Conclusion;
 import dev.holdfast.dryrun.plan.PlacementReview.Member;
 import dev.holdfast.dryrun.plan.PlacementReview.Move;
 import dev.holdfast.dryrun.plan.PlacementReview.Spec;
 import dev.holdfast.dryrun.plan.PlacementReview.Verdict;
-import dev.holdfast.presets.discovery.Databases;
-import dev.holdfast.presets.recognition.EmptyStatefulSets;
-import dev.holdfast.presets.discovery.ReportedRoles;
 import dev.holdfast.dryrun.situation.Situation;
-import dev.holdfast.reason.ToDo;
-import dev.holdfast.whatif.WhatIf;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.EvictionResult;
 import dev.holdfast.eviction.NodeDrain;
 import dev.holdfast.eviction.StorageDrain;
 import dev.holdfast.policy.document.Problem;
+import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.presets.discovery.ReportedRoles;
+import dev.holdfast.presets.recognition.EmptyStatefulSets;
 import dev.holdfast.reason.Kubectl;
 import dev.holdfast.reason.PolicyRemedy;
+import dev.holdfast.reason.ToDo;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
@@ -27,6 +26,7 @@ import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.StatefulSetState;
+import dev.holdfast.whatif.WhatIf;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -252,14 +252,15 @@ final class PlacementAnswer {
         BudgetHold.ofDrain(view, situation.budgets(), there.stream().filter(scope::has).toList())
                 .forEach(hold -> objections.note("In the drain, " + hold.text() + "."));
         objections.refuse("the drain", answer);
-        List<String> doubts = new Grounds(situation, databases).doubts(going);
-        doubts.forEach(objections::doubt);
-        doubted |= !doubts.isEmpty();
+        List<String> unread = new UnknownNodes(situation, databases).causes(nodes);
+        unread.forEach(objections::doubt);
+        doubted |= !unread.isEmpty();
+
         if (answer.result() == EvictionResult.REFUSED) {
             objections.evictions(Verdict.NO);
         } else if (scope.isEverything()) {
             // With a subject, the other databases of the nodes were not asked.
-            boolean known = !doubted && situation.everyPod() && situation.unread().isEmpty();
+            boolean known = !doubted && situation.everyPod() && situation.unreadAtLarge().isEmpty();
             objections.evictions(answer.allowed() && known ? Verdict.YES : Verdict.UNKNOWN);
         }
     }
@@ -294,8 +295,7 @@ final class PlacementAnswer {
                         ? "apply a policy with enforcement: Enforce; holdfast init prints one once the database has pods"
                         : PolicyRemedy.toEnforce(
                                 free.keySet().stream()
-                                        .flatMap(key ->
-                                                databases.view().policy(key).stream())
+                                        .flatMap(key -> databases.view().policy(key).stream())
                                         .map(PolicyMembers::policy),
                                 "set enforcement: Enforce in the policy"));
     }

@@ -1,12 +1,12 @@
 package dev.holdfast.dryrun.plan;
 
-import dev.holdfast.presets.discovery.ReportUse;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.policy.Doc;
 import dev.holdfast.policy.PolicyStatus;
 import dev.holdfast.policy.Schema;
 import dev.holdfast.policy.document.Problem;
 import dev.holdfast.policy.document.RecordDocument;
+import dev.holdfast.presets.discovery.ReportUse;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package dev.holdfast.dryrun.plan;
 
-import dev.holdfast.presets.discovery.Databases.Known;
 import static dev.holdfast.policy.PolicyStatus.Result.FAIL;
 import static dev.holdfast.policy.PolicyStatus.Result.UNKNOWN;
 
@@ -14,27 +13,29 @@ import dev.holdfast.dryrun.plan.PlacementReview.GoalState;
 import dev.holdfast.dryrun.plan.PlacementReview.Member;
 import dev.holdfast.dryrun.plan.PlacementReview.Move;
 import dev.holdfast.dryrun.plan.PlacementReview.Spec;
-import dev.holdfast.presets.discovery.Databases;
-import dev.holdfast.presets.discovery.Evidence;
-import dev.holdfast.presets.discovery.Needs.Need;
 import dev.holdfast.dryrun.situation.Situation;
-import dev.holdfast.dryrun.survive.Dependence;
-import dev.holdfast.dryrun.survive.Health;
-import dev.holdfast.dryrun.survive.Remaining;
+import dev.holdfast.dryrun.situation.Situation.Unread;
 import dev.holdfast.dryrun.survive.StorageNote;
-import dev.holdfast.reason.ToDo;
-import dev.holdfast.whatif.WhatIf;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.policy.PolicyStatus.Result;
+import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.presets.discovery.Evidence;
+import dev.holdfast.reason.ToDo;
+import dev.holdfast.status.Health;
+import dev.holdfast.status.Remaining;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.Need;
 import dev.holdfast.view.PolicyMembers;
+import dev.holdfast.whatif.WhatIf;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -95,14 +96,16 @@ record PlacementStatus(
                 }
             }
         } else {
-            Remaining.after(databases, spec.lose(), after, policies)
+            remaining(spec.lose(), after, policies)
                     .forEach((policy, health) -> {
                         if (untouched.contains(policy) && health.result() == UNKNOWN) {
                             objections.untouched(policy);
                         } else {
                             objections.judge(policy, health, spec.lose(), stuck(after, policy));
                             if (health.failover()) {
-                                databases.view().policy(policy)
+                                databases
+                                        .view()
+                                        .policy(policy)
                                         .flatMap(its ->
                                                 StorageNote.ofFailover(databases.view(), its))
                                         .ifPresent(note -> objections.note(note.text()));
@@ -131,7 +134,13 @@ record PlacementStatus(
                             ToDo.of(
                                     "ask about one StatefulSet, or give the pods of all namespaces")));
         }
-        situation.causes().forEach(cause -> objections.add(false, cause, Optional.empty()));
+        Stream.concat(
+                        situation.causes().stream(),
+                        policies.stream()
+                                .flatMap(key ->
+                                        Unread.causes(situation.unreadableAbout(key)).stream()))
+                .distinct()
+                .forEach(cause -> objections.add(false, cause, Optional.empty()));
         objections.reports(databases, policies);
         return objections.status(
                 scope,
@@ -156,11 +165,10 @@ record PlacementStatus(
      * lost.
      */
     private void doubtNeeded(Databases databases, Scope scope, Set<String> policies) {
-        Dependence dependence =
-                new Dependence(databases, WhatIf.lost(databases.view(), scope.troubled()));
+        ClusterView lost = WhatIf.lost(databases.view(), scope.troubled());
         for (String policy : policies) {
-            for (Need need : databases.needs().of(policy)) {
-                Health left = dependence.health(need, Remaining.after(spec.lose()));
+            for (Need need : databases.needs(policy)) {
+                Health left = Remaining.after(spec.lose()).of(lost, need);
                 if (!policies.contains(need.policy()) && left.result() != Result.HOLD) {
                     objections.doubt(policy + ": " + left.text());
                 }
@@ -201,15 +209,11 @@ record PlacementStatus(
         List<String> lose =
                 scope.drained().stream().map(node -> Domain.NODE_NAME + "=" + node.name()).toList();
         boolean survivesLoss =
-                Remaining.after(
-                                databases,
-                                lose,
-                                WhatIf.lost(databases.view(), scope.drained()),
-                                policies)
+                remaining(lose, WhatIf.lost(databases.view(), scope.drained()), policies)
                         .values()
                         .stream()
                         .allMatch(Health.WORKS::equals);
-        if (!survivesLoss || !situation.unread().isEmpty()) {
+        if (!survivesLoss || !situation.unreadAtLarge().isEmpty()) {
             return;
         }
         String loss = "The data would work if the drained nodes failed instead (plan --lose). ";
@@ -278,5 +282,17 @@ record PlacementStatus(
 
     private static boolean fails(GoalChange goal) {
         return goal.after().filter(outcome -> outcome.result() == FAIL).isPresent();
+    }
+
+    /** What is left of some databases in a view that lacks these domains. */
+    private static Map<String, Health> remaining(
+            List<String> lose, ClusterView view, Set<String> policies) {
+        Map<String, Health> left = new TreeMap<>();
+        for (String key : policies) {
+            view.policy(key)
+                    .ifPresent(policy ->
+                            left.put(key, Remaining.after(lose).ofRolesInUse(view, policy)));
+        }
+        return left;
     }
 }

@@ -1,7 +1,6 @@
 package dev.holdfast.dryrun.plan;
 
 import dev.holdfast.presets.discovery.ReportedRoles;
-import dev.holdfast.whatif.WhatIf;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.status.Stopped;
 import dev.holdfast.view.ClaimState;
@@ -10,6 +9,7 @@ import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.VolumeState.Copies;
+import dev.holdfast.whatif.WhatIf;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

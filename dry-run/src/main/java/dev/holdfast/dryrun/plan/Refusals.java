@@ -1,9 +1,9 @@
 package dev.holdfast.dryrun.plan;
 
 import dev.holdfast.dryrun.plan.PlacementReview.Refusal;
+import dev.holdfast.reason.Reason;
 import dev.holdfast.whatif.Obstacle;
 import dev.holdfast.whatif.PodPlaces;
-import dev.holdfast.reason.Reason;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

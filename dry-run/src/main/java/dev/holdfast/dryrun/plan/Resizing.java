@@ -1,14 +1,13 @@
 package dev.holdfast.dryrun.plan;
 
-import dev.holdfast.presets.discovery.Databases.Known;
-import dev.holdfast.presets.discovery.Databases;
-import dev.holdfast.presets.generate.Generation;
-import dev.holdfast.presets.discovery.ReportedRoles;
 import dev.holdfast.dryrun.situation.Situation;
-import dev.holdfast.whatif.WhatIf;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.ScaleDown;
 import dev.holdfast.policy.PolicySpec.Enforcement;
+import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.presets.discovery.ReportedRoles;
+import dev.holdfast.presets.generate.Generation;
+import dev.holdfast.status.Remaining;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
@@ -17,6 +16,7 @@ import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.Rollout;
 import dev.holdfast.view.Software;
 import dev.holdfast.view.StatefulSetState;
+import dev.holdfast.whatif.WhatIf;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -198,8 +198,7 @@ final class Resizing {
             judged =
                     judged.apply(
                             new Change.PolicyPut(
-                                    WhatIf.withGoals(
-                                            policy.policy(), _ -> List.of(WhatIf.WORKS_NOW))));
+                                    policy.policy().withGoals(_ -> List.of(Remaining.WORKS_NOW))));
             if (leaving.stream().noneMatch(pod -> ReportedRoles.isInGroup(view, pod))) {
                 objections.assume(
                         "The removed members are also taken out of "

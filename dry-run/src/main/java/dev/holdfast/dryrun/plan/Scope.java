@@ -2,7 +2,6 @@ package dev.holdfast.dryrun.plan;
 
 import dev.holdfast.dryrun.plan.PlacementReview.Spec;
 import dev.holdfast.dryrun.plan.PlacementReview.Subject;
-import dev.holdfast.whatif.WhatIf;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.policy.document.Problem;
 import dev.holdfast.view.Change;
@@ -11,6 +10,7 @@ import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.Rollout;
 import dev.holdfast.view.StatefulSetState;
+import dev.holdfast.whatif.WhatIf;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

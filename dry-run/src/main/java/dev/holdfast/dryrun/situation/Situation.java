@@ -1,18 +1,19 @@
 package dev.holdfast.dryrun.situation;
 
+import dev.holdfast.eviction.DisruptionBudgets;
+import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.presets.discovery.Evidence;
 import dev.holdfast.presets.discovery.Judging;
-import dev.holdfast.presets.discovery.Needs.Need;
 import dev.holdfast.presets.format.Preset;
 import dev.holdfast.presets.format.Resources;
-import dev.holdfast.eviction.DisruptionBudgets;
-import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.Need;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -84,8 +85,20 @@ public record Situation(
      * @param needed whether answers about places are wrong without them. Without a storage system's
      *     own objects copies are unknown, and said to be.
      * @param hidesData whether they may be members, nodes or copies, so that a no may be wrong, too
+     * @param node present for one object that cannot be read. It concerns only its namespace, the
+     *     nodes of the databases there, and this node. The name is empty if it has no node
      */
-    public record Unread(String text, String namespace, boolean needed, boolean hidesData) {
+    public record Unread(
+            String text,
+            String namespace,
+            boolean needed,
+            boolean hidesData,
+            Optional<String> node) {
+        /** Objects that may concern any node. */
+        public Unread(String text, String namespace, boolean needed, boolean hidesData) {
+            this(text, namespace, needed, hidesData, Optional.empty());
+        }
+
         /** A resource that may not be listed, for example {@code replicas.longhorn.io}. */
         public Unread(String resource, boolean needed) {
             this("you may not list " + resource, "", needed, false);
@@ -132,9 +145,21 @@ public record Situation(
         }
     }
 
-    /** What could not be read, for people. */
+    /** What could not be read, but for single objects: those concern only some answers. */
+    public List<Unread> unreadAtLarge() {
+        return unread.stream().filter(each -> each.node.isEmpty()).toList();
+    }
+
+    /** The same for people. */
     public List<String> causes() {
-        return Unread.causes(unread);
+        return Unread.causes(unreadAtLarge());
+    }
+
+    /**
+     * The single objects that cannot be read, and concern a policy or pod, {@code namespace/name}.
+     */
+    public List<Unread> unreadableAbout(String key) {
+        return Unread.about(key, unread).stream().filter(each -> each.node.isPresent()).toList();
     }
 
     /** What answers about all databases leave out, in whole sentences. */
@@ -194,7 +219,6 @@ public record Situation(
                 coverage,
                 new Judging(judging.generates(), required));
     }
-
 
     /** Another state of the cluster, with policies of presets where it has none. */
     public Databases databases(ClusterView state) {

@@ -1,9 +1,9 @@
 package dev.holdfast.dryrun.survive;
 
-import dev.holdfast.presets.discovery.Databases;
-import dev.holdfast.presets.discovery.Databases.Known;
 import dev.holdfast.dryrun.text.Lines.Cell;
 import dev.holdfast.policy.PolicyStatus.Result;
+import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.presets.discovery.Databases.Known;
 import dev.holdfast.status.Stopped;
 import dev.holdfast.status.Survival.GoalReport;
 import dev.holdfast.status.Survival.RoleReport;
@@ -24,15 +24,16 @@ public record GoalAnswer(String failure, Result result, String because, boolean 
             PolicyMembers policy,
             RoleReport role,
             boolean chosen,
-            Dependence.Answer answer) {
-        GoalReport goal = answer.report();
+            GoalReport goal) {
         boolean single =
                 Optional.ofNullable(databases.known().get(policy.policy().key()))
                         .filter(Known::isSinglePod)
                         .isPresent();
         String own;
         Optional<Stopped> stopped = Stopped.of(databases.view(), policy);
-        if (stopped.isPresent() && goal.result() == Result.FAIL) {
+        if (goal.needed().isPresent()) {
+            own = Wording.because(chosen, goal);
+        } else if (stopped.isPresent() && goal.result() == Result.FAIL) {
             own = "it is stopped";
         } else if (role.members() == 0
                 && role.missing().isEmpty()
@@ -58,7 +59,7 @@ public record GoalAnswer(String failure, Result result, String because, boolean 
         return new GoalAnswer(
                 Wording.failure(goal.goal()),
                 goal.result(),
-                answer.because().orElse(own),
+                own,
                 Results.isMoot(databases.view(), policy, goal));
     }
 

@@ -3,12 +3,12 @@ package dev.holdfast.dryrun.survive;
 import dev.holdfast.dryrun.advice.Advice;
 import dev.holdfast.dryrun.advice.Budget;
 import dev.holdfast.dryrun.advice.Followable;
-import dev.holdfast.presets.discovery.Databases;
-import dev.holdfast.presets.discovery.Databases.Known;
 import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.placement.Hold;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.policy.Replication;
+import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.presets.discovery.Databases.Known;
 import dev.holdfast.status.Survival;
 import dev.holdfast.status.Survival.GoalReport;
 import dev.holdfast.status.Survival.RoleReport;
@@ -22,54 +22,44 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Makes the {@link Survive.OfRole} of each role from what the engine says. For one thread. */
-record RoleAnswers(
-        Databases databases,
-        Dependence dependence,
-        DisruptionBudgets budgets,
-        Instant now,
-        Budget budget) {
-    /**
-     * @param own without the databases that it needs
-     */
-    Survive.OfRole of(PolicyMembers policy, int index, RoleReport own) {
+record RoleAnswers(Databases databases, DisruptionBudgets budgets, Instant now, Budget budget) {
+
+    Survive.OfRole of(PolicyMembers policy, int index, RoleReport report) {
         ClusterView view = databases.view();
         String key = policy.policy().key();
         RoleMembers members = policy.roles().get(index);
         Replication replication = members.role().replication();
         boolean chosen =
-                replication.sharing() == Replication.By.Any && own.members() > replication.factor();
-        List<Dependence.Answer> answers =
-                own.goals().stream().map(goal -> dependence.goal(policy, goal)).toList();
-        List<GoalReport> goals = answers.stream().map(Dependence.Answer::report).toList();
+                replication.sharing() == Replication.By.Any
+                        && report.members() > replication.factor();
+        List<GoalReport> goals = report.goals();
+        // No change of its members helps where a needed database decides.
+        List<GoalReport> alone =
+                goals.stream().anyMatch(goal -> goal.needed().isPresent())
+                        ? Survival.ownGoals(view, policy, index)
+                        : goals;
         Advice.OfRole advice =
-                allHold(own.goals())
+                allHold(alone)
                         ? Advice.of(view, policy, index, List.of(), budget)
-                        : Followable.ofTiedPod(databases, policy, index, own.goals(), budget)
+                        : Followable.ofTiedPod(databases, policy, index, alone, budget)
                                 .orElseGet(() -> searched(policy, index));
         Optional<Known> known = Optional.ofNullable(databases.known().get(key));
         return new Survive.OfRole(
-                key + (policy.roles().size() == 1 ? "" : " " + own.name()),
-                new RoleReport(
-                        own.name(),
-                        own.groups(),
-                        own.members(),
-                        own.missing(),
-                        goals,
-                        own.conditions(),
-                        own.exposure()),
+                key + (policy.roles().size() == 1 ? "" : " " + report.name()),
+                report,
                 Survival.down(view, policy, index),
                 members.all().values().stream()
                         .filter(PodState::isParked)
                         .map(PodState::name)
                         .sorted()
                         .toList(),
-                answers.stream()
-                        .map(answer -> GoalAnswer.of(databases, policy, own, chosen, answer))
+                goals.stream()
+                        .map(goal -> GoalAnswer.of(databases, policy, report, chosen, goal))
                         .toList(),
-                allHold(own.goals()) && !allHold(goals) ? advice.none() : advice,
-                known.map(it -> new Survive.Assumed(it.database(), it.basis(own.name()))),
-                databases.evidence(key, own.name()),
-                databases.needs().of(key),
+                allHold(alone) && !allHold(goals) ? advice.none() : advice,
+                known.map(it -> new Survive.Assumed(it.database(), it.basis(report.name()))),
+                databases.evidence(key, report.name()),
+                databases.needs(key),
                 Stream.concat(
                                 Hold.of(view, policy, members, now).stream()
                                         .map(hold -> hold.text() + "."),
@@ -81,8 +71,8 @@ record RoleAnswers(
                                         view,
                                         budgets,
                                         members.all().values(),
-                                        own.members() + own.missing().size())),
-                databases.reports(key, own.name()));
+                                        report.members() + report.missing().size())),
+                databases.reports(key, report.name()));
     }
 
     private Advice.OfRole searched(PolicyMembers policy, int index) {

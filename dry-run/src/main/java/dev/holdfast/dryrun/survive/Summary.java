@@ -1,10 +1,10 @@
 package dev.holdfast.dryrun.survive;
 
-import dev.holdfast.presets.discovery.Evidence;
 import dev.holdfast.dryrun.text.Lines;
 import dev.holdfast.dryrun.text.Lines.Cell;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.policy.PolicyStatus.Result;
+import dev.holdfast.presets.discovery.Evidence;
 import dev.holdfast.status.Wording;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -3,23 +3,23 @@ package dev.holdfast.dryrun.survive;
 import dev.holdfast.dryrun.advice.Advice;
 import dev.holdfast.dryrun.advice.Budget;
 import dev.holdfast.dryrun.lint.Lint;
-import dev.holdfast.presets.discovery.Basis;
-import dev.holdfast.presets.discovery.Databases;
-import dev.holdfast.presets.discovery.Evidence;
-import dev.holdfast.presets.discovery.Needs.Need;
-import dev.holdfast.presets.discovery.ReportUse;
 import dev.holdfast.dryrun.situation.Situation.Unread;
-import dev.holdfast.whatif.WhatIf;
 import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.policy.PolicyStatus.Result;
+import dev.holdfast.presets.discovery.Basis;
+import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.presets.discovery.Evidence;
+import dev.holdfast.presets.discovery.ReportUse;
 import dev.holdfast.status.HeldMembers;
 import dev.holdfast.status.Survival;
 import dev.holdfast.status.Survival.GoalReport;
 import dev.holdfast.status.Survival.RoleReport;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.Need;
 import dev.holdfast.view.PolicyMembers;
+import dev.holdfast.whatif.WhatIf;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -225,8 +225,7 @@ public record Survive(
         ForkJoinTask<Lint> lint = ForkJoinTask.adapt(() -> Lint.of(databases, policies)).fork();
         List<OfRole> roles = new ArrayList<>();
         StorageNote.Collector storage = new StorageNote.Collector(view);
-        RoleAnswers answers =
-                new RoleAnswers(databases, new Dependence(databases, view), budgets, now, budget);
+        RoleAnswers answers = new RoleAnswers(databases, budgets, now, budget);
         for (PolicyMembers policy : policies) {
             for (int role = 0; role < policy.roles().size(); role++) {
                 if (databases

@@ -1,10 +1,10 @@
 package dev.holdfast.dryrun.survive;
 
-import dev.holdfast.presets.discovery.Evidence;
 import dev.holdfast.dryrun.situation.Coverage;
 import dev.holdfast.dryrun.situation.Situation.Unread;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.policy.document.Printable;
+import dev.holdfast.presets.discovery.Evidence;
 import dev.holdfast.status.Wording;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,8 +1,8 @@
 package dev.holdfast.dryrun.text;
 
-import dev.holdfast.reason.ToDo;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.policy.document.Printable;
+import dev.holdfast.reason.ToDo;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -157,7 +157,8 @@ public final class Lines {
         int last = widths.length - 1;
         columns(cells, Arrays.copyOf(widths, last));
         if (!cells.get(last).text().isEmpty()) {
-            Printable.wrapped(cells.get(last).text(), WIDTH - 4).forEach(part -> lines.add("    " + part));
+            Printable.wrapped(cells.get(last).text(), WIDTH - 4)
+                    .forEach(part -> lines.add("    " + part));
         }
     }
 
@@ -197,7 +198,6 @@ public final class Lines {
             lines.add(text.toString().stripTrailing());
         }
     }
-
 
     /** Everything, each line with its end. */
     public String text() {

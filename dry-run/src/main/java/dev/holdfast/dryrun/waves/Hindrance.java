@@ -33,6 +33,7 @@ public sealed interface Hindrance {
     private static boolean isWait(Remedy remedy) {
         return remedy instanceof Remedy.WaitForMembers
                 || (remedy instanceof Remedy.OnlyClaims left && !left.scaledAway())
+                || remedy instanceof Remedy.WaitForHealth
                 || remedy instanceof Remedy.WaitToSettle
                 || remedy instanceof Remedy.WaitToCatchUp
                 || remedy instanceof Remedy.WaitForReport

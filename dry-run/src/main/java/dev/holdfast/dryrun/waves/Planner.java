@@ -4,14 +4,11 @@ import static java.util.Objects.requireNonNull;
 
 import dev.holdfast.dryrun.drain.BudgetHold;
 import dev.holdfast.dryrun.drain.DrainCheck;
-import dev.holdfast.dryrun.drain.Grounds;
 import dev.holdfast.dryrun.drain.NodePods;
-import dev.holdfast.presets.discovery.Databases;
-import dev.holdfast.presets.discovery.Evidence;
+import dev.holdfast.dryrun.drain.UnknownNodes;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.dryrun.waves.Waves.Blocked;
 import dev.holdfast.dryrun.waves.Waves.Wave;
-import dev.holdfast.whatif.WhatIf;
 import dev.holdfast.eviction.Eviction;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.EvictionResult;
@@ -19,8 +16,9 @@ import dev.holdfast.eviction.JointDrain;
 import dev.holdfast.eviction.NodeDrain;
 import dev.holdfast.eviction.StorageDrain;
 import dev.holdfast.policy.Domain;
-import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.policy.Replication;
+import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.presets.discovery.Evidence;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.reason.Remedy;
@@ -32,6 +30,7 @@ import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.RoleMembers;
 import dev.holdfast.view.Topology;
+import dev.holdfast.whatif.WhatIf;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -56,8 +55,9 @@ final class Planner {
     private final ClusterView view;
     private final NodePods pods;
     private final Budgets budgets;
+    private final UnknownNodes unknownNodes;
     private final StorageDrain copies;
-    private final Grounds grounds;
+
     private final Draft.Rules rules;
     private final Map<String, Long> openNodes;
 
@@ -71,9 +71,10 @@ final class Planner {
         this.view = databases.view();
         this.pods = new NodePods(databases);
         this.openNodes = countOpen(WhatIf.nodes(view).stream());
+        this.unknownNodes = new UnknownNodes(situation, databases);
         this.budgets = new Budgets(view, situation.budgets());
         this.copies = StorageDrain.ofEverything(view);
-        this.grounds = new Grounds(situation, databases);
+
         Shapes shapes = new Shapes(view, pods);
         this.rules =
                 new Draft.Rules(
@@ -194,42 +195,24 @@ final class Planner {
                 .isPresent();
     }
 
-    /** After a wave, Ceph says that it recovers, or a volume lacks the copies that were away. */
+    /** After a wave, a volume lacks the copies that were away. */
     private boolean heals(Candidate node, EvictionAnswer answer) {
-        if (answer.reasons().stream()
-                .flatMap(reason -> reason.remedies().stream())
-                .anyMatch(Remedy.CopyVolumes.class::isInstance)) {
-            return rules.none().lacksCopies(node.name());
-        }
-        return answer.result() == EvictionResult.UNKNOWN
-                && node.members().stream()
-                        .flatMap(pod -> view.policiesOf(pod).stream())
-                        .anyMatch(this::isUnwell);
-    }
-
-    private boolean isUnwell(PolicyMembers policy) {
-        return Optional.ofNullable(databases.known().get(policy.policy().key()))
-                        .filter(Databases.Known::readsHealth)
-                        .isPresent()
-                && policy.roles().stream()
-                        .anyMatch(role -> role.role().doubtOf(Result.HOLD).isPresent());
+        return answer.reasons().stream()
+                        .flatMap(reason -> reason.remedies().stream())
+                        .anyMatch(Remedy.CopyVolumes.class::isInstance)
+                && rules.none().lacksCopies(node.name());
     }
 
     /** What keeps a node from every wave, and filling one does not find. */
     private Optional<Hindrance> heldUp(Candidate node) {
-        List<PodState> touched = new ArrayList<>(node.members());
-        for (String key : copies.neededBy(node.name())) {
-            String[] parts = key.split("/", 2);
-            touched.add(requireNonNull(view.pod(parts[0], parts[1])));
-        }
-        List<Reason> doubts =
-                grounds.doubts(touched).stream()
+        List<Reason> unread =
+                unknownNodes.causes(List.of(node.name())).stream()
                         .map(cause -> Reason.of(ReasonCode.EVICTION_UNKNOWN, cause))
                         .toList();
-        if (!doubts.isEmpty()) {
+        if (!unread.isEmpty()) {
             return Optional.of(
                     new Hindrance.Data(
-                            new EvictionAnswer(EvictionResult.UNKNOWN, doubts, List.of()), true));
+                            new EvictionAnswer(EvictionResult.UNKNOWN, unread, List.of()), false));
         }
         return budgets.endless(node.evicted(), pod -> waits(pod, node.id()));
     }

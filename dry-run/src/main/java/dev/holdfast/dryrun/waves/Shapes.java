@@ -3,7 +3,6 @@ package dev.holdfast.dryrun.waves;
 import static java.util.Objects.requireNonNull;
 
 import dev.holdfast.dryrun.drain.NodePods;
-import dev.holdfast.whatif.NodeRoom;
 import dev.holdfast.placement.FreeRoom;
 import dev.holdfast.policy.DataLocality;
 import dev.holdfast.replica.DataVolume;
@@ -13,6 +12,7 @@ import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.SchedulingConstraints;
+import dev.holdfast.whatif.NodeRoom;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;

@@ -2,8 +2,8 @@ package dev.holdfast.dryrun.why;
 
 import dev.holdfast.dryrun.lint.Lint;
 import dev.holdfast.presets.discovery.ReportUse;
-import dev.holdfast.reason.ToDo;
 import dev.holdfast.reason.Reason;
+import dev.holdfast.reason.ToDo;
 import dev.holdfast.view.VolumeState.Copies;
 import java.time.Instant;
 import java.util.List;

@@ -4,13 +4,13 @@ import static dev.holdfast.testkit.Answers.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.dryrun.Examples;
-import dev.holdfast.presets.discovery.Databases;
-import dev.holdfast.presets.format.Resources;
 import dev.holdfast.dryrun.situation.Coverage;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.eviction.DisruptionBudget;
 import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.policy.LabelSelector;
+import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.presets.format.Resources;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.PodState;
 import java.util.List;

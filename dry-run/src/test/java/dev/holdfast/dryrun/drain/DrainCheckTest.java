@@ -6,9 +6,9 @@ import static dev.holdfast.dryrun.Examples.withRole;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.eviction.EvictionResult;
 import dev.holdfast.policy.Amount;
+import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.NodeState;

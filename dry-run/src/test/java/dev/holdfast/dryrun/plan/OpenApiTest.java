@@ -4,10 +4,10 @@ import static java.util.Objects.requireNonNull;
 
 import dev.holdfast.dryrun.drain.DrainCheckJson;
 import dev.holdfast.dryrun.drain.NodeTableJson;
-import dev.holdfast.presets.discovery.Evidence;
 import dev.holdfast.dryrun.waves.WavesJson;
 import dev.holdfast.policy.document.Committed;
 import dev.holdfast.policy.document.ShapeSchema;
+import dev.holdfast.presets.discovery.Evidence;
 import java.io.IOException;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;

@@ -10,8 +10,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.dryrun.Examples;
 import dev.holdfast.dryrun.advice.Budget;
-import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.dryrun.situation.Situation.Unread;
+import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.testkit.SmallCluster;
 import java.time.Duration;
 import java.util.EnumSet;

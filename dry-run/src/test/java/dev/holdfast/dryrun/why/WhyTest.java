@@ -7,10 +7,10 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.dryrun.Examples;
-import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.dryrun.text.NodeNames;
 import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.policy.WellKnown;
+import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.NodeState;

@@ -101,11 +101,14 @@ final class EtcdPods implements AutoCloseable {
         create(
                 "{apiVersion: v1, kind: Secret, metadata: {name: store, namespace: %s}, stringData: {root: %s}}"
                         .formatted(namespace, PASSWORD));
-        cluster.await(() -> post("role/add", "{\"name\": \"root\"}"), "etcd has a leader");
-        assertThat(post("user/add", "{\"name\": \"root\", \"password\": \"" + PASSWORD + "\"}"))
+        cluster.await(() -> post("auth/role/add", "{\"name\": \"root\"}"), "etcd has a leader");
+        assertThat(
+                        post(
+                                "auth/user/add",
+                                "{\"name\": \"root\", \"password\": \"" + PASSWORD + "\"}"))
                 .isTrue();
-        assertThat(post("user/grant", "{\"user\": \"root\", \"role\": \"root\"}")).isTrue();
-        assertThat(post("enable", "{}")).isTrue();
+        assertThat(post("auth/user/grant", "{\"user\": \"root\", \"role\": \"root\"}")).isTrue();
+        assertThat(post("auth/enable", "{}")).isTrue();
     }
 
     private void create(String yaml) {
@@ -146,9 +149,7 @@ final class EtcdPods implements AutoCloseable {
     private boolean post(String path, String body) {
         HttpRequest request =
                 HttpRequest.newBuilder(
-                                URI.create(
-                                        "http://%s:%d/v3/auth/%s"
-                                                .formatted(address(0), PORT, path)))
+                                URI.create("http://%s:%d/v3/%s".formatted(address(0), PORT, path)))
                         .timeout(Duration.ofSeconds(20))
                         .POST(HttpRequest.BodyPublishers.ofString(body))
                         .build();
@@ -161,6 +162,11 @@ final class EtcdPods implements AutoCloseable {
             Thread.currentThread().interrupt();
             throw new IllegalStateException(e);
         }
+    }
+
+    /** The etcd that comes with the oldest Kubernetes tells its status to anybody. */
+    boolean needsPassword() {
+        return !post("maintenance/status", "{}");
     }
 
     /** Ends the process of a member. */

@@ -1,6 +1,7 @@
 package dev.holdfast.app.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumingThat;
 
 import dev.holdfast.app.Main;
 import dev.holdfast.app.Run;
@@ -91,11 +92,15 @@ final class ReportKT {
         assertThat(run("drain-check", node, "--ask").err())
                 .contains("etcd-store could not be asked: you may not forward ports");
         grant("role", "forward", "--verb=get,create --resource=pods/portforward");
-        Run locked = run("drain-check", node, "--ask", "--require", "reported");
-        assertThat(locked.err())
-                .contains("Secret " + namespace + "/store may not be read")
-                .contains("--verb=get --resource=secrets --resource-name=store");
-        assertThat(locked.exitCode()).isEqualTo(ExitCode.CANNOT_TELL);
+        assumingThat(
+                etcd.needsPassword(),
+                () -> {
+                    Run locked = run("drain-check", node, "--ask", "--require", "reported");
+                    assertThat(locked.err())
+                            .contains("Secret " + namespace + "/store may not be read")
+                            .contains("--verb=get --resource=secrets --resource-name=store");
+                    assertThat(locked.exitCode()).isEqualTo(ExitCode.CANNOT_TELL);
+                });
 
         grantSecret();
         Run healthy = run("drain-check", node, "--ask", "--require", "reported");
@@ -175,7 +180,9 @@ final class ReportKT {
                         .redirectOutput(log.toFile())
                         .start();
         try {
-            await("spec.failure", "Secret .* may not be read.*");
+            assumingThat(
+                    etcd.needsPassword(),
+                    () -> await("spec.failure", "Secret .* may not be read.*"));
             grantSecret();
             await("spec.members[*].current", "true true true");
 

@@ -389,6 +389,61 @@ final class RunningClusterKT {
     }
 
     @Test
+    void aTenantsOddObjectsHarmOnlyItsOwnNamespaceAndNodes() {
+        etcd();
+        String tenant = cluster.namespace();
+        String node = cluster.addNodes("t-" + namespace, 1).getFirst();
+        cluster.in(tenant)
+                .apply(
+                        """
+                        apiVersion: v1
+                        kind: Pod
+                        metadata: {name: huge}
+                        spec: {containers: [{name: c, image: c, resources: {limits: {memory: "1e102"}}}]}
+                        ---
+                        apiVersion: v1
+                        kind: Pod
+                        metadata: {name: db, annotations: {holdfast.dev/data: majority}}
+                        spec: {nodeName: %s, containers: [{name: c, image: c}]}
+                        ---
+                        apiVersion: apps/v1
+                        kind: StatefulSet
+                        metadata: {name: odd}
+                        spec:
+                          replicas: 0
+                          selector: {matchLabels: {app: odd}}
+                          template:
+                            metadata: {labels: {app: odd}}
+                            spec: {containers: [{name: c, image: c}], volumes: [{name: data, persistentVolumeClaim: {claimName: ""}}]}
+                        """
+                                .formatted(node));
+        String other =
+                cluster.client()
+                        .pods()
+                        .inNamespace(namespace)
+                        .withName("store-0")
+                        .get()
+                        .getSpec()
+                        .getNodeName();
+        try {
+            Run ofOther = ask(cluster.kubeconfig(), "drain-check", other);
+            Run ofOwn = ask(cluster.kubeconfig(), "drain-check", node);
+
+            assertThat(ofOther.exitCode()).as(ofOther.out()).isZero();
+            assertThat(ofOther.err()).contains(tenant + "/odd").doesNotContain("huge");
+            assertThat(ofOwn.exitCode()).isNotZero();
+            assertThat(
+                            ask(cluster.kubeconfig(), "waves", other, node)
+                                    .out()
+                                    .replaceAll("\\s+", " "))
+                    .contains(other, tenant + "/odd cannot be read");
+        } finally {
+            cluster.kubectl("delete", "statefulset/odd", "pod/db", "--wait=false", "-n", tenant)
+                    .orThrow();
+        }
+    }
+
+    @Test
     void withoutTheRightToListNodesNothingIsJudged() {
         Path pods = user("pods-" + namespace, "pods");
 

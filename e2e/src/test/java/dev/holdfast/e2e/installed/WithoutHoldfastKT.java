@@ -15,6 +15,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.util.List;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
@@ -113,7 +114,12 @@ final class WithoutHoldfastKT {
 
     /** A change is one more attempt that fails; after 18 the controller pauses 17 minutes. */
     private void lengthenPause(StatefulSet set) {
-        String failure = "key=\"" + set.getMetadata().getNamespace() + "/db\"";
+        // Kubernetes 1.33 names the StatefulSet in the error, later ones in a field.
+        Pattern failure =
+                Pattern.compile(
+                        "(key=\"|syncing StatefulSet )"
+                                + set.getMetadata().getNamespace()
+                                + "/db[\",]");
         cluster.await(
                 () -> {
                     String patch = "{\"metadata\": {\"annotations\": {\"attempt\": \"%s\"}}}";
@@ -123,7 +129,7 @@ final class WithoutHoldfastKT {
                                     PatchContext.of(PatchType.JSON_MERGE),
                                     patch.formatted(UUID.randomUUID()));
                     String log = cluster.logs("kube-controller-manager");
-                    return log.lines().filter(line -> line.contains(failure)).count() > 25;
+                    return log.lines().filter(failure.asPredicate()).count() > 25;
                 },
                 "many attempts have failed");
     }

@@ -1,10 +1,10 @@
 package dev.holdfast.move.check;
 
-import dev.holdfast.reason.ToDo;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.EvictionResult;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.Remedy;
+import dev.holdfast.reason.ToDo;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.PodState;
 import java.util.List;

@@ -1,13 +1,5 @@
 package dev.holdfast.move.check;
 
-import dev.holdfast.move.check.Decision.Aim;
-import dev.holdfast.move.check.Decision.Cause;
-import dev.holdfast.move.check.Decision.Go;
-import dev.holdfast.move.check.Decision.Refused;
-import dev.holdfast.move.check.Decision.Way;
-import dev.holdfast.reason.ToDo;
-import dev.holdfast.whatif.NodeRoom;
-import dev.holdfast.whatif.Unparking;
 import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.eviction.Eviction;
 import dev.holdfast.eviction.EvictionAnswer;
@@ -16,10 +8,18 @@ import dev.holdfast.eviction.Rebuild;
 import dev.holdfast.move.MoveAnswer;
 import dev.holdfast.move.Moves;
 import dev.holdfast.move.Stay;
+import dev.holdfast.move.check.Decision.Aim;
+import dev.holdfast.move.check.Decision.Cause;
+import dev.holdfast.move.check.Decision.Go;
+import dev.holdfast.move.check.Decision.Refused;
+import dev.holdfast.move.check.Decision.Way;
 import dev.holdfast.reason.HoldfastCommand;
+import dev.holdfast.reason.Remedy;
 import dev.holdfast.reason.ShellCommand;
+import dev.holdfast.reason.ToDo;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.replica.MemberHistory;
+import dev.holdfast.replica.RoleHealth;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
@@ -28,6 +28,8 @@ import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.ReportState;
 import dev.holdfast.view.StatefulSetState;
+import dev.holdfast.whatif.NodeRoom;
+import dev.holdfast.whatif.Unparking;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -114,6 +116,13 @@ public final class MoveCheck {
         }
         if (pod.terminating()) {
             return Go.waitFor(pod);
+        }
+        Optional<String> unhealthy = RoleHealth.whyDown(view.at(now), pod);
+        if (unhealthy.isPresent()) {
+            return Refused.of(
+                    Cause.NOT_RUNNING,
+                    pod.name() + " counts as down: " + unhealthy.get(),
+                    ToDo.of(new Remedy.WaitForHealth(List.of(pod.name()))));
         }
         return pod.ready() ? running(policy.get(), pod, node) : notReady(policy.get(), pod);
     }

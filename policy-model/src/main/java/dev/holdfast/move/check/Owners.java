@@ -2,9 +2,9 @@ package dev.holdfast.move.check;
 
 import dev.holdfast.move.check.Decision.Cause;
 import dev.holdfast.move.check.Decision.Refused;
-import dev.holdfast.reason.ToDo;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.reason.ShellCommand;
+import dev.holdfast.reason.ToDo;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;

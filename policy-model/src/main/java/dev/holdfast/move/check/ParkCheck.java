@@ -1,15 +1,15 @@
 package dev.holdfast.move.check;
 
-import dev.holdfast.move.check.Decision.Aim;
-import dev.holdfast.move.check.Decision.Cause;
-import dev.holdfast.move.check.Decision.Go;
-import dev.holdfast.move.check.Decision.Refused;
-import dev.holdfast.move.check.Decision.Way;
 import dev.holdfast.eviction.DisruptionBudget;
 import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.Parking;
 import dev.holdfast.eviction.Rebuild;
+import dev.holdfast.move.check.Decision.Aim;
+import dev.holdfast.move.check.Decision.Cause;
+import dev.holdfast.move.check.Decision.Go;
+import dev.holdfast.move.check.Decision.Refused;
+import dev.holdfast.move.check.Decision.Way;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;

@@ -1,7 +1,7 @@
 package dev.holdfast.policy.document;
 
-import java.util.List;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 

@@ -1,19 +1,25 @@
 package dev.holdfast.presets.discovery;
 
-import dev.holdfast.presets.recognition.Workload;
-import dev.holdfast.presets.format.Resources;
-import dev.holdfast.presets.format.Preset;
+import dev.holdfast.eviction.StorageDrain;
 import dev.holdfast.policy.Kept;
 import dev.holdfast.policy.Role;
 import dev.holdfast.policy.document.Printable;
+import dev.holdfast.presets.format.Preset;
+import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.recognition.EmbeddedEtcd;
+import dev.holdfast.presets.recognition.Workload;
 import dev.holdfast.replica.FormerMembers;
+import dev.holdfast.replica.RoleHealth;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.DatabaseFacts;
+import dev.holdfast.view.Need;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -25,13 +31,12 @@ import java.util.stream.Stream;
 /**
  * A cluster in which all that keeps data has a policy: its own, or one that was made for it.
  *
- * @param view with these policies, and with what presets know about the moment
+ * @param view with these policies, and with the {@link DatabaseFacts} of presets
  * @param written with the policies as people wrote them, and no others
  * @param known the databases whose policies were made, by the keys of these
  * @param unknown sets of pods, and single pods, with data that neither a policy, an annotation nor
  *     a preset knows, {@code namespace/name}, sorted
  * @param unjudged those of them that not even the general rules judge
- * @param notes sentences about databases, by the keys of their policies
  * @param presets the names of those that know some pod
  * @param askable the keys of the policies whose databases a reporter can ask
  */
@@ -41,8 +46,6 @@ public record Databases(
         Map<String, Known> known,
         List<String> unknown,
         List<String> unjudged,
-        Map<String, List<String>> notes,
-        Needs needs,
         Set<String> presets,
         ReportedRoles reported,
         Set<String> askable,
@@ -64,7 +67,6 @@ public record Databases(
      * @param database what people call it
      * @param document the policy as a tree
      * @param roles what each role rests on, by its name
-     * @param readsHealth whether its preset tells what is wrong at the moment
      * @param unreplicated the roles that have one copy, however many members they get
      */
     public record Known(
@@ -72,7 +74,6 @@ public record Databases(
             Origin origin,
             Map<String, Object> document,
             Map<String, Basis> roles,
-            boolean readsHealth,
             Set<String> unreplicated) {
         /** What a role rests on. */
         public Basis basis(String role) {
@@ -120,9 +121,13 @@ public record Databases(
     /** The same, as far as {@code judging} says. */
     public static Databases of(
             ClusterView view, List<Preset> presets, Resources resources, Judging judging) {
-        return new Discovery(view, resources, judging).with(presets);
+        return new Discovery(
+                        EmbeddedEtcd.added(view, judging.generates()),
+                        resources,
+                        judging,
+                        _ -> Optional.empty())
+                .with(presets);
     }
-
 
     /** Whether the pod is of a set in {@link #unknown}, and not even the general rules judge it. */
     public boolean mayBeMember(PodState pod) {
@@ -131,14 +136,23 @@ public record Databases(
                 && view.policiesOf(pod).isEmpty();
     }
 
+    /** All that the database of a policy needs, also through others. */
+    public List<Need> needs(String policy) {
+        return Need.allOf(view, policy);
+    }
+
+    private boolean lacksNeeded(String policy) {
+        return view.factsOf(policy).needs().notFound().containsKey(policy);
+    }
+
     /** What the answer for a role rests on, with all that its database needs. */
     public Evidence evidence(String policy, String role) {
         Evidence evidence = own(policy, role);
-        if (needs.unmet().contains(policy)) {
+        if (lacksNeeded(policy)) {
             evidence = evidence.and(Evidence.ASSUMED);
         }
-        for (Needs.Need need : needs.of(policy)) {
-            if (!need.sure() || needs.unmet().contains(need.policy())) {
+        for (Need need : needs(policy)) {
+            if (!need.sure() || lacksNeeded(need.policy())) {
                 evidence = evidence.and(Evidence.ASSUMED);
             }
             evidence =
@@ -184,7 +198,7 @@ public record Databases(
         return ReportUse.merged(
                 Stream.concat(
                         reported.uses(policy, role).stream(),
-                        needs.of(policy).stream()
+                        needs(policy).stream()
                                 .flatMap(need ->
                                         roles(need.policy())
                                                 .filter(need::has)
@@ -298,15 +312,42 @@ public record Databases(
 
     /** What to know about a database and those that it needs, in sentences. */
     public List<String> notes(String policy) {
-        List<String> all = new ArrayList<>(notes.getOrDefault(policy, List.of()));
+        List<String> all = new ArrayList<>(ownNotes(policy));
         Wording.formerMembers(formerClaims(policy))
                 .ifPresent(clause -> all.addFirst("Assumed: " + clause + "."));
         generated(policy).ifPresent(all::addFirst);
-        for (Needs.Need need : needs.of(policy)) {
-            notes.getOrDefault(need.policy(), List.of())
+        for (Need need : needs(policy)) {
+            ownNotes(need.policy())
                     .forEach(note -> all.add(need.what() + " " + need.policy() + ": " + note));
         }
         return all.stream().distinct().toList();
+    }
+
+    private List<String> ownNotes(String policy) {
+        DatabaseFacts facts = view.factsOf(policy);
+        List<String> notes = new ArrayList<>();
+        if (!facts.signs().down().isEmpty()) {
+            view.policy(policy).stream()
+                    .flatMap(members -> StorageDrain.members(members).stream())
+                    .sorted(Comparator.comparing(PodState::name))
+                    .forEach(pod ->
+                            RoleHealth.whyDown(view, pod)
+                                    .ifPresent(why ->
+                                            notes.add(
+                                                    "%s is Ready, but counts as down: %s."
+                                                            .formatted(pod.name(), why))));
+        }
+        for (String what : facts.needs().notFound().getOrDefault(policy, List.of())) {
+            notes.add(
+                    "It needs %s, which was not found. The answer assumes that it works."
+                            .formatted(what));
+        }
+        for (String cause : facts.unread().getOrDefault(policy, List.of())) {
+            notes.add(
+                    cause
+                            + ". The answer does not count what these say about health and needed databases.");
+        }
+        return notes;
     }
 
     /** What is said of a pod whose policy was made; empty where a person's covers it, or none. */

@@ -1,21 +1,23 @@
 package dev.holdfast.presets.discovery;
 
-import dev.holdfast.presets.recognition.Workload;
-import dev.holdfast.presets.recognition.Settings;
-import dev.holdfast.presets.recognition.StoppedPods;
-import dev.holdfast.presets.format.Resources;
-import dev.holdfast.presets.recognition.Recognition;
-import dev.holdfast.presets.recognition.Recognised;
-import dev.holdfast.presets.format.Preset;
-import dev.holdfast.presets.recognition.PoolClaims;
-import dev.holdfast.presets.recognition.PolicyTree;
-import dev.holdfast.presets.format.InvalidPresetException;
-import dev.holdfast.presets.recognition.EmptyStatefulSets;
-import dev.holdfast.presets.recognition.EmbeddedEtcd;
-import dev.holdfast.presets.recognition.DataAnnotations;
-import dev.holdfast.presets.discovery.Databases.Known;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.Uncertainty;
+import dev.holdfast.presets.discovery.Databases.Known;
+import dev.holdfast.presets.facts.Offer;
+import dev.holdfast.presets.facts.PresetFacts;
+import dev.holdfast.presets.facts.VolumeKeeper;
+import dev.holdfast.presets.format.InvalidPresetException;
+import dev.holdfast.presets.format.Preset;
+import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.recognition.DataAnnotations;
+import dev.holdfast.presets.recognition.EmptyStatefulSets;
+import dev.holdfast.presets.recognition.PolicyTree;
+import dev.holdfast.presets.recognition.PoolClaims;
+import dev.holdfast.presets.recognition.Recognised;
+import dev.holdfast.presets.recognition.Recognition;
+import dev.holdfast.presets.recognition.Settings;
+import dev.holdfast.presets.recognition.StoppedPods;
+import dev.holdfast.presets.recognition.Workload;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
@@ -32,6 +34,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -54,10 +58,12 @@ final class Discovery {
     private final Map<String, List<Workload>> unjudged = new HashMap<>();
 
     private final Growth growth = new Growth();
-    private final VolumeKeepers keepers = new VolumeKeepers();
+    private final List<VolumeKeeper> keepers = new ArrayList<>();
+    private final Function<String, Optional<Offer>> elsewhere;
+    private final Map<String, Offer> offers = new HashMap<>();
 
     /** Storage systems that no preset's policy judges, with the roles that would keep volumes. */
-    private final Map<Recognised, List<PresetPolicy.Keeper>> foreignStorage = new LinkedHashMap<>();
+    private final Map<Recognised, List<VolumeKeeper.Role>> foreignStorage = new LinkedHashMap<>();
 
     /** Whether a pod keeps data, by its key, where an annotation or a preset tells. */
     private final Map<String, Boolean> keepsData = new HashMap<>();
@@ -68,8 +74,16 @@ final class Discovery {
     /** Why a preset does not judge a pod that it knows, by its key. It counts where none does. */
     private final Map<String, String> unfit = new HashMap<>();
 
-    Discovery(ClusterView view, Resources resources, Judging judging) {
-        this.given = EmbeddedEtcd.added(view, judging.generates());
+    /**
+     * @param elsewhere what a namespace has that the view leaves out
+     */
+    Discovery(
+            ClusterView view,
+            Resources resources,
+            Judging judging,
+            Function<String, Optional<Offer>> elsewhere) {
+        this.given = view.withoutFacts();
+        this.elsewhere = elsewhere;
         this.resources = resources;
         this.judging = judging;
         this.written = given.indexed();
@@ -109,16 +123,63 @@ final class Discovery {
                         .toList();
         ReportedRoles reported = new ReportedRoles(judged.with(restoring));
         known.replaceAll(reported::told);
-        PresetFacts facts = new PresetFacts(judged, resources, reported);
-        databases.forEach(database -> facts.apply(database, unjudged));
-        keepers.applyTo(judged, facts::need);
-        requireEvidence(databases(databases, facts, reported));
+        addFacts(databases);
+        Set<String> askable =
+                databases.stream()
+                        .filter(database -> database.preset().report().isPresent())
+                        .flatMap(database -> database.policies(judged.view()).stream())
+                        .collect(Collectors.toSet());
+        requireEvidence(databases(databases, askable, reported));
         restoring.forEach(judged::apply);
-        return databases(databases, facts, reported);
+        return databases(databases, askable, reported);
+    }
+
+    private void addFacts(List<Recognised> databases) {
+        ClusterView view = judged.view();
+        Map<String, List<Recognised>> byNamespace = new HashMap<>();
+        view.forEachPolicy(
+                policy -> byNamespace.putIfAbsent(policy.policy().namespace(), new ArrayList<>()));
+        databases.forEach(database ->
+                byNamespace
+                        .computeIfAbsent(database.namespace(), _ -> new ArrayList<>())
+                        .add(database));
+        PresetFacts.Others others = new PresetFacts.Others(this::offer, keepers);
+        byNamespace.forEach((namespace, its) ->
+                judged.apply(
+                        new Change.FactsPut(
+                                namespace,
+                                PresetFacts.of(view, namespace, its, resources, others))));
+    }
+
+    /** What others may need of a namespace, once its databases have their policies. */
+    Offer offer(String namespace) {
+        return offers.computeIfAbsent(
+                namespace,
+                _ ->
+                        elsewhere
+                                .apply(namespace)
+                                .orElseGet(() ->
+                                        Offer.of(
+                                                judged.view(),
+                                                namespace,
+                                                unjudged.getOrDefault(namespace, List.of()),
+                                                keepers.stream()
+                                                        .filter(keeper ->
+                                                                keeper.policy()
+                                                                        .startsWith(
+                                                                                namespace + "/"))
+                                                        .toList())));
+    }
+
+    private void addKeeper(
+            Recognised storage, String policy, Set<String> roles, List<VolumeKeeper.Role> keeping) {
+        if (!keeping.isEmpty()) {
+            keepers.add(new VolumeKeeper(storage.preset().database(), policy, roles, keeping));
+        }
     }
 
     private Databases databases(
-            List<Recognised> recognised, PresetFacts facts, ReportedRoles reported) {
+            List<Recognised> recognised, Set<String> askable, ReportedRoles reported) {
         List<String> names =
                 unknown.entrySet().stream()
                         .filter(each ->
@@ -135,11 +196,9 @@ final class Discovery {
                 known,
                 names,
                 judging.generates() ? List.of() : names,
-                facts.notes(),
-                facts.needs(),
                 Set.copyOf(recognised.stream().map(it -> it.preset().name()).toList()),
                 reported,
-                facts.askable(),
+                askable,
                 growth);
     }
 
@@ -222,8 +281,8 @@ final class Discovery {
             }
             made.known()
                     .ifPresent(policy ->
-                            keepers.add(
-                                    preset.database(),
+                            addKeeper(
+                                    database,
                                     enter(policy, made.formerClaims()),
                                     policy.roles().keySet(),
                                     made.keepers()));
@@ -240,10 +299,9 @@ final class Discovery {
     }
 
     /** Its volumes need all policies that judge it. While a daemon has none, they stay unknown. */
-    private void noteKeepers(Recognised storage, List<PresetPolicy.Keeper> its) {
+    private void noteKeepers(Recognised storage, List<VolumeKeeper.Role> its) {
         if (storage.pods().stream().filter(this::keepsData).allMatch(this::hasRole)) {
-            judged.judges(storage)
-                    .forEach(key -> keepers.add(storage.preset().database(), key, Set.of(), its));
+            storage.policies(judged.view()).forEach(key -> addKeeper(storage, key, Set.of(), its));
         }
     }
 

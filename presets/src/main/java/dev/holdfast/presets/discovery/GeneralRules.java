@@ -1,14 +1,14 @@
 package dev.holdfast.presets.discovery;
 
-import dev.holdfast.presets.recognition.Workload;
-import dev.holdfast.presets.recognition.Recognised;
-import dev.holdfast.presets.recognition.PolicyTree;
-import dev.holdfast.presets.recognition.DataAnnotations;
-import dev.holdfast.presets.discovery.Databases.Known;
-import dev.holdfast.presets.discovery.Databases.Origin;
 import dev.holdfast.policy.Uncertainty;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.policy.document.Printable;
+import dev.holdfast.presets.discovery.Databases.Known;
+import dev.holdfast.presets.discovery.Databases.Origin;
+import dev.holdfast.presets.recognition.DataAnnotations;
+import dev.holdfast.presets.recognition.PolicyTree;
+import dev.holdfast.presets.recognition.Recognised;
+import dev.holdfast.presets.recognition.Workload;
 import dev.holdfast.view.PodState;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -168,7 +168,6 @@ public final class GeneralRules {
                 origin,
                 PolicyTree.of(workload.namespace(), freeName(), selector, List.of(role)),
                 Map.of(ROLE, new Basis(basis, "")),
-                false,
                 Set.of());
     }
 

@@ -1,8 +1,8 @@
 package dev.holdfast.presets.discovery;
 
-import dev.holdfast.presets.recognition.Workload;
-import dev.holdfast.presets.recognition.Settings;
 import dev.holdfast.presets.recognition.Recognised;
+import dev.holdfast.presets.recognition.Settings;
+import dev.holdfast.presets.recognition.Workload;
 import dev.holdfast.view.PodState;
 import java.util.HashMap;
 import java.util.HashSet;

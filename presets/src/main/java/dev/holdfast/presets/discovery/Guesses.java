@@ -1,10 +1,10 @@
 package dev.holdfast.presets.discovery;
 
-import dev.holdfast.presets.recognition.Workload;
-import dev.holdfast.presets.recognition.WantedPods;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.Role;
 import dev.holdfast.policy.check.Finding;
+import dev.holdfast.presets.recognition.WantedPods;
+import dev.holdfast.presets.recognition.Workload;
 import dev.holdfast.quorum.QuorumNeeds;
 import dev.holdfast.reason.PolicyCode;
 import dev.holdfast.reason.Severity;
@@ -45,7 +45,9 @@ public final class Guesses {
     public static List<Role> withoutDisk(
             DataPlacementPolicy policy, List<PodState> members, WantedPods wanted) {
         PolicyMembers roles =
-                ClusterView.EMPTY.apply(new Change.PolicyPut(policy)).policy(policy.key())
+                ClusterView.EMPTY
+                        .apply(new Change.PolicyPut(policy))
+                        .policy(policy.key())
                         .orElseThrow();
         // A pod that only an operator's resource tells of shows no volumes.
         Set<String> unseen =

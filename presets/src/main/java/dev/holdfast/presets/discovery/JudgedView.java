@@ -1,12 +1,12 @@
 package dev.holdfast.presets.discovery;
 
-import dev.holdfast.presets.recognition.Workload;
-import dev.holdfast.presets.recognition.Recognised;
-import dev.holdfast.presets.recognition.PolicyTree;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.policy.Role;
 import dev.holdfast.policy.Uncertainty;
+import dev.holdfast.presets.recognition.PolicyTree;
+import dev.holdfast.presets.recognition.Recognised;
+import dev.holdfast.presets.recognition.Workload;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -72,7 +71,7 @@ public final class JudgedView {
     }
 
     /** Changes a pod as it is by now. */
-    void change(PodState pod, Consumer<PodState.Fields> change) {
+    private void change(PodState pod, Consumer<PodState.Fields> change) {
         apply(new Change.PodPut(now(pod).with(change)));
     }
 
@@ -95,14 +94,6 @@ public final class JudgedView {
     /** The policies of a pod as it is by now. */
     List<PolicyMembers> policiesOf(PodState pod) {
         return view.policiesOf(now(pod));
-    }
-
-    /** The keys of the policies that judge a database, whoever made them. */
-    Set<String> judges(Recognised database) {
-        Set<String> keys = new TreeSet<>();
-        database.pods()
-                .forEach(pod -> policiesOf(pod).forEach(policy -> keys.add(policy.policy().key())));
-        return keys;
     }
 
     /** This name for a policy, or another if it is taken. */

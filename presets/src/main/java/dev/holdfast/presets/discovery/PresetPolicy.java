@@ -1,17 +1,18 @@
 package dev.holdfast.presets.discovery;
 
-import dev.holdfast.presets.recognition.Workload;
-import dev.holdfast.presets.recognition.Settings;
-import dev.holdfast.presets.format.Resources;
-import dev.holdfast.presets.recognition.Recognised;
-import dev.holdfast.presets.format.Preset;
-import dev.holdfast.presets.recognition.PoolClaims;
-import dev.holdfast.presets.recognition.PolicyTree;
-import dev.holdfast.presets.expression.Names;
-import dev.holdfast.presets.expression.Template;
-import dev.holdfast.presets.format.Preset.PresetRole;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.LabelSelector;
+import dev.holdfast.presets.expression.Names;
+import dev.holdfast.presets.expression.Template;
+import dev.holdfast.presets.facts.VolumeKeeper;
+import dev.holdfast.presets.format.Preset;
+import dev.holdfast.presets.format.Preset.PresetRole;
+import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.recognition.PolicyTree;
+import dev.holdfast.presets.recognition.PoolClaims;
+import dev.holdfast.presets.recognition.Recognised;
+import dev.holdfast.presets.recognition.Settings;
+import dev.holdfast.presets.recognition.Workload;
 import dev.holdfast.replica.ExpectedMembers;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.RoleMembers;
@@ -26,7 +27,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The policy that a preset makes for one database, with the sizes and settings that it has. */
@@ -44,7 +44,7 @@ final class PresetPolicy {
     private final Map<String, Basis> basis = new LinkedHashMap<>();
     private final Set<String> unreplicated = new HashSet<>();
     private final List<PodState> unreplicatedPods = new ArrayList<>();
-    private final List<Keeper> keepers = new ArrayList<>();
+    private final List<VolumeKeeper.Role> keepers = new ArrayList<>();
     private final Set<String> members = new HashSet<>();
     private final Map<Map<String, Object>, Group> groups = new HashMap<>();
 
@@ -53,13 +53,6 @@ final class PresetPolicy {
 
     /** The name of the role that says this about these members. */
     private final Map<List<Object>, String> said = new HashMap<>();
-
-    /**
-     * A role that keeps the data of other pods' volumes.
-     *
-     * @param serves whether it keeps the volume with these {@link VolumeKeepers#NAMES}
-     */
-    record Keeper(String role, Predicate<Map<String, String>> serves) {}
 
     /**
      * The members of a role.
@@ -169,8 +162,6 @@ final class PresetPolicy {
                                 exact,
                                 roles),
                         basis,
-                        !database.preset().down().isEmpty()
-                                || !database.preset().doubts().isEmpty(),
                         unreplicated));
     }
 
@@ -187,7 +178,7 @@ final class PresetPolicy {
         return formerClaims;
     }
 
-    List<Keeper> keepers() {
+    List<VolumeKeeper.Role> keepers() {
         return keepers;
     }
 
@@ -223,7 +214,9 @@ final class PresetPolicy {
         }
         given.serves()
                 .ifPresent(serves ->
-                        keepers.add(new Keeper(name, volume -> serves.holds(of(volume, names)))));
+                        keepers.add(
+                                new VolumeKeeper.Role(
+                                        name, volume -> serves.holds(of(volume, names)))));
         return true;
     }
 
@@ -236,7 +229,7 @@ final class PresetPolicy {
 
     private static Names of(Map<String, String> volume, Names names) {
         return name ->
-                VolumeKeepers.NAMES.contains(name)
+                VolumeKeeper.NAMES.contains(name)
                         ? Optional.ofNullable(volume.get(name))
                         : names.get(name);
     }

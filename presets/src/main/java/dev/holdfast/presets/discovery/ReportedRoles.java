@@ -1,10 +1,10 @@
 package dev.holdfast.presets.discovery;
 
-import dev.holdfast.presets.discovery.Databases.Known;
-import dev.holdfast.presets.discovery.Databases.Origin;
 import dev.holdfast.policy.Amount;
 import dev.holdfast.policy.Quorum;
 import dev.holdfast.policy.Role;
+import dev.holdfast.presets.discovery.Databases.Known;
+import dev.holdfast.presets.discovery.Databases.Origin;
 import dev.holdfast.quorum.QuorumNeeds;
 import dev.holdfast.replica.ReportedGroup;
 import dev.holdfast.report.Group;
@@ -178,7 +178,6 @@ public final class ReportedRoles {
                 general ? Origin.REPORT : known.origin(),
                 known.document(),
                 roles,
-                known.readsHealth(),
                 known.unreplicated());
     }
 

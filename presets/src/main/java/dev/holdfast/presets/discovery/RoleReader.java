@@ -1,15 +1,15 @@
 package dev.holdfast.presets.discovery;
 
-import dev.holdfast.presets.recognition.Settings;
-import dev.holdfast.presets.format.Source;
-import dev.holdfast.presets.recognition.Recognised;
-import dev.holdfast.presets.format.Reading;
-import dev.holdfast.presets.recognition.PolicyTree;
+import dev.holdfast.policy.Uncertainty;
 import dev.holdfast.presets.expression.Names;
 import dev.holdfast.presets.expression.Template;
 import dev.holdfast.presets.format.Preset.PresetRole;
+import dev.holdfast.presets.format.Reading;
+import dev.holdfast.presets.format.Source;
+import dev.holdfast.presets.recognition.PolicyTree;
+import dev.holdfast.presets.recognition.Recognised;
+import dev.holdfast.presets.recognition.Settings;
 import dev.holdfast.presets.recognition.Settings.Trace;
-import dev.holdfast.policy.Uncertainty;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -133,10 +133,11 @@ final class RoleReader {
     private static Map<String, Object> filled(List<Layer> layers, Optional<Long> factor) {
         Map<String, Object> role = Map.of();
         for (Layer layer : layers) {
-            role = PolicyTree.merged(role, Template.tree(layer.fields, layer.names.and("factor", factor)));
+            role =
+                    PolicyTree.merged(
+                            role, Template.tree(layer.fields, layer.names.and("factor", factor)));
         }
         role.computeIfPresent("name", (_, name) -> Recognised.plainName(name.toString()));
         return role;
     }
-
 }

@@ -1,10 +1,10 @@
 package dev.holdfast.presets.discovery;
 
-import dev.holdfast.presets.recognition.Workload;
-import dev.holdfast.presets.recognition.PolicyTree;
 import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.policy.check.Labels;
+import dev.holdfast.presets.recognition.PolicyTree;
+import dev.holdfast.presets.recognition.Workload;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.StatefulSetState;
@@ -140,7 +140,8 @@ public final class Selection {
         return requirement;
     }
 
-    public static Map<String, Object> and(Map<String, Object> selector, Map<String, Object> requirement) {
+    public static Map<String, Object> and(
+            Map<String, Object> selector, Map<String, Object> requirement) {
         List<Object> all = new ArrayList<>();
         if (selector.get("matchExpressions") instanceof List<?> given) {
             all.addAll(given);

@@ -1,7 +1,7 @@
 package dev.holdfast.presets.dump;
 
-import dev.holdfast.presets.format.SourceValues;
 import dev.holdfast.presets.format.Source;
+import dev.holdfast.presets.format.SourceValues;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

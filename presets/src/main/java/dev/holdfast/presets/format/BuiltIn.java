@@ -1,7 +1,8 @@
 package dev.holdfast.presets.format;
 
-import java.util.Set;
 import java.util.List;
+import java.util.Set;
+
 /** The presets that Holdfast comes with. */
 public final class BuiltIn {
     /** The names of their files. The first that knows a pod speaks for it. */

@@ -1,10 +1,10 @@
 package dev.holdfast.presets.format;
 
+import dev.holdfast.policy.Schema;
+import dev.holdfast.policy.document.ValuePath;
 import dev.holdfast.presets.expression.Expression;
 import dev.holdfast.presets.expression.Names;
 import dev.holdfast.presets.expression.Template;
-import dev.holdfast.policy.Schema;
-import dev.holdfast.policy.document.ValuePath;
 import dev.holdfast.view.PodState;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package dev.holdfast.presets.format;
 
-import dev.holdfast.presets.expression.Expression;
 import dev.holdfast.policy.Schema;
+import dev.holdfast.presets.expression.Expression;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -226,6 +226,11 @@ public record Preset(
                 report,
                 pools,
                 joins);
+    }
+
+    /** Whether it tells what is wrong at the moment. */
+    public boolean readsHealth() {
+        return !down.isEmpty() || !doubts.isEmpty();
     }
 
     /** The kinds of objects that it may read, besides ConfigMaps. */

@@ -22,7 +22,7 @@ public interface Resources {
     Optional<Map<String, Map<?, ?>>> in(Kind kind, String namespace);
 
     /** Why {@link #in} is empty for a kind: the beginning of a sentence that ends in the kind. */
-    default String whyUnlisted(Kind kind) {
+    default String whyUnlisted(Kind kind, String namespace) {
         return "You could not list " + kind.resource();
     }
 

@@ -25,8 +25,9 @@ public sealed interface Seen {
         }
     }
 
-    static Unread unlisted(Resources resources, Resources.Kind kind) {
-        return new Unread(resources.whyUnlisted(kind) + ", which have the real settings.", true);
+    static Unread unlisted(Resources resources, Resources.Kind kind, String namespace) {
+        return new Unread(
+                resources.whyUnlisted(kind, namespace) + ", which have the real settings.", true);
     }
 
     static Seen missing(String origin) {

@@ -1,7 +1,7 @@
 package dev.holdfast.presets.format;
 
-import dev.holdfast.presets.expression.Expression;
 import dev.holdfast.policy.Schema;
+import dev.holdfast.presets.expression.Expression;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;

@@ -1,9 +1,9 @@
 package dev.holdfast.presets.generate;
 
-import dev.holdfast.presets.discovery.Selection;
-import dev.holdfast.presets.discovery.JudgedView;
 import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.policy.check.Overlap;
+import dev.holdfast.presets.discovery.JudgedView;
+import dev.holdfast.presets.discovery.Selection;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

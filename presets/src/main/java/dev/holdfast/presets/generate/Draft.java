@@ -1,14 +1,5 @@
 package dev.holdfast.presets.generate;
 
-import dev.holdfast.presets.recognition.Workload;
-import dev.holdfast.presets.recognition.WantedPods;
-import dev.holdfast.presets.discovery.Selection;
-import dev.holdfast.presets.recognition.PolicyTree;
-import dev.holdfast.presets.discovery.Needs;
-import dev.holdfast.presets.discovery.Databases.Known;
-import dev.holdfast.presets.discovery.JudgedView;
-import dev.holdfast.presets.discovery.Guesses;
-import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.policy.LabelSelector;
@@ -16,11 +7,19 @@ import dev.holdfast.policy.PolicySpec.Enforcement;
 import dev.holdfast.policy.Role;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.policy.check.Finding;
+import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.presets.discovery.Guesses;
+import dev.holdfast.presets.discovery.JudgedView;
+import dev.holdfast.presets.discovery.Selection;
+import dev.holdfast.presets.recognition.PolicyTree;
+import dev.holdfast.presets.recognition.WantedPods;
+import dev.holdfast.presets.recognition.Workload;
 import dev.holdfast.reason.FactRemedy;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.status.PolicyReview;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.Need;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import java.util.ArrayList;
@@ -88,7 +87,7 @@ final class Draft {
 
     /** A yes would rest on a database that the file has only in comments. */
     private void doubtUnjudgedNeed() {
-        for (Needs.Need need : databases.needs().of(generated.key())) {
+        for (Need need : databases.needs(generated.key())) {
             Databases.@Nullable Known needed = databases.known().get(need.policy());
             if (needed != null
                     && (needed.origin() == Databases.Origin.GENERAL
@@ -329,32 +328,15 @@ final class Draft {
                     "The pods lack a label that tells them apart, so this cannot be applied. Label them, and use your labels in place of those that begin with %s."
                             .formatted(JudgedView.MARK));
         }
-        databases.needs().direct().getOrDefault(generated.key(), List.of()).stream()
-                .map(Needs.Need::text)
-                .distinct()
-                .forEach(need ->
-                        text.comment(
-                                "",
-                                "A policy cannot say that %s. Commands such as survive know it; the status and the guard do not."
-                                        .formatted(need)));
-        if (database.readsHealth()) {
-            text.comment(
-                    "",
-                    "Commands such as survive also read what the database says about its health. The status and the guard do not.");
-        }
     }
 
-    /** What would tell where its volumes are, for those on Rook, NFS and the like. */
+    /** What would tell where its volumes are, for those on NFS and the like. */
     private void describeStorage(YamlText text) {
         List<DataVolume> volumes =
                 pods.stream()
                         .flatMap(pod -> DataVolume.allOf(databases.view(), pod).stream())
                         .toList();
-        if (volumes.stream().anyMatch(volume -> volume.isElsewhere() && !volume.isDeclared())) {
-            text.comment(
-                    "",
-                    "For the status and the guard its volumes are unknown, so Enforce refuses evictions. To take them as always there, add volume: {copies: 0} to each role.");
-        }
+
         volumes.stream()
                 .filter(volume -> volume.unknownCause() != null && !volume.isDeclared())
                 .flatMap(volume -> Stream.ofNullable(volume.annotation()))

@@ -1,9 +1,11 @@
 package dev.holdfast.presets.generate;
 
-import dev.holdfast.presets.recognition.PolicyTree;
+import dev.holdfast.policy.Amount;
 import dev.holdfast.policy.Domain;
+import dev.holdfast.policy.Goal;
 import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.policy.PolicySpec.Enforcement;
+import dev.holdfast.policy.Quorum;
 import dev.holdfast.policy.Uncertainty;
 import dev.holdfast.policy.check.Finding;
 import dev.holdfast.policy.check.Labels;
@@ -12,46 +14,49 @@ import dev.holdfast.reason.Severity;
 import dev.holdfast.view.RoleMembers;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * A generated role on its way into a file. It is changed until a policy may have it, but never so
  * that it says yes more often. Comments tell each change.
  */
 final class DraftRole {
-    private static final Map<String, Object> ZONE = Map.of("lose", Map.of(Domain.ZONE.name(), 1));
-    private static final Map<String, Object> NODE = Map.of("lose", Map.of(Domain.NODE_NAME, 1));
+    private static final Goal ZONE =
+            new Goal(Map.of(Domain.ZONE.name(), 1), List.of(), Optional.empty());
+    private static final Goal NODE =
+            new Goal(Map.of(Domain.NODE_NAME, 1), List.of(), Optional.empty());
 
     private final String path;
-    private final Map<String, Object> fields;
+    private final WrittenRole role;
     private final Set<String> comments = new LinkedHashSet<>();
 
     DraftRole(int index, Map<?, ?> role, String basis) {
+        this(index, new WrittenRole(role), basis);
+    }
+
+    private DraftRole(int index, WrittenRole role, String basis) {
         this.path = "spec.roles[" + index + "].";
-        this.fields = PolicyTree.merged(Map.of(), role);
+        this.role = role;
         comments.add(basis);
     }
 
     /** The role of a workload of which only the size is known. A majority is the careful choice. */
     static DraftRole skeleton(Map<?, ?> general) {
-        Map<String, Object> role = PolicyTree.merged(Map.of(), general);
-        if (role.remove("uncertain") == null || role.remove("quorum") == null) {
+        WrittenRole role = new WrittenRole(general);
+        boolean guessed = role.uncertainty().isPresent() && role.hasQuorum();
+        role.removeUncertainty();
+        if (!guessed) {
             return new DraftRole(
                     0, role, "It has one pod, and is down until that starts on another node.");
         }
-        Map<String, Object> quorum = new LinkedHashMap<>();
-        quorum.put("read", "Majority");
-        quorum.put("write", "Majority");
-        role.remove("survive");
-        role.put("quorum", quorum);
-        role.put("survive", List.of(ZONE, NODE));
+        role.set(
+                new Quorum(
+                        Optional.of(Amount.Word.Majority), Optional.of(Amount.Word.Majority), 1));
+        role.set(List.of(ZONE, NODE));
         return new DraftRole(
                 0,
                 role,
@@ -60,36 +65,27 @@ final class DraftRole {
     }
 
     Map<String, Object> fields() {
-        return fields;
+        return role.tree();
     }
 
     /** What holds for any so many members also holds for those that have such a label now. */
     void withoutChangingLabels(RoleMembers members) {
-        LabelSelector selector = members.role().selector().orElse(LabelSelector.EVERYTHING);
-        if (Stream.concat(
-                        selector.matchLabels().keySet().stream(),
-                        selector.matchExpressions().stream().map(LabelSelector.Requirement::key))
+        if (members.role().selector().orElse(LabelSelector.EVERYTHING).keys().stream()
                 .noneMatch(Labels::changes)) {
             return;
         }
-        fields.remove("selector");
-        Map<String, Object> replication = new LinkedHashMap<>(Map.of("by", "Any"));
-        if (fields.get("replication") instanceof Map<?, ?> given) {
-            given.forEach((key, value) -> replication.putIfAbsent(String.valueOf(key), value));
-        }
-        replication.keySet().removeAll(List.of("pattern", "labels", "rack"));
-        replication.put("factor", smallestGroup(members));
-        fields.put("replication", replication);
-        Map<String, Object> doubt = new LinkedHashMap<>();
+        int factor = smallestGroup(members);
+        role.removeSelector();
+        role.set(members.role().replication().amongAny(factor));
         boolean doubted =
-                fields.get("uncertain") instanceof Map<?, ?> own
-                        && !"WorstCase".equals(own.get("as"));
-        doubt.put("as", doubted ? "Guess" : "WorstCase");
-        doubt.put("because", "a failover may give this role to any member");
-        fields.put("uncertain", doubt);
+                role.uncertainty().filter(own -> own.as() != Uncertainty.As.WorstCase).isPresent();
+        role.set(
+                new Uncertainty(
+                        doubted ? Uncertainty.As.Guess : Uncertainty.As.WorstCase,
+                        "a failover may give this role to any member"));
         comments.add(
                 "A policy cannot follow a label that changes at a failover. So here any %s members may have this role, and a no is unknown."
-                        .formatted(replication.get("factor")));
+                        .formatted(factor));
     }
 
     /** Of several groups the smallest can lose the fewest. Below 3 it only lacks members now. */
@@ -103,36 +99,31 @@ final class DraftRole {
     /** Makes its yes unknown, until the database that it needs has a policy. */
     void doubtYes(String because) {
         Uncertainty doubt = new Uncertainty(Uncertainty.As.BestCase, because);
-        if (fields.get("uncertain") instanceof Map<?, ?> own) {
-            Uncertainty.As as = Uncertainty.As.valueOf(String.valueOf(own.get("as")));
-            doubt = new Uncertainty(as, String.valueOf(own.get("because"))).and(doubt);
-        } else {
+        if (role.uncertainty().isEmpty()) {
             comments.add("Remove uncertain when the database that it needs has a policy.");
         }
-        fields.put(
-                "uncertain",
-                new TreeMap<>(Map.of("as", doubt.as().name(), "because", doubt.because())));
+        role.set(role.uncertainty().map(own -> own.and(doubt)).orElse(doubt));
     }
 
     /** Keeps it from being enforced with its policy. */
     void onlyWarn(String because) {
-        fields.put("enforcement", Enforcement.Warn.name());
+        role.set(Enforcement.Warn);
         comments.add("Not enforced, because " + because + ".");
     }
 
     /** Leaves out the goals that name the zone, which could only be unknown. */
     void withoutZones() {
-        List<Object> goals = goals();
-        if (goals.removeIf(goal -> lost(goal).contains(Domain.ZONE.name()))) {
-            fields.put("survive", goals.isEmpty() ? List.of(NODE) : goals);
+        List<Goal> goals = goals();
+        if (goals.removeIf(goal -> goal.lose().containsKey(Domain.ZONE.name()))) {
+            role.set(goals.isEmpty() ? List.of(NODE) : goals);
         }
     }
 
     /** Mends what the findings of its policy say about its goals. */
     void mend(List<Finding> findings) {
-        List<Object> goals = goals();
+        List<Goal> goals = goals();
         for (int i = 0; i < goals.size(); i++) {
-            Object goal = goals.get(i);
+            Goal goal = goals.get(i);
             String at = "survive[" + i + "]";
             Optional<Finding> hopeless =
                     find(findings, PolicyCode.CANNOT_HOLD, at)
@@ -140,12 +131,11 @@ final class DraftRole {
                             .or(() ->
                                     find(findings, PolicyCode.ANY_WITHOUT_RACK, "replication.rack")
                                             .filter(_ ->
-                                                    !lost(goal).equals(Set.of(Domain.NODE_NAME))));
-            if (hopeless.isPresent() && goal instanceof Map<?, ?> its) {
-                goals.set(
-                        i,
-                        PolicyTree.merged(
-                                PolicyTree.merged(Map.of(), its), Map.of("mayFail", true)));
+                                                    !goal.lose()
+                                                            .keySet()
+                                                            .equals(Set.of(Domain.NODE_NAME))));
+            if (hopeless.isPresent()) {
+                goals.set(i, new Goal(goal.lose(), goal.keep(), goal.after(), Optional.of(true)));
                 comments.add(
                         "No placement holds a goal with mayFail, so its answer is no. Mend the database, or remove the goal.");
                 comments.add("Cause: " + hopeless.get().message() + ".");
@@ -155,25 +145,18 @@ final class DraftRole {
             goals.addFirst(ZONE);
         }
         if (!goals.equals(goals())) {
-            fields.put("survive", goals);
+            role.set(goals);
         }
+    }
+
+    private List<Goal> goals() {
+        return new ArrayList<>(role.goals().orElse(List.of(NODE)));
     }
 
     private Optional<Finding> find(List<Finding> findings, PolicyCode code, String field) {
         return findings.stream()
                 .filter(it -> it.code().equals(code.id()) && it.path().equals(path + field))
                 .findFirst();
-    }
-
-    private List<Object> goals() {
-        return new ArrayList<>(
-                fields.get("survive") instanceof List<?> goals ? goals : List.of(NODE));
-    }
-
-    private static Set<?> lost(Object goal) {
-        return goal instanceof Map<?, ?> its && its.get("lose") instanceof Map<?, ?> lose
-                ? lose.keySet()
-                : Set.of();
     }
 
     boolean has(Finding finding) {
@@ -186,7 +169,7 @@ final class DraftRole {
         findings.stream()
                 .filter(this::has)
                 .forEach(it -> text.comment("  ", advice(it, it.path().substring(path.length()))));
-        text.item("  ", fields);
+        text.item("  ", role.tree());
     }
 
     /** For a finding that only the reader can mend. */

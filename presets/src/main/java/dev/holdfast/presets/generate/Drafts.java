@@ -1,9 +1,9 @@
 package dev.holdfast.presets.generate;
 
-import dev.holdfast.presets.recognition.Recognised;
-import dev.holdfast.presets.recognition.EmbeddedEtcd;
-import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.policy.DataPlacementPolicy;
+import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.presets.recognition.EmbeddedEtcd;
+import dev.holdfast.presets.recognition.Recognised;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PendingPolicy;
 import java.util.ArrayList;

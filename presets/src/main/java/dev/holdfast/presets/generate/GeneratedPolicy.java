@@ -1,12 +1,12 @@
 package dev.holdfast.presets.generate;
 
-import dev.holdfast.presets.recognition.PolicyTree;
-import dev.holdfast.presets.discovery.Guesses;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.Kept;
 import dev.holdfast.policy.PolicySpec.Enforcement;
 import dev.holdfast.policy.document.KeptMarks;
 import dev.holdfast.policy.document.PolicyEncoder;
+import dev.holdfast.presets.discovery.Guesses;
+import dev.holdfast.presets.recognition.PolicyTree;
 import java.util.Map;
 import java.util.Optional;
 

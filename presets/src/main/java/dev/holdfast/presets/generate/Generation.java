@@ -1,9 +1,9 @@
 package dev.holdfast.presets.generate;
 
-import dev.holdfast.presets.format.Resources;
-import dev.holdfast.presets.format.Preset;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.PolicySpec.Enforcement;
+import dev.holdfast.presets.format.Preset;
+import dev.holdfast.presets.format.Resources;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import java.util.List;

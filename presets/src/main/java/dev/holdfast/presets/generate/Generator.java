@@ -1,18 +1,18 @@
 package dev.holdfast.presets.generate;
 
-import dev.holdfast.presets.format.Resources;
-import dev.holdfast.presets.format.Preset;
-import dev.holdfast.presets.recognition.PoolClaims;
-import dev.holdfast.presets.discovery.Guesses;
-import dev.holdfast.presets.discovery.Databases;
-import dev.holdfast.presets.generate.Generation.LeftOut;
-import dev.holdfast.presets.generate.Generation.Outcome;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.Goal;
 import dev.holdfast.policy.Kept;
 import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.policy.PolicySpec.Enforcement;
 import dev.holdfast.policy.Role;
+import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.presets.discovery.Guesses;
+import dev.holdfast.presets.format.Preset;
+import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.generate.Generation.LeftOut;
+import dev.holdfast.presets.generate.Generation.Outcome;
+import dev.holdfast.presets.recognition.PoolClaims;
 import dev.holdfast.reason.PolicyCode;
 import dev.holdfast.status.PolicyReview;
 import dev.holdfast.view.Change;

@@ -1,14 +1,14 @@
 package dev.holdfast.presets.generate;
 
-import dev.holdfast.presets.recognition.Workload;
-import dev.holdfast.presets.recognition.WantedPods;
-import dev.holdfast.presets.format.Resources;
-import dev.holdfast.presets.format.Preset;
-import dev.holdfast.presets.discovery.Judging;
-import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.PolicySpec.Enforcement;
 import dev.holdfast.policy.document.PolicyEncoder;
+import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.presets.discovery.Judging;
+import dev.holdfast.presets.format.Preset;
+import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.recognition.WantedPods;
+import dev.holdfast.presets.recognition.Workload;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;

@@ -1,16 +1,16 @@
 package dev.holdfast.presets.generate;
 
-import dev.holdfast.presets.recognition.Workload;
-import dev.holdfast.presets.recognition.Settings;
-import dev.holdfast.presets.recognition.WantedPods;
-import dev.holdfast.presets.format.Resources;
-import dev.holdfast.presets.recognition.Recognised;
-import dev.holdfast.presets.format.Preset;
-import dev.holdfast.presets.discovery.Evidence;
-import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.Kept;
 import dev.holdfast.policy.Role;
+import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.presets.discovery.Evidence;
+import dev.holdfast.presets.format.Preset;
+import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.recognition.Recognised;
+import dev.holdfast.presets.recognition.Settings;
+import dev.holdfast.presets.recognition.WantedPods;
+import dev.holdfast.presets.recognition.Workload;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.holdfast.presets.generate;
 
-import dev.holdfast.presets.recognition.WantedPods;
-import dev.holdfast.presets.format.Resources;
-import dev.holdfast.presets.recognition.Recognition;
-import dev.holdfast.presets.recognition.Recognised;
-import dev.holdfast.presets.format.Preset;
 import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.policy.check.Labels;
+import dev.holdfast.presets.format.Preset;
+import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.recognition.Recognised;
+import dev.holdfast.presets.recognition.Recognition;
+import dev.holdfast.presets.recognition.WantedPods;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;

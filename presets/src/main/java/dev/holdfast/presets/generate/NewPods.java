@@ -1,15 +1,15 @@
 package dev.holdfast.presets.generate;
 
-import dev.holdfast.presets.recognition.Workload;
-import dev.holdfast.presets.format.Resources;
-import dev.holdfast.presets.recognition.Recognition;
-import dev.holdfast.presets.format.Preset;
-import dev.holdfast.presets.recognition.PolicyTree;
-import dev.holdfast.presets.discovery.GeneralRules;
-import dev.holdfast.presets.expression.Template;
 import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.policy.LabelSelector.Operator;
 import dev.holdfast.policy.LabelSelector.Requirement;
+import dev.holdfast.presets.discovery.GeneralRules;
+import dev.holdfast.presets.expression.Template;
+import dev.holdfast.presets.format.Preset;
+import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.recognition.PolicyTree;
+import dev.holdfast.presets.recognition.Recognition;
+import dev.holdfast.presets.recognition.Workload;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;

@@ -1,12 +1,12 @@
 package dev.holdfast.presets.generate;
 
-import dev.holdfast.presets.format.Resources;
-import dev.holdfast.presets.format.Preset;
-import dev.holdfast.presets.discovery.Basis;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.Kept;
 import dev.holdfast.policy.PolicySpec.Enforcement;
 import dev.holdfast.policy.Role;
+import dev.holdfast.presets.discovery.Basis;
+import dev.holdfast.presets.format.Preset;
+import dev.holdfast.presets.format.Resources;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import java.util.HashMap;

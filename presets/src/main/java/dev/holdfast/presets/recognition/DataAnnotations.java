@@ -1,7 +1,7 @@
 package dev.holdfast.presets.recognition;
 
-import dev.holdfast.presets.format.Resources;
 import dev.holdfast.policy.WellKnown;
+import dev.holdfast.presets.format.Resources;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import java.util.HashMap;

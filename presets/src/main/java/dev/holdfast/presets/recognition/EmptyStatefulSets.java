@@ -1,9 +1,7 @@
 package dev.holdfast.presets.recognition;
 
-import dev.holdfast.status.Stopped;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
-import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.StatefulSetState;
 import java.util.List;
 import java.util.Map;
@@ -35,22 +33,6 @@ public final class EmptyStatefulSets {
             }
         });
         return List.copyOf(statefulSets.values());
-    }
-
-    /** Whether a role has members, a StatefulSet is to make some, or its database is stopped. */
-    public static boolean isInUse(ClusterView view, PolicyMembers policy, int role) {
-        if (!policy.roles().get(role).all().isEmpty()
-                || Stopped.of(view, policy)
-                        .filter(stopped -> !stopped.claims().isEmpty())
-                        .isPresent()) {
-            return true;
-        }
-        return view
-                .statefulSets(policy.policy().namespace(), policy.policy().spec().selector())
-                .stream()
-                .anyMatch(statefulSet ->
-                        statefulSet.replicas() > 0
-                                && policy.rolesOf(statefulSet.pod(0)).contains(role));
     }
 
     /** The view with their pods, which wait for a node: presets know a database by its pods. */

@@ -1,8 +1,8 @@
 package dev.holdfast.presets.recognition;
 
+import dev.holdfast.presets.format.Resources;
 import dev.holdfast.presets.format.Seen;
 import dev.holdfast.presets.format.Source;
-import dev.holdfast.presets.format.Resources;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.Software;
 import dev.holdfast.view.Software.Container;
@@ -120,7 +120,7 @@ record PodSettings(PodState pod, Resources resources) {
         Optional<Map<String, Map<?, ?>>> all =
                 resources.in(Resources.Kind.CONFIG_MAP, pod.namespace());
         if (all.isEmpty()) {
-            return Seen.unlisted(resources, Resources.Kind.CONFIG_MAP);
+            return Seen.unlisted(resources, Resources.Kind.CONFIG_MAP, pod.namespace());
         }
         @Nullable Map<?, ?> configMap = all.get().get(name);
         if (configMap == null) {

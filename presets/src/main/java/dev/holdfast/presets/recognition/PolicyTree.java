@@ -1,14 +1,14 @@
 package dev.holdfast.presets.recognition;
 
-import dev.holdfast.presets.format.Preset;
-import dev.holdfast.presets.format.InvalidPresetException;
-import dev.holdfast.presets.expression.Template;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.policy.document.Decoded;
 import dev.holdfast.policy.document.PolicyDecoder;
 import dev.holdfast.policy.document.Problem;
 import dev.holdfast.policy.document.RecordDocument;
+import dev.holdfast.presets.expression.Template;
+import dev.holdfast.presets.format.InvalidPresetException;
+import dev.holdfast.presets.format.Preset;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package dev.holdfast.presets.recognition;
 
-import dev.holdfast.presets.format.Resources;
-import dev.holdfast.presets.format.Pool;
 import dev.holdfast.policy.LabelSelector;
+import dev.holdfast.presets.format.Pool;
+import dev.holdfast.presets.format.Resources;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;

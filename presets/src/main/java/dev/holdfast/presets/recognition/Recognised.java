@@ -1,12 +1,16 @@
 package dev.holdfast.presets.recognition;
 
-import dev.holdfast.presets.format.Preset;
 import dev.holdfast.presets.format.BuiltIn;
+import dev.holdfast.presets.format.Preset;
+import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
@@ -27,6 +31,16 @@ public record Recognised(
     private static final int LONGEST_NAME = 63;
 
     private static final Pattern OTHER = Pattern.compile("[^a-z0-9]+");
+
+    /** The keys of the policies that judge it in a view, whoever made them. */
+    public Set<String> policies(ClusterView view) {
+        Set<String> keys = new TreeSet<>();
+        for (PodState pod : pods) {
+            view.policiesOf(Objects.requireNonNull(view.pod(namespace, pod.name())))
+                    .forEach(policy -> keys.add(policy.policy().key()));
+        }
+        return keys;
+    }
 
     /** The name of its policy: the preset's and the values'. */
     public String policyName() {

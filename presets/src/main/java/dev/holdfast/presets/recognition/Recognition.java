@@ -1,9 +1,9 @@
 package dev.holdfast.presets.recognition;
 
-import dev.holdfast.presets.format.Resources;
-import dev.holdfast.presets.format.Preset;
-import dev.holdfast.presets.expression.Expression;
 import dev.holdfast.policy.LabelSelector;
+import dev.holdfast.presets.expression.Expression;
+import dev.holdfast.presets.format.Preset;
+import dev.holdfast.presets.format.Resources;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.Software;

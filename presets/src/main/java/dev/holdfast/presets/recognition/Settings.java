@@ -1,15 +1,15 @@
 package dev.holdfast.presets.recognition;
 
-import dev.holdfast.presets.format.Seen;
-import dev.holdfast.presets.format.SourceValues;
-import dev.holdfast.presets.format.Source;
-import dev.holdfast.presets.format.Resources;
-import dev.holdfast.presets.format.Preset;
-import dev.holdfast.presets.expression.Names;
-import dev.holdfast.presets.expression.Template;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.policy.document.ValuePath;
+import dev.holdfast.presets.expression.Names;
+import dev.holdfast.presets.expression.Template;
+import dev.holdfast.presets.format.Preset;
+import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.format.Seen;
+import dev.holdfast.presets.format.Source;
+import dev.holdfast.presets.format.SourceValues;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
@@ -71,20 +71,32 @@ public final class Settings implements Names {
      * @param gaps sentences about what was not read, or not understood
      * @param withheld sentences about places that may overrule what was read
      * @param disputes clauses about settings that differ between members
+     * @param ofOthers what sources with {@code of} gave. A condition on each pod asks for the same
+     *     again
      */
     public record Trace(
-            Set<String> origins, Set<String> gaps, Set<String> withheld, Set<String> disputes) {
+            Set<String> origins,
+            Set<String> gaps,
+            Set<String> withheld,
+            Set<String> disputes,
+            Map<List<Object>, Optional<Object>> ofOthers) {
         public Trace() {
             this(
                     new LinkedHashSet<>(),
                     new LinkedHashSet<>(),
                     new LinkedHashSet<>(),
-                    new LinkedHashSet<>());
+                    new LinkedHashSet<>(),
+                    new HashMap<>());
         }
 
         /** For one source. What is withheld or disputed counts for this one, too. */
         public Trace part() {
-            return new Trace(new LinkedHashSet<>(), new LinkedHashSet<>(), withheld, disputes);
+            return new Trace(
+                    new LinkedHashSet<>(),
+                    new LinkedHashSet<>(),
+                    withheld,
+                    disputes,
+                    new HashMap<>());
         }
     }
 
@@ -167,7 +179,7 @@ public final class Settings implements Names {
                 .flatMap(role -> role.forEach().stream())
                 .map(name -> resource(Optional.of(name)).type())
                 .filter(kind -> resources.in(kind, database.namespace()).isEmpty())
-                .map(kind -> Seen.unlisted(resources, kind).cause());
+                .map(kind -> Seen.unlisted(resources, kind, database.namespace()).cause());
     }
 
     private Settings about(Item one) {
@@ -240,6 +252,21 @@ public final class Settings implements Names {
         if (!source.when().map(when -> when.holds(this)).orElse(true)) {
             return Optional.empty();
         }
+        if (source.of().isEmpty()
+                || !source.isComputedForPods()
+                || !given.isEmpty()
+                || item.isPresent()) {
+            return value(source, forRole);
+        }
+        List<Object> question = List.of(source, labels(source), forRole);
+        // Not computeIfAbsent: one value may need another.
+        if (!trace.ofOthers.containsKey(question)) {
+            trace.ofOthers.put(question, value(source, forRole));
+        }
+        return Objects.requireNonNull(trace.ofOthers.get(question));
+    }
+
+    private Optional<Object> value(Source source, boolean forRole) {
         boolean checked = forRole || source.is().isPresent();
         if (source.path().isEmpty() && !source.isOfPods() && !source.isComputedForPods()) {
             return source.value()
@@ -348,7 +375,7 @@ public final class Settings implements Names {
                         .map(it -> Map.<String, Map<?, ?>>of(it.name, it.object))
                         .or(() -> objects(kind));
         if (objects.isEmpty()) {
-            return List.of(Seen.unlisted(resources, kind.type()));
+            return List.of(Seen.unlisted(resources, kind.type(), database.namespace()));
         }
         String namespace = database.namespace();
         // Where several claim to be the database's own resource, none speaks for it.

@@ -1,9 +1,9 @@
 package dev.holdfast.presets.recognition;
 
-import dev.holdfast.presets.format.Resources;
-import dev.holdfast.presets.format.Preset;
-import dev.holdfast.presets.format.Pool;
 import dev.holdfast.policy.document.ValuePath;
+import dev.holdfast.presets.format.Pool;
+import dev.holdfast.presets.format.Preset;
+import dev.holdfast.presets.format.Resources;
 import dev.holdfast.replica.FormerMembers;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
@@ -62,7 +62,8 @@ public final class WantedPods {
         }
     }
 
-    public WantedPods(ClusterView view, String namespace, List<Preset> presets, Resources resources) {
+    public WantedPods(
+            ClusterView view, String namespace, List<Preset> presets, Resources resources) {
         this.view = view;
         this.namespace = namespace;
         this.resources = resources;

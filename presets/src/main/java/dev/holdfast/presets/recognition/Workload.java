@@ -1,8 +1,8 @@
 package dev.holdfast.presets.recognition;
 
-import dev.holdfast.presets.format.Resources;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.policy.document.ValuePath;
+import dev.holdfast.presets.format.Resources;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodNeeds;
 import dev.holdfast.view.PodState;

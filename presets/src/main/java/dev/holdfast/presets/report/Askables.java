@@ -2,11 +2,11 @@ package dev.holdfast.presets.report;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.holdfast.policy.WellKnown;
 import dev.holdfast.presets.expression.Expression;
 import dev.holdfast.presets.format.Preset;
 import dev.holdfast.presets.format.ReportSection;
 import dev.holdfast.presets.format.Resources;
-import dev.holdfast.policy.WellKnown;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;

@@ -1,5 +1,6 @@
 package dev.holdfast.presets.report;
 
+import dev.holdfast.policy.document.ValuePath;
 import dev.holdfast.presets.expression.Names;
 import dev.holdfast.presets.expression.Template;
 import dev.holdfast.presets.format.ReportSection;
@@ -11,7 +12,6 @@ import dev.holdfast.presets.report.PodSetup.Entry;
 import dev.holdfast.presets.report.PodSetup.Inline;
 import dev.holdfast.presets.report.PodSetup.Mount;
 import dev.holdfast.presets.report.PodSetup.Origin;
-import dev.holdfast.policy.document.ValuePath;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package dev.holdfast.presets.report;
 
+import dev.holdfast.policy.WellKnown;
+import dev.holdfast.policy.document.Nearest;
 import dev.holdfast.presets.report.Askable.InSecret;
 import dev.holdfast.presets.report.Askable.Text;
 import dev.holdfast.presets.report.Askable.Tls;
-import dev.holdfast.policy.WellKnown;
-import dev.holdfast.policy.document.Nearest;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

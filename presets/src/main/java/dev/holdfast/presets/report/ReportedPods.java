@@ -1,12 +1,12 @@
 package dev.holdfast.presets.report;
 
-import dev.holdfast.presets.recognition.Settings;
-import dev.holdfast.presets.format.Resources;
-import dev.holdfast.presets.format.ReportSection;
-import dev.holdfast.presets.recognition.Recognition;
-import dev.holdfast.presets.recognition.Recognised;
-import dev.holdfast.presets.format.Preset;
 import dev.holdfast.presets.expression.Names;
+import dev.holdfast.presets.format.Preset;
+import dev.holdfast.presets.format.ReportSection;
+import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.recognition.Recognised;
+import dev.holdfast.presets.recognition.Recognition;
+import dev.holdfast.presets.recognition.Settings;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package dev.holdfast.presets.discovery;
 
-import dev.holdfast.presets.format.Resources;
-import dev.holdfast.presets.Presets;
 import static dev.holdfast.presets.testkit.PresetExamples.CASSANDRA;
 import static dev.holdfast.presets.testkit.PresetExamples.nodes;
 import static dev.holdfast.presets.testkit.PresetExamples.results;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.presets.Presets;
+import dev.holdfast.presets.format.Resources;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
@@ -52,10 +52,7 @@ final class DatabasesTest {
         Databases databases = Databases.of(view, Presets.builtIn(), Resources.NONE);
 
         assertThat(databases.unknown()).containsExactly("db/c-0");
-        assertThat(
-                        results(
-                                databases.view(),
-                                databases.view().policy("db/c-0").orElseThrow()))
+        assertThat(results(databases.view(), databases.view().policy("db/c-0").orElseThrow()))
                 .containsEntry("members", List.of("UNKNOWN", "UNKNOWN"));
     }
 

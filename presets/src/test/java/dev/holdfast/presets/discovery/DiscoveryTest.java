@@ -1,14 +1,15 @@
 package dev.holdfast.presets.discovery;
 
-import dev.holdfast.presets.format.Resources;
-import dev.holdfast.presets.Presets;
 import static dev.holdfast.presets.testkit.PresetExamples.nodes;
 import static dev.holdfast.presets.testkit.PresetExamples.results;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.policy.WellKnown;
+import dev.holdfast.presets.Presets;
+import dev.holdfast.presets.format.Resources;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Change;
+import dev.holdfast.view.Need;
 import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.Software;
@@ -233,7 +234,7 @@ final class DiscoveryTest {
                         roles: [{assumed: x, role: {replication: {factor: 1}}}]
                         """);
 
-        assertThat(databases.needs().of("db/own-store"))
+        assertThat(databases.needs("db/own-store"))
                 .extracting(need -> need.policy() + " " + need.sure())
                 .containsExactly(policy + " " + sure);
     }
@@ -259,8 +260,8 @@ final class DiscoveryTest {
                 withPreset(
                         "roles: [{assumed: x, serves: driver is 'kept', role: {replication: {factor: 3}}}]");
 
-        assertThat(databases.needs().of("db/user"))
-                .extracting(Needs.Need::policy)
+        assertThat(databases.needs("db/user"))
+                .extracting(Need::policy)
                 .containsExactlyInAnyOrder("db/mons", "db/disk");
     }
 

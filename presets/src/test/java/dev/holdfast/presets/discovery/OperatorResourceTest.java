@@ -1,8 +1,5 @@
 package dev.holdfast.presets.discovery;
 
-import dev.holdfast.presets.format.Resources;
-import dev.holdfast.presets.Presets;
-import dev.holdfast.presets.generate.Init;
 import static dev.holdfast.presets.testkit.PresetExamples.cluster;
 import static dev.holdfast.presets.testkit.PresetExamples.example;
 import static dev.holdfast.presets.testkit.PresetExamples.having;
@@ -12,6 +9,9 @@ import static dev.holdfast.presets.testkit.PresetExamples.results;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.presets.Presets;
+import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.generate.Init;
 import dev.holdfast.presets.testkit.PresetExamples.Example;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.ClusterView;

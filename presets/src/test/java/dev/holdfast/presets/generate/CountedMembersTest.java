@@ -1,15 +1,15 @@
 package dev.holdfast.presets.generate;
 
-import dev.holdfast.presets.format.Resources;
-import dev.holdfast.presets.Presets;
-import dev.holdfast.presets.testkit.PresetExamples;
-import dev.holdfast.presets.discovery.Databases;
 import static dev.holdfast.presets.testkit.PresetExamples.CASSANDRA;
 import static dev.holdfast.presets.testkit.PresetExamples.nodes;
 import static dev.holdfast.presets.testkit.PresetExamples.policies;
 import static dev.holdfast.presets.testkit.PresetExamples.results;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.presets.Presets;
+import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.testkit.PresetExamples;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;

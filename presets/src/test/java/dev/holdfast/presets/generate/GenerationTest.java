@@ -1,9 +1,5 @@
 package dev.holdfast.presets.generate;
 
-import dev.holdfast.presets.Presets;
-import dev.holdfast.presets.discovery.Databases;
-import dev.holdfast.presets.testkit.ProtectedNamespace;
-import dev.holdfast.presets.testkit.PresetExamples;
 import static dev.holdfast.presets.testkit.ProtectedNamespace.ETCD;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,6 +7,10 @@ import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.Goal;
 import dev.holdfast.policy.PolicySpec.Enforcement;
 import dev.holdfast.policy.WellKnown;
+import dev.holdfast.presets.Presets;
+import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.presets.testkit.PresetExamples;
+import dev.holdfast.presets.testkit.ProtectedNamespace;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.PodState;
@@ -237,7 +237,9 @@ final class GenerationTest {
         db.lose("kv-3", "kv-4");
         cluster.claim("data-kv-3", Map.of("app", "kv"), Optional.empty());
         assertThat(db.shape()).isEqualTo("Enforce members=3");
-        assertThat(Databases.of(db.cluster.view(), Presets.builtIn(), db.resources).notes(db.policy().key()))
+        assertThat(
+                        Databases.of(db.cluster.view(), Presets.builtIn(), db.resources)
+                                .notes(db.policy().key()))
                 .anyMatch(note -> note.contains("have left the database"));
     }
 

@@ -1,12 +1,12 @@
 package dev.holdfast.presets.generate;
 
-import dev.holdfast.presets.format.Resources;
-import dev.holdfast.presets.Presets;
-import dev.holdfast.presets.testkit.PresetExamples;
-import dev.holdfast.presets.discovery.Databases;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.policy.WellKnown;
+import dev.holdfast.presets.Presets;
+import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.testkit.PresetExamples;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.Software;

@@ -1,8 +1,8 @@
 package dev.holdfast.presets.generate;
 
-import dev.holdfast.presets.testkit.ProtectedNamespace;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.presets.testkit.ProtectedNamespace;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.Software;
 import java.util.List;

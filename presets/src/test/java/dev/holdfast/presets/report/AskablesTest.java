@@ -3,11 +3,11 @@ package dev.holdfast.presets.report;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdfast.policy.WellKnown;
 import dev.holdfast.presets.Presets;
 import dev.holdfast.presets.format.Resources;
 import dev.holdfast.presets.report.Askable.InSecret;
 import dev.holdfast.presets.report.Askable.Literal;
-import dev.holdfast.policy.WellKnown;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.PodState;
 import java.io.IOException;

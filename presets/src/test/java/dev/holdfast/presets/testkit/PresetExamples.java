@@ -1,10 +1,10 @@
 package dev.holdfast.presets.testkit;
 
-import dev.holdfast.presets.format.Resources;
-import dev.holdfast.presets.recognition.PolicyTree;
 import static java.util.Objects.requireNonNull;
 
 import dev.holdfast.policy.document.ValuePath;
+import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.recognition.PolicyTree;
 import dev.holdfast.status.Survival;
 import dev.holdfast.status.Survival.RoleReport;
 import dev.holdfast.testkit.SmallCluster;
@@ -49,7 +49,8 @@ public final class PresetExamples {
     }
 
     /** Pods with the same labels. */
-    public record Pods(String on, Map<String, String> labels, int volumes, Optional<String> prefix) {}
+    public record Pods(
+            String on, Map<String, String> labels, int volumes, Optional<String> prefix) {}
 
     public static List<Example> examples() throws IOException {
         try (InputStream in = PresetExamples.class.getResourceAsStream("databases.yaml")) {

@@ -1,13 +1,11 @@
 package dev.holdfast.presets.testkit;
 
-import dev.holdfast.presets.format.Resources;
-import dev.holdfast.presets.Presets;
-import dev.holdfast.presets.generate.Generation;
-import static dev.holdfast.testkit.Answers.NOW;
-
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.PolicySpec.Enforcement;
 import dev.holdfast.policy.document.Documents;
+import dev.holdfast.presets.Presets;
+import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.generate.Generation;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.PodState;
@@ -44,7 +42,8 @@ public final class ProtectedNamespace {
     }
 
     /** A StatefulSet with a claim for each pod, whose first pods run on these nodes. */
-    public StatefulSetState set(String name, int replicas, Map<String, String> labels, String... nodes) {
+    public StatefulSetState set(
+            String name, int replicas, Map<String, String> labels, String... nodes) {
         return set(name, replicas, pod -> pod.labels = labels, nodes);
     }
 
@@ -117,5 +116,4 @@ public final class ProtectedNamespace {
                         role -> text.append(" " + role.name() + "=" + role.replication().factor()));
         return text.toString();
     }
-
 }

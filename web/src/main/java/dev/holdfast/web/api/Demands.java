@@ -1,8 +1,8 @@
 package dev.holdfast.web.api;
 
 import dev.holdfast.dryrun.Unanswerable;
-import dev.holdfast.presets.discovery.Evidence;
 import dev.holdfast.dryrun.survive.FailOn;
+import dev.holdfast.presets.discovery.Evidence;
 import dev.holdfast.serving.RoutedRequest;
 import java.util.List;
 import java.util.Map;

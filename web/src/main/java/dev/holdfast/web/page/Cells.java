@@ -1,8 +1,8 @@
 package dev.holdfast.web.page;
 
-import dev.holdfast.dryrun.survive.Health;
 import dev.holdfast.eviction.EvictionResult;
 import dev.holdfast.policy.PolicyStatus.Result;
+import dev.holdfast.status.Health;
 
 /** What is said in a word, a sign and a colour. */
 final class Cells {

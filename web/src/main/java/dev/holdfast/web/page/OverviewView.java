@@ -2,9 +2,9 @@ package dev.holdfast.web.page;
 
 import dev.holdfast.dryrun.overview.Overview;
 import dev.holdfast.dryrun.overview.Overview.Database;
-import dev.holdfast.presets.discovery.Evidence;
-import dev.holdfast.dryrun.survive.Health;
 import dev.holdfast.policy.PolicyStatus.Result;
+import dev.holdfast.presets.discovery.Evidence;
+import dev.holdfast.status.Health;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package dev.holdfast.web.snapshot;
 
 import dev.holdfast.dryrun.Questions;
-import dev.holdfast.presets.discovery.Evidence;
 import dev.holdfast.dryrun.situation.Coverage;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.eviction.DisruptionBudgets;
+import dev.holdfast.presets.discovery.Evidence;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;

@@ -2,8 +2,8 @@ package dev.holdfast.web.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.presets.format.Resources;
 import dev.holdfast.dryrun.situation.Situation;
+import dev.holdfast.presets.format.Resources;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;

@@ -1,31 +1,29 @@
-package dev.holdfast.presets.discovery;
+package dev.holdfast.presets.facts;
 
-import dev.holdfast.presets.recognition.Workload;
-import dev.holdfast.presets.recognition.Settings;
-import dev.holdfast.presets.recognition.Recognised;
 import dev.holdfast.presets.format.Preset;
-import dev.holdfast.view.ClusterView;
+import dev.holdfast.presets.recognition.Recognised;
+import dev.holdfast.presets.recognition.Settings;
+import dev.holdfast.presets.recognition.Workload;
+import dev.holdfast.view.Need;
 import dev.holdfast.view.PodState;
-import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.Software;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * Finds the database that a preset says its own needs.
  *
- * @param unjudged the workloads with data and without a policy, by their namespaces
+ * @param offers what a namespace has
  * @param own the keys of the policies that judge the one in need
  */
 record NeededDatabases(
-        ClusterView view,
-        Map<String, List<Workload>> unjudged,
+        Function<String, Offer> offers,
         Recognised database,
         Collection<String> own,
         Preset.Need need) {
@@ -44,28 +42,21 @@ record NeededDatabases(
      */
     private record Host(String namespace, List<String> names) {}
 
-    /** A policy with its members, or pods that have none. */
-    private record Candidate(String namespace, String name, List<PodState> pods) {
-        String key() {
-            return namespace + "/" + name;
-        }
-    }
-
     /** Empty when the view has nothing like it. */
-    List<Needs.Need> find(Settings settings) {
+    List<Need> find(Settings settings) {
         Optional<List<Host>> hosts = need.at().flatMap(at -> at.value(settings)).map(this::hosts);
         String here = database.namespace();
-        List<Candidate> all =
+        List<Offer.Database> all =
                 Stream.concat(
                                 Stream.of(here),
                                 hosts.orElse(List.of()).stream().map(Host::namespace))
                         .distinct()
                         .flatMap(this::alike)
                         .toList();
-        List<Candidate> named =
+        List<Offer.Database> named =
                 all.stream()
                         .filter(one ->
-                                one.pods.stream()
+                                one.pods().stream()
                                         .anyMatch(pod ->
                                                 hosts.map(them -> isNamed(pod, them))
                                                         .orElseGet(() -> isKin(pod))))
@@ -73,15 +64,13 @@ record NeededDatabases(
         if (!named.isEmpty()) {
             return needs(named, true);
         }
-        List<Candidate> elsewhere =
-                all.stream().filter(one -> !one.namespace.equals(here)).toList();
+        List<Offer.Database> elsewhere =
+                all.stream().filter(one -> !one.namespace().equals(here)).toList();
         return needs(elsewhere.isEmpty() ? all : elsewhere, false);
     }
 
-    private List<Needs.Need> needs(List<Candidate> found, boolean sure) {
-        return found.stream()
-                .map(one -> new Needs.Need(need.what(), one.key(), Set.of(), sure))
-                .toList();
+    private List<Need> needs(List<Offer.Database> found, boolean sure) {
+        return found.stream().map(one -> new Need(need.what(), one.key(), Set.of(), sure)).toList();
     }
 
     private List<Host> hosts(Object addresses) {
@@ -109,34 +98,18 @@ record NeededDatabases(
                 : Stream.of(far);
     }
 
-    private Stream<Candidate> alike(String namespace) {
-        Stream<Candidate> policies =
-                view.policies(namespace).stream()
-                        .filter(policy -> !own.contains(policy.policy().key()))
-                        .map(policy ->
-                                new Candidate(
-                                        namespace,
-                                        policy.policy().name(),
-                                        members(policy).toList()));
-        Stream<Candidate> others =
-                unjudged.getOrDefault(namespace, List.of()).stream()
-                        .map(Workload::pods)
-                        .map(pods ->
-                                new Candidate(namespace, Workload.name(pods.getFirst()), pods));
-        return Stream.concat(policies, others)
+    private Stream<Offer.Database> alike(String namespace) {
+        return offers.apply(namespace).databases().stream()
+                .filter(one -> !own.contains(one.key()))
                 .filter(one ->
                         Stream.concat(
-                                        Stream.of(one.name),
-                                        one.pods.stream().flatMap(NeededDatabases::images))
+                                        Stream.of(one.name()),
+                                        one.pods().stream().flatMap(NeededDatabases::images))
                                 .anyMatch(need.like().asPredicate()));
     }
 
     private static Stream<String> images(PodState pod) {
         return pod.software().containers().stream().map(Software.Container::repository);
-    }
-
-    private static Stream<PodState> members(PolicyMembers policy) {
-        return policy.roles().stream().flatMap(role -> role.all().values().stream());
     }
 
     /** Charts call a Service as its StatefulSet, perhaps with an ending. */

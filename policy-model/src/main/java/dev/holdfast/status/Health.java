@@ -1,11 +1,9 @@
-package dev.holdfast.dryrun.survive;
+package dev.holdfast.status;
 
-import dev.holdfast.presets.discovery.Needs.Need;
 import dev.holdfast.policy.Goal.Operation;
 import dev.holdfast.policy.PolicyStatus.Result;
-import dev.holdfast.status.Remark;
 import dev.holdfast.status.Survival.GoalReport;
-import dev.holdfast.status.Wording;
+import dev.holdfast.view.Need;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

@@ -1,0 +1,31 @@
+package dev.holdfast.cluster.live;
+
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.DatabaseFacts;
+import java.util.Set;
+
+/** Makes the {@link DatabaseFacts} of a live view. The thread that makes views calls it. */
+@FunctionalInterface
+public interface FactMaker {
+    /** Knows no software. */
+    FactMaker NONE = (_, _, _, _) -> new Made(DatabaseFacts.NONE, Set.of(), "", "");
+
+    /**
+     * What was found in a namespace.
+     *
+     * @param lookedAt the other namespaces in which its databases may need one
+     * @param outline differs when those that look at this namespace must get their facts again
+     * @param members differs when the answers for those may differ
+     */
+    record Made(DatabaseFacts facts, Set<String> lookedAt, Object outline, Object members) {}
+
+    /**
+     * The facts of one namespace.
+     *
+     * @param offered whether the databases of another namespace look at this one
+     */
+    Made of(ClusterView view, String namespace, boolean offered, OperatorObjects objects);
+
+    /** Nobody looks at a namespace any more. */
+    default void forget(String namespace) {}
+}

@@ -1,0 +1,258 @@
+package dev.holdfast.cluster.live;
+
+import dev.holdfast.cluster.Assembly;
+import dev.holdfast.view.Change;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.DatabaseFacts;
+import dev.holdfast.view.VolumeState;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the {@link DatabaseFacts} of a live view up to date, one namespace at a time. A new policy
+ * is {@linkplain DatabaseFacts#pending pending} until its facts are in. For the thread that makes
+ * views.
+ */
+final class LiveFacts {
+    private static final Logger LOG = LoggerFactory.getLogger(LiveFacts.class);
+
+    /** After so long the events have their turn again. */
+    private static final long ROUND = Duration.ofMillis(20).toNanos();
+
+    /** A namespace rests so long, or {@link #REST} times as long as it took. */
+    private static final long GAP = Duration.ofMillis(100).toNanos();
+
+    private static final int REST = 19;
+
+    private final FactMaker maker;
+    private final OperatorObjects objects;
+    private final Assembly assembly;
+    private final WatchedNamespaces namespaces;
+    private final Predicate<String> exists;
+    private final Changes changes;
+    private final NeededNamespaces needs = new NeededNamespaces();
+    private final Map<String, Known> known = new HashMap<>();
+    private final Set<String> due = new LinkedHashSet<>();
+
+    /** The keys of the policies that wait for their facts, by namespace. */
+    private final Map<String, Set<String>> pending = new HashMap<>();
+
+    /** Those whose facts were made while a list that they need was on its way. */
+    private final Set<String> incomplete = new HashSet<>();
+
+    /**
+     * The last facts of a namespace.
+     *
+     * @param offers whether they were made for others to look at, and with all its resources
+     * @param policies the keys of those that have had complete facts
+     */
+    private record Known(
+            FactMaker.Made made, boolean offers, Set<String> policies, long endedAt, long cost) {}
+
+    /**
+     * @param exists tests the name of a namespace
+     */
+    LiveFacts(
+            FactMaker maker,
+            OperatorObjects objects,
+            Assembly assembly,
+            WatchedNamespaces namespaces,
+            Predicate<String> exists,
+            Changes changes) {
+        this.maker = maker;
+        this.objects = objects;
+        this.assembly = assembly;
+        this.namespaces = namespaces;
+        this.exists = exists;
+        this.changes = changes;
+    }
+
+    /** Hears of a change of the view. */
+    void note(Change change) {
+        switch (change) {
+            case Change.PodPut(var pod) -> touch(pod.namespace());
+            case Change.PodGone(String namespace, _) -> touch(namespace);
+            case Change.StatefulSetPut(var owner) -> touch(owner.namespace());
+            case Change.StatefulSetGone(String namespace, _) -> touch(namespace);
+            case Change.ClaimPut(var claim) -> touch(claim.namespace());
+            case Change.ClaimGone(String namespace, _) -> touch(namespace);
+            case Change.PolicyGone(String namespace, _) -> touch(namespace);
+            case Change.PolicyPut(var policy) -> notePolicy(policy.namespace(), policy.key());
+            case Change.VolumePut(var volume)
+                    when !(volume.copies() instanceof VolumeState.Copies.Listed) ->
+                    Optional.ofNullable(assembly.view().claimOf(volume.name()))
+                            .ifPresent(claim -> touch(claim.substring(0, claim.indexOf('/'))));
+            default -> {}
+        }
+    }
+
+    private void notePolicy(String namespace, String key) {
+        touch(namespace);
+        @Nullable Known last = known.get(namespace);
+        if (last == null || !last.policies.contains(key)) {
+            pending.computeIfAbsent(namespace, _ -> new HashSet<>()).add(key);
+        }
+    }
+
+    /** Something has changed that presets may read there. */
+    void touch(String namespace) {
+        due.add(namespace);
+    }
+
+    /** A namespace has come or gone, or has changed. */
+    void noteNamespace(String name) {
+        if (exists.test(name) == needs.needing(name).isEmpty()) {
+            due.addAll(needs.naming(name));
+        }
+    }
+
+    /** The namespaces whose answers may change with the volumes or reports of this one. */
+    Set<String> needing(String namespace) {
+        Set<String> all = new HashSet<>(needs.needing(namespace));
+        if (!assembly.view().facts(namespace).needs().found().isEmpty()) {
+            all.add(namespace);
+        }
+        return all;
+    }
+
+    /** Whether it wants to {@link #proceed} soon, even if no event comes. */
+    boolean hasWork() {
+        return !due.isEmpty() || !incomplete.isEmpty();
+    }
+
+    boolean hasPending() {
+        return !pending.isEmpty();
+    }
+
+    /** Does a part of what is due. */
+    void proceed() {
+        long start = System.nanoTime();
+        incomplete.stream()
+                .filter(namespace -> !objects.isReading(namespace) && !lacksOffer(namespace))
+                .forEach(due::add);
+        // New policies come first: evictions and their status wait for them.
+        Set<String> order = new LinkedHashSet<>(pending.keySet());
+        order.addAll(due);
+        for (String namespace : order) {
+            if (System.nanoTime() - start > ROUND) {
+                break;
+            }
+            if (due.contains(namespace)
+                    && hasRested(namespace)
+                    && !namespaces.isListing(namespace)) {
+                due.remove(namespace);
+                make(namespace);
+            }
+        }
+        pending.forEach((namespace, policies) ->
+                assembly.put(namespace, assembly.view().facts(namespace).withPending(policies)));
+    }
+
+    private boolean hasRested(String namespace) {
+        @Nullable Known last = known.get(namespace);
+        return last == null
+                || System.nanoTime() - last.endedAt
+                        >= (pending.containsKey(namespace)
+                                ? last.cost
+                                : Math.max(GAP, REST * last.cost));
+    }
+
+    /** Whether a needed namespace is still to be read. */
+    private boolean lacksOffer(String namespace) {
+        return needs.neededBy(namespace).stream()
+                .filter(other ->
+                        Optional.ofNullable(known.get(other)).filter(Known::offers).isEmpty())
+                .anyMatch(other -> namespaces.whyUnlisted(other).isEmpty());
+    }
+
+    private void make(String namespace) {
+        ClusterView view = assembly.view();
+        boolean offered =
+                !needs.needing(namespace).isEmpty() && namespaces.whyUnlisted(namespace).isEmpty();
+        Set<String> policies =
+                view.policies(namespace).stream()
+                        .map(members -> members.policy().key())
+                        .collect(Collectors.toSet());
+        if (policies.isEmpty() && !offered) {
+            forget(namespace);
+            return;
+        }
+        long start = System.nanoTime();
+        FactMaker.Made made = made(view, namespace, offered, policies);
+        lookAt(namespace, made.lookedAt());
+        boolean early = objects.takeAskedEarly(namespace);
+        @Nullable Known before = known.get(namespace);
+        Set<String> settled = policies;
+        if (early || lacksOffer(namespace)) {
+            incomplete.add(namespace);
+            settled = before == null ? Set.of() : before.policies;
+        } else {
+            incomplete.remove(namespace);
+            pending.remove(namespace);
+        }
+        long end = System.nanoTime();
+        known.put(namespace, new Known(made, offered && !early, settled, end, end - start));
+        if (before == null || !before.made.outline().equals(made.outline())) {
+            due.addAll(needs.needing(namespace));
+        }
+        if (before == null || !before.made.members().equals(made.members())) {
+            needs.needing(namespace).forEach(changes::addBusy);
+        }
+        DatabaseFacts facts = made.facts();
+        for (String other : needs.neededBy(namespace)) {
+            Optional<String> why = namespaces.whyUnlisted(other);
+            facts = why.isPresent() ? facts.withUnread(policies, why.get()) : facts;
+        }
+        assembly.put(namespace, facts.withPending(pending.getOrDefault(namespace, Set.of())));
+    }
+
+    /** Whatever a tenant writes, only the answers for its own namespace may suffer. */
+    private FactMaker.Made made(
+            ClusterView view, String namespace, boolean offered, Set<String> policies) {
+        try {
+            return maker.of(view, namespace, offered, objects);
+        } catch (RuntimeException | StackOverflowError e) {
+            LOG.atError()
+                    .setCause(e)
+                    .addKeyValue("namespace", namespace)
+                    .log("presets failed; this is a bug");
+            return new FactMaker.Made(
+                    DatabaseFacts.NONE.withUnread(
+                            policies, "Holdfast failed to read the settings of this namespace"),
+                    Set.of(),
+                    "",
+                    "");
+        }
+    }
+
+    private void lookAt(String namespace, Set<String> others) {
+        for (String turned : needs.put(namespace, others, exists)) {
+            namespaces.need(turned, !needs.needing(turned).isEmpty());
+            touch(turned);
+        }
+    }
+
+    private void forget(String namespace) {
+        lookAt(namespace, Set.of());
+        known.remove(namespace);
+        maker.forget(namespace);
+        due.addAll(needs.needing(namespace));
+        pending.remove(namespace);
+        incomplete.remove(namespace);
+        assembly.put(namespace, DatabaseFacts.NONE);
+        // The page may ask about the databases of a namespace without a policy.
+        if (!assembly.view().hasPods(namespace)) {
+            objects.forget(namespace);
+        }
+    }
+}

@@ -1,0 +1,79 @@
+package dev.holdfast.cluster.live;
+
+import dev.holdfast.cluster.object.ObjectId;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** The objects of one kind as plain trees. One thread changes it, and any may read it. */
+final class ObjectStore {
+    /** Of one namespace. A tenant's objects must not fill the heap. */
+    static final long MOST_BYTES = 16 << 20;
+
+    /** Stands for an object that found no room. */
+    private static final Map<?, ?> LEFT_OUT = Map.of();
+
+    private final Map<String, SortedMap<String, Map<?, ?>>> objects = new HashMap<>();
+    private final Map<String, Long> bytes = new HashMap<>();
+
+    /** Whether that has changed what presets read. */
+    synchronized boolean put(Map<?, ?> object) {
+        ObjectId id = ObjectId.of(object);
+        Map<?, ?> read = reduced(id, object);
+        SortedMap<String, Map<?, ?>> its =
+                objects.computeIfAbsent(id.namespace(), _ -> new TreeMap<>());
+        @Nullable Map<?, ?> before = its.get(id.name());
+        long others =
+                bytes.getOrDefault(id.namespace(), 0L)
+                        - (before == null ? 0 : ObjectTree.bytes(before));
+        Map<?, ?> kept = others + ObjectTree.bytes(read) > MOST_BYTES ? LEFT_OUT : read;
+        its.put(id.name(), kept);
+        bytes.put(id.namespace(), others + ObjectTree.bytes(kept));
+        return !kept.equals(before);
+    }
+
+    synchronized void remove(ObjectId id) {
+        @Nullable SortedMap<String, Map<?, ?>> its = objects.get(id.namespace());
+        @Nullable Map<?, ?> before = its == null ? null : its.remove(id.name());
+        if (before != null) {
+            bytes.merge(id.namespace(), -ObjectTree.bytes(before), Long::sum);
+        }
+        if (its != null && its.isEmpty()) {
+            objects.remove(id.namespace());
+            bytes.remove(id.namespace());
+        }
+    }
+
+    /** A copy of those in a namespace, by their names in order; empty if some found no room. */
+    synchronized Optional<Map<String, Map<?, ?>>> in(String namespace) {
+        SortedMap<String, Map<?, ?>> copy =
+                new TreeMap<>(objects.getOrDefault(namespace, new TreeMap<>()));
+        return copy.containsValue(LEFT_OUT) ? Optional.empty() : Optional.of(copy);
+    }
+
+    /**
+     * Without what changes all the time, or only repeats the spec. Of a Deployment one annotation
+     * counts.
+     */
+    private static Map<?, ?> reduced(ObjectId id, Map<?, ?> object) {
+        Map<Object, Object> metadata =
+                new HashMap<>((Map<?, ?>) Objects.requireNonNull(object.get("metadata")));
+        metadata.remove("resourceVersion");
+        if (metadata.get("annotations") instanceof Map<?, ?> all) {
+            Map<Object, Object> annotations = new HashMap<>(all);
+            annotations.remove("kubectl.kubernetes.io/last-applied-configuration");
+            metadata.put("annotations", annotations);
+        }
+        Map<Object, Object> tree = new HashMap<>(object);
+        if (id.is("apps", "Deployment")) {
+            tree.keySet().removeAll(List.of("spec", "status"));
+        }
+        tree.put("metadata", metadata);
+        return tree;
+    }
+}

@@ -1,0 +1,214 @@
+package dev.holdfast.cluster.live;
+
+import dev.holdfast.cluster.object.ApiResource;
+import dev.holdfast.cluster.object.ObjectId;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Follows one kind of the objects that presets read, in one namespace or in all. Its definition may
+ * come, go and change its version, and so may the permission. It has a virtual thread of its own.
+ */
+final class OperatorWatch implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(OperatorWatch.class);
+    private static final Duration LOOK = Duration.ofSeconds(1);
+    private static final Duration LOOK_AT_FIRST = Duration.ofMillis(20);
+    private static final Duration FIRST_RETRY = Duration.ofSeconds(2);
+    private static final Duration LAST_RETRY = Duration.ofSeconds(30);
+
+    /** Many namespaces may lack the same permission, for good. */
+    private static final Duration LAST_RETRY_IF_FORBIDDEN = Duration.ofMinutes(2);
+
+    private final Shared shared;
+    private final ApiResource kind;
+    private final String namespace;
+    private final Consumer<String> changed;
+    private final Thread thread;
+    private final long started = System.nanoTime();
+    private long heard = started;
+    private volatile State state = new State.Reading();
+
+    /**
+     * What all watches of a view share.
+     *
+     * @param firstLists limits how many list at a time
+     * @param restores as {@link LiveView#restores}
+     */
+    record Shared(
+            KubernetesClient client,
+            KubernetesClient impatient,
+            LiveOptions options,
+            Semaphore firstLists,
+            LongSupplier restores) {}
+
+    /** What is known of the objects. */
+    sealed interface State {
+        /** The first list is on its way. */
+        record Reading() implements State {}
+
+        /** A kind that the API server does not know has none. */
+        record Read(ObjectStore objects) implements State {}
+
+        record Forbidden() implements State {}
+
+        record Failed() implements State {}
+    }
+
+    /**
+     * @param kind of any version, if it names none
+     * @param namespace empty: all
+     * @param changed gets the namespace in which objects have changed; an empty name for all
+     */
+    OperatorWatch(Shared shared, ApiResource kind, String namespace, Consumer<String> changed) {
+        this.shared = shared;
+        this.kind = kind;
+        this.namespace = namespace;
+        this.changed = changed;
+        this.thread = Thread.ofVirtual().name("holdfast-" + kind.plural()).unstarted(this::run);
+    }
+
+    void start() {
+        thread.start();
+    }
+
+    State state() {
+        return state;
+    }
+
+    /** Whether its first list is worth waiting for. */
+    boolean isReading() {
+        return state instanceof State.Reading && !isOlder(started, shared.options.staleAfter());
+    }
+
+    private static boolean isOlder(long nanos, Duration limit) {
+        return System.nanoTime() - nanos > limit.toNanos();
+    }
+
+    private void run() {
+        Duration retry = FIRST_RETRY;
+        try {
+            while (true) {
+                retry = attempt() ? FIRST_RETRY : retry;
+                Thread.sleep(retry);
+                Duration last =
+                        state instanceof State.Forbidden ? LAST_RETRY_IF_FORBIDDEN : LAST_RETRY;
+                retry = Collections.min(List.of(retry.multipliedBy(2), last));
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Lists, and follows for as long as that works; false if it did not. */
+    private boolean attempt() throws InterruptedException {
+        ObjectStore objects = new ObjectStore();
+        long restores = shared.restores.getAsLong();
+        @Nullable TreeWatch watch = null;
+        try {
+            shared.firstLists.acquire();
+            try {
+                watch =
+                        Listing.served(shared.impatient, kind, namespace)
+                                .map(served -> watch(served, objects))
+                                .orElse(null);
+                if (watch != null && !comes(watch)) {
+                    failed(watch.isForbidden(), "its watch does not begin");
+                    return false;
+                }
+            } finally {
+                shared.firstLists.release();
+            }
+            heard = System.nanoTime();
+            become(new State.Read(objects));
+            while (watch != null && isUp(watch) && restores == shared.restores.getAsLong()) {
+                heard = System.nanoTime();
+                Thread.sleep(LOOK);
+                watch.look();
+            }
+            return watch != null;
+        } catch (RuntimeException e) {
+            failed(
+                    e instanceof KubernetesClientException refusal && Causes.isForbidden(refusal),
+                    Causes.of(e));
+            return false;
+        } finally {
+            if (watch != null) {
+                watch.close();
+            }
+        }
+    }
+
+    private TreeWatch watch(ApiResource served, ObjectStore objects) {
+        return new TreeWatch(
+                shared.client,
+                served,
+                namespace,
+                object -> {
+                    if (objects.put(object)) {
+                        changed.accept(ObjectId.of(object).namespace());
+                    }
+                },
+                id -> {
+                    objects.remove(id);
+                    changed.accept(id.namespace());
+                });
+    }
+
+    private boolean comes(TreeWatch watch) throws InterruptedException {
+        long since = System.nanoTime();
+        while (!watch.isWatching()) {
+            if (watch.isForbidden() || isOlder(since, shared.options.staleAfter())) {
+                return false;
+            }
+            Thread.sleep(LOOK_AT_FIRST);
+        }
+        return true;
+    }
+
+    private boolean isUp(TreeWatch watch) {
+        return !watch.isForbidden() && watch.lag(shared.options.staleAfter()).isEmpty();
+    }
+
+    /**
+     * What was seen last counts for a while. After that a red health must not stop drains for ever.
+     */
+    private void failed(boolean forbidden, String cause) {
+        if (!forbidden
+                && state instanceof State.Read
+                && !isOlder(heard, shared.options.lostAfter())) {
+            return;
+        }
+        State next = forbidden ? new State.Forbidden() : new State.Failed();
+        // ConfigMaps are forbidden by default. The status says so where it matters.
+        if (!next.equals(state)
+                && !(forbidden && kind.group().isEmpty())
+                && !Thread.currentThread().isInterrupted()) {
+            LOG.atWarn()
+                    .addKeyValue("resource", Kinds.name(kind))
+                    .addKeyValue("namespace", namespace)
+                    .log("not watched, so answers do without it: {}", cause);
+        }
+        become(next);
+    }
+
+    private void become(State next) {
+        if (!next.equals(state)) {
+            state = next;
+            changed.accept("");
+        }
+    }
+
+    @Override
+    public void close() {
+        thread.interrupt();
+    }
+}

@@ -1,0 +1,32 @@
+package dev.holdfast.cluster.live;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+final class NeededNamespacesTest {
+    private final NeededNamespaces needs = new NeededNamespaces();
+
+    @Test
+    void aNamespaceIsNeededFromTheFirstThatNamesItToTheLast() {
+        assertThat(needs.put("a", Set.of("zk"), _ -> true)).containsExactly("zk");
+        assertThat(needs.put("b", Set.of("zk"), _ -> true)).isEmpty();
+        assertThat(needs.put("a", Set.of(), _ -> true)).isEmpty();
+        assertThat(needs.needing("zk")).containsExactly("b");
+        assertThat(needs.put("b", Set.of(), _ -> true)).containsExactly("zk");
+    }
+
+    @Test
+    void aTenantStartsWatchesOnlyForAFewNamespacesThatExist() {
+        Set<String> named =
+                IntStream.range(0, 200).mapToObj(i -> "ns" + i).collect(Collectors.toSet());
+
+        assertThat(needs.put("a", named, name -> !name.equals("ns0")))
+                .hasSize(NeededNamespaces.MOST)
+                .doesNotContain("ns0");
+        assertThat(needs.naming("ns0")).containsExactly("a");
+    }
+}

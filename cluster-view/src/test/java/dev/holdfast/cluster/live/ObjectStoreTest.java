@@ -1,0 +1,44 @@
+package dev.holdfast.cluster.live;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.cluster.object.ObjectId;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+final class ObjectStoreTest {
+    private final ObjectStore store = new ObjectStore();
+
+    private static Map<String, Object> configMap(
+            String namespace, String name, String version, String text) {
+        return Map.of(
+                "apiVersion",
+                "v1",
+                "kind",
+                "ConfigMap",
+                "metadata",
+                Map.of("namespace", namespace, "name", name, "resourceVersion", version),
+                "data",
+                Map.of("file", text));
+    }
+
+    @Test
+    void aNewVersionThatSaysTheSameIsNoChange() {
+        assertThat(store.put(configMap("a", "one", "1", "x"))).isTrue();
+        assertThat(store.put(configMap("a", "one", "2", "x"))).isFalse();
+        assertThat(store.put(configMap("a", "one", "3", "y"))).isTrue();
+    }
+
+    @Test
+    void aNamespaceWithTooMuchIsUnknownByItselfUntilThatIsGone() {
+        String half = "x".repeat((int) ObjectStore.MOST_BYTES / 2);
+        store.put(configMap("a", "one", "1", half));
+        store.put(configMap("a", "two", "1", half));
+        store.put(configMap("b", "one", "1", half));
+
+        assertThat(store.in("a")).isEmpty();
+        assertThat(store.in("b").orElseThrow()).containsOnlyKeys("one");
+        store.remove(new ObjectId("", "ConfigMap", "a", "two"));
+        assertThat(store.in("a").orElseThrow()).containsOnlyKeys("one");
+    }
+}

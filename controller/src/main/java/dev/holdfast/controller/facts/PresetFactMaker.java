@@ -1,0 +1,48 @@
+package dev.holdfast.controller.facts;
+
+import dev.holdfast.cluster.live.FactMaker;
+import dev.holdfast.cluster.live.OperatorObjects;
+import dev.holdfast.presets.discovery.NamespaceFacts;
+import dev.holdfast.presets.facts.Offer;
+import dev.holdfast.presets.format.Preset;
+import dev.holdfast.view.ClusterView;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/** The facts of presets for a live view. It remembers what the needed namespaces offer. */
+public final class PresetFactMaker implements FactMaker {
+    private final Supplier<List<Preset>> presets;
+    private final Map<String, Offer> offers = new HashMap<>();
+
+    /**
+     * @param presets asked only once a namespace has a policy
+     */
+    public PresetFactMaker(Supplier<List<Preset>> presets) {
+        this.presets = presets;
+    }
+
+    @Override
+    public Made of(ClusterView view, String namespace, boolean offered, OperatorObjects objects) {
+        NamespaceFacts found =
+                NamespaceFacts.of(
+                        view,
+                        namespace,
+                        presets.get(),
+                        new WatchedResources(objects),
+                        other -> offers.getOrDefault(other, Offer.NOTHING),
+                        offered);
+        offers.compute(namespace, (_, _) -> offered ? found.offer() : null);
+        return new Made(
+                found.facts(),
+                found.lookedAt(),
+                found.offer().outline(),
+                found.offer().databases());
+    }
+
+    @Override
+    public void forget(String namespace) {
+        offers.remove(namespace);
+    }
+}

@@ -1,0 +1,41 @@
+package dev.holdfast.controller.facts;
+
+import dev.holdfast.cluster.live.OperatorObjects;
+import dev.holdfast.cluster.object.ApiResource;
+import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.format.Resources.Kind;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * What presets read, as the service's watches have it when each kind is first asked for. For one
+ * question.
+ */
+public final class WatchedResources implements Resources {
+    private final OperatorObjects objects;
+    private final Map<List<Object>, Optional<Map<String, Map<?, ?>>>> seen =
+            new ConcurrentHashMap<>();
+
+    public WatchedResources(OperatorObjects objects) {
+        this.objects = objects;
+    }
+
+    /** An operator's kind may have any version. */
+    public static ApiResource resource(Kind kind) {
+        String version = kind.group().isEmpty() || kind.equals(Kind.DEPLOYMENT) ? "v1" : "";
+        return new ApiResource(kind.group(), version, kind.plural(), kind.kind(), true);
+    }
+
+    @Override
+    public Optional<Map<String, Map<?, ?>>> in(Kind kind, String namespace) {
+        return seen.computeIfAbsent(
+                List.of(kind, namespace), _ -> objects.in(resource(kind), namespace));
+    }
+
+    @Override
+    public String whyUnlisted(Kind kind, String namespace) {
+        return objects.whyUnknown(resource(kind), namespace);
+    }
+}

@@ -1,0 +1,172 @@
+package dev.holdfast.eviction;
+
+import dev.holdfast.policy.PolicyStatus.Result;
+import dev.holdfast.policy.Role;
+import dev.holdfast.reason.Reason;
+import dev.holdfast.reason.ReasonCode;
+import dev.holdfast.reason.Remedy;
+import dev.holdfast.replica.RoleContext;
+import dev.holdfast.status.Health;
+import dev.holdfast.status.Remaining;
+import dev.holdfast.status.Stopped;
+import dev.holdfast.status.Survival;
+import dev.holdfast.status.Wording;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.Need;
+import dev.holdfast.view.NodeState;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.PolicyMembers;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.LongStream;
+
+/**
+ * What the databases that a member needs say to its eviction. A member that runs may not start
+ * again while one of them is down, so it waits for them. It does not wait for ever.
+ */
+final class NeededDatabases {
+    private NeededDatabases() {}
+
+    /** A needed database that is down now, or may be. */
+    record Trouble(Need need, Health health) {
+        /** A clause that begins with {@link Need#text}. */
+        String text() {
+            return health.result() == Result.FAIL
+                    ? health.text() + " now"
+                    : String.join("; ", health.unknown());
+        }
+
+        Remedy remedy() {
+            return new Remedy.WaitForHealth(List.of(need.policy()));
+        }
+    }
+
+    /** Those of a role's database. */
+    static List<Trouble> notWorking(RoleContext role) {
+        ClusterView view = role.view();
+        return Need.allOf(view, role.policy().policy().key()).stream()
+                .map(need -> new Trouble(need, Remaining.NOW.of(view, need)))
+                .filter(trouble ->
+                        trouble.health.result() == Result.FAIL
+                                || (trouble.health.result() == Result.UNKNOWN
+                                        && !isWhole(view.judging(trouble.need), trouble.need)))
+                .toList();
+    }
+
+    /**
+     * Whatever its quorum is, a database works while all its members serve and nothing says
+     * otherwise.
+     */
+    private static boolean isWhole(ClusterView view, Need need) {
+        List<RoleContext> roles = roles(view, need);
+        return !roles.isEmpty()
+                && roles.stream()
+                        .allMatch(role ->
+                                !role.members().all().isEmpty()
+                                        && Survival.down(view, role.policy(), role.roleIndex())
+                                                .isEmpty()
+                                        && role.health().doubt().isEmpty()
+                                        && role.role().reportsMode() != Role.Reports.Required
+                                        && role.members().all().values().stream()
+                                                .allMatch(pod -> view.reportsOf(pod).isEmpty()));
+    }
+
+    /** Adds what they have against members that serve, and are to stop. */
+    static void judge(RoleContext role, Set<String> gone, Findings findings) {
+        String policy = role.policy().policy().key();
+        for (Trouble trouble : notWorking(role)) {
+            if (isDownForGood(role, trouble.need)) {
+                findings.warn(
+                        "%s may not start again, because %s, which stays down"
+                                .formatted(Wording.names(gone), trouble.need.text()));
+            } else {
+                findings.unknown(policy + ": " + trouble.text(), List.of(trouble.remedy()));
+            }
+        }
+    }
+
+    /** It is stopped, or its members that are down have been so for longer than {@code maxWait}. */
+    private static boolean isDownForGood(RoleContext needing, Need need) {
+        ClusterView view = needing.view().judging(need);
+        if (view.policy(need.policy()).flatMap(policy -> Stopped.of(view, policy)).isPresent()) {
+            return true;
+        }
+        long limit =
+                view.time().getEpochSecond() - needing.policy().policy().spec().maxWaitSeconds();
+        List<RoleContext> roles = roles(view, need);
+        long[] since =
+                roles.stream()
+                        .flatMap(role ->
+                                role.members().all().values().stream()
+                                        .filter(pod -> !role.isUp(pod)))
+                        .mapToLong(pod -> downSince(view, pod))
+                        .toArray();
+        // A doubt has no age, and may be about other members.
+        return since.length > 0
+                && LongStream.of(since).allMatch(time -> time > 0 && time < limit)
+                && roles.stream().allMatch(role -> role.health().doubt().isEmpty());
+    }
+
+    /** In seconds since the epoch; 0 when unknown. */
+    private static long downSince(ClusterView view, PodState pod) {
+        return pod.node()
+                .map(view::node)
+                .filter(node -> !node.ready())
+                .map(NodeState::notReadySince)
+                .orElse(pod.unreadySince());
+    }
+
+    /**
+     * Refuses the eviction of a member from a node that a needed database cannot spare. It is most
+     * likely a part of a drain, which either cannot end or stops this database too.
+     */
+    static EvictionAnswer onSameNode(ClusterView view, PodState pod, Instant now) {
+        Findings findings = new Findings();
+        for (PolicyMembers policy : view.policiesOf(pod)) {
+            String key = policy.policy().key();
+            for (Need need : Need.allOf(view, key)) {
+                if (need.sure()
+                        && policy.rolesOf(pod).stream()
+                                .anyMatch(role -> RoleContext.now(view, policy, role).isUp(pod))) {
+                    for (Reason reason : against(view.judging(need), need, pod, now)) {
+                        List<Remedy> remedies = new ArrayList<>(reason.remedies());
+                        remedies.add(new Remedy.Exempt(pod.namespace(), pod.name()));
+                        findings.refused(
+                                reason.code(),
+                                "%s: %s, which cannot spare node %s: %s"
+                                        .formatted(
+                                                key,
+                                                need.text(),
+                                                pod.node().orElseThrow(),
+                                                reason.message()),
+                                remedies);
+                    }
+                }
+            }
+        }
+        return findings.answer();
+    }
+
+    private static List<Reason> against(ClusterView view, Need need, PodState pod, Instant now) {
+        List<PodState> there =
+                roles(view, need).stream()
+                        .flatMap(role -> role.members().all().values().stream())
+                        .filter(member -> member.node().equals(pod.node()))
+                        .distinct()
+                        .toList();
+        EvictionAnswer answer = Eviction.together(view, there, now, GroupEviction.Back.AFTER_DRAIN);
+        return answer.reasons().stream()
+                .filter(reason -> reason.code() == ReasonCode.QUORUM_LOST)
+                .toList();
+    }
+
+    private static List<RoleContext> roles(ClusterView view, Need need) {
+        return view.policy(need.policy()).stream()
+                .flatMap(policy ->
+                        Remaining.neededRoles(view, policy, need)
+                                .mapToObj(role -> RoleContext.now(view, policy, role)))
+                .toList();
+    }
+}

@@ -1,0 +1,88 @@
+package dev.holdfast.replica;
+
+import dev.holdfast.policy.Uncertainty;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.DatabaseFacts;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.RoleMembers;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the {@linkplain DatabaseFacts.Signs signs} of presets say about one role. Fresh reports
+ * about all of its members replace them. For one question.
+ */
+public final class RoleHealth {
+    private final RoleContext context;
+    private final DatabaseFacts.Signs signs;
+    private @Nullable Boolean reported;
+
+    RoleHealth(RoleContext context, DatabaseFacts.Signs signs) {
+        this.context = context;
+        this.signs = signs;
+    }
+
+    /** Why a Ready pod counts as down in one of its roles, as a clause; empty when it does not. */
+    public static Optional<String> whyDown(ClusterView view, PodState pod) {
+        if (!view.facts(pod.namespace()).signs().down().containsKey(pod.name())) {
+            return Optional.empty();
+        }
+        return view.policiesOf(pod).stream()
+                .flatMap(policy ->
+                        policy.rolesOf(pod).stream()
+                                .map(role -> RoleContext.now(view, policy, role)))
+                .flatMap(role -> role.health().whyDown(pod).stream())
+                .findFirst();
+    }
+
+    /** Whether a pod is Ready, and nothing says that it counts as down all the same. */
+    public static boolean isHealthy(ClusterView view, PodState pod) {
+        return pod.ready() && whyDown(view, pod).isEmpty();
+    }
+
+    /** The same as {@link #whyDown(ClusterView, PodState)} in this role. */
+    public Optional<String> whyDown(PodState pod) {
+        DatabaseFacts.@Nullable Down down =
+                signs.down().isEmpty() ? null : signs.down().get(pod.name());
+        if (down == null || !pod.ready() || !down.uid().equals(pod.uid())) {
+            return Optional.empty();
+        }
+        return down.despiteReport() || !isVouchedFor(pod)
+                ? Optional.of(down.because())
+                : Optional.empty();
+    }
+
+    /** Why the role gets no yes now. */
+    public Optional<Uncertainty> doubt() {
+        if (signs.doubts().isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.ofNullable(signs.doubts().get(context.policy().policy().key()))
+                .map(roles -> roles.get(context.role().name()))
+                .filter(_ -> !isReported());
+    }
+
+    private boolean isVouchedFor(PodState pod) {
+        ClusterView view = context.view();
+        return view.reportsOf(pod).stream()
+                        .anyMatch(report -> report.isFresh(view.time()) && report.vouchesFor(pod))
+                && isReported();
+    }
+
+    private boolean isReported() {
+        if (reported == null) {
+            RoleReports reports = new RoleReports(context);
+            RoleMembers members = context.members();
+            reported =
+                    !members.all().isEmpty()
+                            && members.groups().stream()
+                                    .map(members::membersOf)
+                                    .allMatch(reports::replaces)
+                            && members.ungrouped().values().stream()
+                                    .map(List::of)
+                                    .allMatch(reports::replaces);
+        }
+        return reported;
+    }
+}

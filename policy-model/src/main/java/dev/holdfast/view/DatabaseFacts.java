@@ -1,0 +1,103 @@
+package dev.holdfast.view;
+
+import dev.holdfast.policy.Uncertainty;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * What presets know about the databases of one namespace, and a policy cannot say. It counts
+ * whoever wrote the policy. Policies go by their keys, {@code namespace/name}.
+ *
+ * @param unread for each policy, sentences about what could not be read. Its answers do without it
+ * @param pending the policies for which a watch has still to find the facts
+ */
+public record DatabaseFacts(
+        Signs signs, Needs needs, Map<String, List<String>> unread, Set<String> pending) {
+
+    /** Of a namespace of which presets know nothing. */
+    public static final DatabaseFacts NONE =
+            new DatabaseFacts(
+                    new Signs(Map.of(), Map.of()),
+                    new Needs(Map.of(), Map.of(), Map.of(), Map.of()),
+                    Map.of(),
+                    Set.of());
+
+    public DatabaseFacts {
+        unread = Map.copyOf(unread);
+        pending = Set.copyOf(pending);
+    }
+
+    /**
+     * What pods and operators' resources say is wrong now. Fresh reports replace it.
+     *
+     * @param down by the names of the pods
+     * @param doubts by policy, and then by the name of a role: why that role gets no yes
+     */
+    public record Signs(Map<String, Down> down, Map<String, Map<String, Uncertainty>> doubts) {
+        public Signs {
+            down = Map.copyOf(down);
+            doubts = Map.copyOf(doubts);
+        }
+    }
+
+    /**
+     * A member that is Ready and does not serve.
+     *
+     * @param uid of the pod: its successor starts without the sign
+     * @param because a clause for people
+     * @param despiteReport whether it counts beside a fresh report: an order to stop may be newer
+     */
+    public record Down(String uid, String because, boolean despiteReport) {}
+
+    /**
+     * Which databases do not work without others.
+     *
+     * @param found by the policy of the one in need
+     * @param notFound the same for those that the cluster does not show, as people call them
+     * @param keepers by the name of a volume: the storage system in the cluster that keeps it
+     * @param assumed for databases of this namespace that may be needed and have no policy in the
+     *     view
+     */
+    public record Needs(
+            Map<String, List<Need>> found,
+            Map<String, List<String>> notFound,
+            Map<String, String> keepers,
+            Map<String, AssumedPolicy> assumed) {
+        public Needs {
+            found = Map.copyOf(found);
+            notFound = Map.copyOf(notFound);
+            keepers = Map.copyOf(keepers);
+            assumed = Map.copyOf(assumed);
+        }
+    }
+
+    /** These facts with other signs. */
+    public DatabaseFacts with(Signs other) {
+        return new DatabaseFacts(other, needs, unread, pending);
+    }
+
+    /** These facts while other policies wait for theirs. */
+    public DatabaseFacts withPending(Set<String> policies) {
+        return new DatabaseFacts(signs, needs, unread, policies);
+    }
+
+    /** These facts, in which some policies lack something more. */
+    public DatabaseFacts withUnread(Set<String> policies, String cause) {
+        Map<String, List<String>> all = new HashMap<>(unread);
+        policies.forEach(policy ->
+                all.merge(
+                        policy,
+                        List.of(cause),
+                        (old, more) -> Stream.concat(old.stream(), more.stream()).toList()));
+        return new DatabaseFacts(signs, needs, all, pending);
+    }
+
+    /** These facts once a member is repaired. */
+    public DatabaseFacts withHealthy(String pod) {
+        Map<String, Down> down = new HashMap<>(signs.down);
+        return down.remove(pod) == null ? this : with(new Signs(down, signs.doubts));
+    }
+}

@@ -1,0 +1,99 @@
+package dev.holdfast.presets.discovery;
+
+import dev.holdfast.policy.DataPlacementPolicy;
+import dev.holdfast.policy.LabelSelector;
+import dev.holdfast.presets.facts.Offer;
+import dev.holdfast.presets.format.Preset;
+import dev.holdfast.presets.format.Resources;
+import dev.holdfast.view.AssumedPolicy;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.DatabaseFacts;
+import dev.holdfast.view.Need;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * What a watch finds in one namespace, in the same way as commands do for all. Its cost does not
+ * grow with the other namespaces.
+ *
+ * @param offer what the databases of other namespaces may need
+ * @param lookedAt the other namespaces in which its databases may need one
+ */
+public record NamespaceFacts(DatabaseFacts facts, Offer offer, Set<String> lookedAt) {
+
+    /**
+     * Judges one namespace of a view.
+     *
+     * @param others what another namespace offers
+     * @param offered whether the databases of another namespace look at this one
+     */
+    public static NamespaceFacts of(
+            ClusterView view,
+            String namespace,
+            List<Preset> presets,
+            Resources resources,
+            Function<String, Offer> others,
+            boolean offered) {
+        Set<String> lookedAt = new TreeSet<>();
+        Function<String, Optional<Offer>> elsewhere =
+                name -> {
+                    if (name.equals(namespace)) {
+                        return Optional.empty();
+                    }
+                    lookedAt.add(name);
+                    return Optional.of(others.apply(name));
+                };
+        Discovery discovery =
+                new Discovery(view.only(namespace), resources, Judging.ALL, elsewhere);
+        Databases databases = discovery.with(presets);
+        DatabaseFacts found = databases.view().facts(namespace);
+        DatabaseFacts.Needs needs = found.needs();
+        Set<String> needed =
+                needs.found().values().stream()
+                        .flatMap(List::stream)
+                        .map(Need::policy)
+                        .collect(Collectors.toSet());
+        Map<String, AssumedPolicy> assumed =
+                databases.known().keySet().stream()
+                        .filter(key -> offered || needed.contains(key))
+                        .collect(
+                                Collectors.toMap(
+                                        key -> key, key -> assumed(databases.view(), key)));
+        return new NamespaceFacts(
+                new DatabaseFacts(
+                        found.signs(),
+                        new DatabaseFacts.Needs(
+                                needs.found(), needs.notFound(), needs.keepers(), assumed),
+                        found.unread(),
+                        Set.of()),
+                offered ? discovery.offer(namespace) : Offer.NOTHING,
+                lookedAt);
+    }
+
+    private static AssumedPolicy assumed(ClusterView judged, String key) {
+        DataPlacementPolicy policy = judged.policy(key).orElseThrow().policy();
+        LabelSelector selector = policy.spec().selector();
+        Map<String, Map<String, String>> pods = new HashMap<>();
+        Map<String, Map<String, String>> templates = new HashMap<>();
+        judged.pods(policy.namespace(), selector)
+                .forEach(pod -> putMarks(pods, pod.name(), pod.labels()));
+        judged.statefulSets(policy.namespace(), selector)
+                .forEach(set -> putMarks(templates, set.name(), set.templateLabels()));
+        return new AssumedPolicy(policy, pods, templates);
+    }
+
+    private static void putMarks(
+            Map<String, Map<String, String>> all, String name, Map<String, String> labels) {
+        Map<String, String> marks = new HashMap<>(labels);
+        marks.keySet().removeIf(label -> !label.startsWith(JudgedView.MARK));
+        if (!marks.isEmpty()) {
+            all.put(name, Map.copyOf(marks));
+        }
+    }
+}

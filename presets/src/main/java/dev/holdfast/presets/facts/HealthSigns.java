@@ -1,0 +1,120 @@
+package dev.holdfast.presets.facts;
+
+import dev.holdfast.policy.Uncertainty;
+import dev.holdfast.presets.expression.Template;
+import dev.holdfast.presets.format.Preset;
+import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.recognition.DataAnnotations;
+import dev.holdfast.presets.recognition.EmptyStatefulSets;
+import dev.holdfast.presets.recognition.Recognised;
+import dev.holdfast.presets.recognition.Recognition;
+import dev.holdfast.presets.recognition.Settings;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.DatabaseFacts;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.PolicyMembers;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
+
+/** Reads what pods and operators' resources say is wrong with the databases of one namespace. */
+public final class HealthSigns {
+    private final ClusterView view;
+    private final Map<String, DatabaseFacts.Down> down = new HashMap<>();
+    private final Map<String, Map<String, Uncertainty>> doubts = new HashMap<>();
+
+    /**
+     * @param view with the policies whose roles may be doubted
+     */
+    HealthSigns(ClusterView view) {
+        this.view = view;
+    }
+
+    /**
+     * The facts of a policy's namespace, with the signs of that policy's members read again. It is
+     * for a view whose pods are newer than its facts.
+     */
+    public static DatabaseFacts refreshed(
+            ClusterView view, PolicyMembers policy, List<Preset> presets, Resources resources) {
+        String namespace = policy.policy().namespace();
+        DatabaseFacts before = view.facts(namespace);
+        Predicate<PodState> mayHaveSigns =
+                Recognition.candidates(presets.stream().filter(Preset::readsHealth).toList());
+        if (policy.roles().stream()
+                .flatMap(role -> role.all().values().stream())
+                .noneMatch(mayHaveSigns)) {
+            return before;
+        }
+        ClusterView whole = EmptyStatefulSets.filled(view.only(namespace));
+        List<PodState> pods =
+                whole.pods(namespace).stream()
+                        .filter(PolicyMembers::counts)
+                        .filter(mayHaveSigns)
+                        .sorted(Comparator.comparing(PodState::name))
+                        .toList();
+        DataAnnotations annotations = new DataAnnotations(whole, resources, pods);
+        List<PodState> possible =
+                pods.stream().filter(pod -> annotations.keepsData(pod).orElse(true)).toList();
+        HealthSigns signs = new HealthSigns(whole);
+        signs.down.putAll(before.signs().down());
+        for (Recognised database : Recognition.of(whole, possible, presets, resources)) {
+            if (database.pods().stream().anyMatch(policy::selects)) {
+                database.pods().forEach(pod -> signs.down.remove(pod.name()));
+                signs.add(database, new Settings(whole, resources, database));
+            }
+        }
+        String key = policy.policy().key();
+        Map<String, Map<String, Uncertainty>> doubts = new HashMap<>(before.signs().doubts());
+        doubts.compute(key, (_, _) -> signs.doubts.get(key));
+        return before.with(new DatabaseFacts.Signs(signs.down, doubts));
+    }
+
+    DatabaseFacts.Signs signs() {
+        return new DatabaseFacts.Signs(down, doubts);
+    }
+
+    void add(Recognised database, Settings settings) {
+        Preset preset = database.preset();
+        for (PodState pod : database.pods()) {
+            Settings its = settings.of(List.of(pod));
+            preset.down().stream()
+                    .filter(sign -> pod.ready() && sign.when().holds(its))
+                    .max(Comparator.comparing(Preset.Down::despiteReport))
+                    .ifPresent(sign ->
+                            down.put(
+                                    pod.name(),
+                                    new DatabaseFacts.Down(
+                                            pod.uid(),
+                                            Template.text(sign.because(), its),
+                                            sign.despiteReport())));
+        }
+        preset.doubts().stream()
+                .filter(doubt -> doubt.when().holds(settings))
+                .forEach(doubt -> add(database, doubt, settings));
+    }
+
+    private void add(Recognised database, Preset.Doubt doubt, Settings settings) {
+        Uncertainty because =
+                new Uncertainty(Uncertainty.As.BestCase, Template.text(doubt.because(), settings));
+        for (PodState pod : database.pods()) {
+            if (doubt.members()
+                    .map(members -> members.holds(settings.of(List.of(pod))))
+                    .orElse(true)) {
+                // Its policy may select it by a label that it has in this view only.
+                PodState labelled = Objects.requireNonNull(view.pod(pod.namespace(), pod.name()));
+                for (PolicyMembers policy : view.policiesOf(labelled)) {
+                    for (int role : policy.rolesOf(labelled)) {
+                        doubts.computeIfAbsent(policy.policy().key(), _ -> new HashMap<>())
+                                .merge(
+                                        policy.roles().get(role).role().name(),
+                                        because,
+                                        Uncertainty::and);
+                    }
+                }
+            }
+        }
+    }
+}

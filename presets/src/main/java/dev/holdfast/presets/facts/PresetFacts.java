@@ -1,0 +1,175 @@
+package dev.holdfast.presets.facts;
+
+import dev.holdfast.presets.format.Preset;
+import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.recognition.Recognised;
+import dev.holdfast.presets.recognition.Settings;
+import dev.holdfast.view.ClaimState;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.DatabaseFacts;
+import dev.holdfast.view.Need;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.PolicyMembers;
+import dev.holdfast.view.RoleMembers;
+import dev.holdfast.view.VolumeState;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Makes the {@link DatabaseFacts} of one namespace. Commands and the service both get them here.
+ */
+public final class PresetFacts {
+    private final ClusterView view;
+    private final String namespace;
+    private final Resources resources;
+    private final Others others;
+    private final HealthSigns signs;
+    private final Map<String, Set<Need>> found = new HashMap<>();
+    private final Map<String, List<String>> notFound = new HashMap<>();
+    private final Map<String, String> keepers = new HashMap<>();
+    private final Map<String, Set<String>> unread = new HashMap<>();
+
+    /**
+     * The databases that others may need.
+     *
+     * @param offers what a namespace has
+     * @param storage all storage systems; empty where only those of the namespace that a volume
+     *     names are looked at
+     */
+    public record Others(Function<String, Offer> offers, List<VolumeKeeper> storage) {}
+
+    private PresetFacts(ClusterView view, String namespace, Resources resources, Others others) {
+        this.view = view;
+        this.namespace = namespace;
+        this.resources = resources;
+        this.others = others;
+        this.signs = new HealthSigns(view);
+    }
+
+    /**
+     * The facts of a namespace, without {@linkplain DatabaseFacts.Needs#assumed assumed policies}.
+     *
+     * @param view without facts, and with a policy for each database that is judged
+     * @param databases those of the namespace
+     */
+    public static DatabaseFacts of(
+            ClusterView view,
+            String namespace,
+            List<Recognised> databases,
+            Resources resources,
+            Others others) {
+        PresetFacts facts = new PresetFacts(view, namespace, resources, others);
+        databases.forEach(facts::add);
+        facts.addStorage();
+        return new DatabaseFacts(
+                facts.signs.signs(),
+                new DatabaseFacts.Needs(
+                        listed(facts.found), facts.notFound, facts.keepers, Map.of()),
+                listed(facts.unread),
+                Set.of());
+    }
+
+    private static <T> Map<String, List<T>> listed(Map<String, Set<T>> sets) {
+        return sets.entrySet().stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, each -> List.copyOf(each.getValue())));
+    }
+
+    private void add(Recognised database) {
+        Preset preset = database.preset();
+        if (!preset.readsHealth() && preset.needs().isEmpty()) {
+            return;
+        }
+        Set<String> policies = database.policies(view);
+        Settings settings = new Settings(view, noting(policies), database);
+        signs.add(database, settings);
+        for (Preset.Need need : preset.needs()) {
+            if (!policies.isEmpty() && need.when().map(when -> when.holds(settings)).orElse(true)) {
+                List<Need> its =
+                        new NeededDatabases(others.offers, database, policies, need).find(settings);
+                for (String policy : policies) {
+                    need(policy, its);
+                    if (its.isEmpty()) {
+                        notFound.computeIfAbsent(policy, _ -> new ArrayList<>()).add(need.what());
+                    }
+                }
+            }
+        }
+    }
+
+    /** The resources, which note for these policies what could not be listed. */
+    private Resources noting(Set<String> policies) {
+        return (kind, in) -> {
+            var objects = resources.in(kind, in);
+            if (objects.isEmpty()) {
+                policies.forEach(policy ->
+                        unread.computeIfAbsent(policy, _ -> new TreeSet<>())
+                                .add(resources.whyUnlisted(kind, in)));
+            }
+            return objects;
+        };
+    }
+
+    private void need(String policy, List<Need> needs) {
+        if (!needs.isEmpty()) {
+            found.computeIfAbsent(policy, _ -> new LinkedHashSet<>()).addAll(needs);
+        }
+    }
+
+    private void addStorage() {
+        // Volumes of one StorageClass say the same.
+        Map<Map<String, String>, List<Need>> known = new HashMap<>();
+        for (PolicyMembers policy : view.policies(namespace)) {
+            for (RoleMembers role : policy.roles()) {
+                role.all()
+                        .forEach((_, pod) -> {
+                            for (PodState.Mount mount : pod.claims()) {
+                                Optional.ofNullable(view.claim(namespace, mount.claim()))
+                                        .flatMap(ClaimState::volume)
+                                        .map(view::volume)
+                                        .filter(volume ->
+                                                !(volume.copies()
+                                                        instanceof VolumeState.Copies.Listed))
+                                        .ifPresent(volume ->
+                                                addVolume(policy.policy().key(), volume, known));
+                            }
+                        });
+            }
+        }
+    }
+
+    private void addVolume(
+            String policy, VolumeState volume, Map<Map<String, String>, List<Need>> known) {
+        List<VolumeKeeper> storage =
+                others.storage.isEmpty()
+                        ? VolumeKeeper.namespaceOf(volume)
+                                .map(others.offers)
+                                .map(Offer::storage)
+                                .orElse(List.of())
+                        : others.storage;
+        if (storage.isEmpty()) {
+            return;
+        }
+        Map<String, String> names = new HashMap<>(volume.attributes());
+        names.put("driver", volume.driver());
+        List<Need> needs =
+                known.computeIfAbsent(
+                        names,
+                        _ ->
+                                storage.stream()
+                                        .flatMap(keeper -> keeper.neededBy(names).stream())
+                                        .toList());
+        need(policy, needs);
+        needs.stream()
+                .findFirst()
+                .ifPresent(
+                        first -> keepers.put(volume.name(), first.what() + " " + first.policy()));
+    }
+}
