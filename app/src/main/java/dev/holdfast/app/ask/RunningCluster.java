@@ -12,8 +12,6 @@ import dev.holdfast.cluster.storage.StorageProfile;
 import dev.holdfast.dryrun.PodName;
 import dev.holdfast.dryrun.situation.Coverage;
 import dev.holdfast.dryrun.situation.Situation.Unread;
-import dev.holdfast.presets.discovery.Databases;
-import dev.holdfast.presets.dump.ReadSettings;
 import dev.holdfast.presets.format.Preset;
 import dev.holdfast.view.ClusterView;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -42,23 +40,16 @@ record RunningCluster(Kubeconfig cluster) {
             throws CommandFailed {
         // Whoever waits for an answer rather hears at once that there is none.
         try (KubernetesClient client = cluster.client(1)) {
-            Listing listing = Listing.of(client, namespaces, profiles, forDump);
+            ClusterLister.Listed all =
+                    new ClusterLister(client, presets, profiles, forDump).list(namespaces);
+            Listing listing = all.listing();
+            OperatorResources resources = all.resources();
+
             listing.refused()
                     .forEach((resource, cause) ->
                             err.printf(
                                     "holdfast: warning: %s cannot be listed: %s%n",
                                     resource, cause));
-            ClusterView view = listing.read().view();
-            OperatorResources resources =
-                    OperatorResources.list(
-                            client,
-                            listing.namespaces(),
-                            listed -> {
-                                Databases.of(view, presets, listed);
-                                if (forDump) {
-                                    var _ = new ReadSettings(view, presets, listed);
-                                }
-                            });
             return new State(
                     listing.read(),
                     resources,

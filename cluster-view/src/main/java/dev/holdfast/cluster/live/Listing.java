@@ -378,4 +378,18 @@ public record Listing(Dump read, Map<String, String> refused, List<String> names
             }
         }
     }
+
+    /** Whether a namespace is known to have a pod; false when that cannot be found out. */
+    public static boolean hasPods(KubernetesClient client, String namespace) {
+        try {
+            return NAMESPACE.matcher(namespace).matches()
+                    && !client.genericKubernetesResources(Kinds.context(Kinds.POD))
+                            .inNamespace(namespace)
+                            .list(new ListOptionsBuilder().withLimit(1L).build())
+                            .getItems()
+                            .isEmpty();
+        } catch (KubernetesClientException _) {
+            return false;
+        }
+    }
 }

@@ -106,8 +106,7 @@ final class PresetFactsKT {
         holdfast.awaitStatus(namespace, "it needs ZooKeeper " + shared);
         assertThat(holdfast.tryEviction(namespace, held).errors())
                 .contains("which cannot spare node " + nodeOf(shared, "zk-1"));
-        assertThat(holdfast.run("drain-check", namespace + "/" + held, "-A").exitCode())
-                .isEqualTo(1);
+        assertThat(holdfast.run("drain-check", namespace + "/" + held).exitCode()).isEqualTo(1);
         assertThat(holdfast.tryEviction(namespace, free).exitCode()).isZero();
     }
 
@@ -182,8 +181,7 @@ final class PresetFactsKT {
                         cluster.kubectl("create", "token", "viewer", "-n", namespace)
                                 .orThrow()
                                 .output());
-        String server =
-                "http://127.0.0.1:" + cluster.forward(holdfast.pods().getFirst().address(), 9445);
+        String server = "http://" + holdfast.pods().getFirst().address() + ":9445";
         return Run.of(
                 "drain-check",
                 namespace + "/db-0",

@@ -96,4 +96,10 @@ public record NamespaceFacts(DatabaseFacts facts, Offer offer, Set<String> looke
             all.put(name, Map.copyOf(marks));
         }
     }
+
+    /** The other namespaces in which the databases of this one may need one. */
+    public static Set<String> lookedAt(
+            ClusterView view, String namespace, List<Preset> presets, Resources resources) {
+        return of(view, namespace, presets, resources, _ -> Offer.NOTHING, false).lookedAt();
+    }
 }

@@ -1,0 +1,70 @@
+package dev.holdfast.app.ask;
+
+import dev.holdfast.cluster.live.Listing;
+import dev.holdfast.cluster.storage.StorageProfile;
+import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.presets.discovery.NamespaceFacts;
+import dev.holdfast.presets.dump.ReadSettings;
+import dev.holdfast.presets.format.Preset;
+import dev.holdfast.view.ClusterView;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Lists some namespaces of a running cluster, with all that their databases need.
+ *
+ * @param forDump whether the result is to be written out
+ */
+record ClusterLister(
+        KubernetesClient client,
+        List<Preset> presets,
+        List<StorageProfile> profiles,
+        boolean forDump) {
+
+    /** The objects that rules read, and those that presets read. */
+    record Listed(Listing listing, OperatorResources resources) {}
+
+    /**
+     * Only the settings of a database tell where it needs another one, so that namespace takes a
+     * second list.
+     *
+     * @param namespaces empty: all
+     */
+    Listed list(List<String> namespaces) {
+        Listed listed = only(namespaces);
+        List<String> needed =
+                namespaces.stream()
+                        .flatMap(namespace -> neededBy(namespace, listed))
+                        .distinct()
+                        .toList();
+        return needed.isEmpty()
+                ? listed
+                : only(Stream.concat(namespaces.stream(), needed.stream()).toList());
+    }
+
+    /** An address outside the cluster seems to name a namespace, too. */
+    private Stream<String> neededBy(String namespace, Listed listed) {
+        return NamespaceFacts.lookedAt(
+                        listed.listing.read().view(), namespace, presets, listed.resources)
+                .stream()
+                .filter(other -> !listed.listing.namespaces().contains(other))
+                .filter(other -> Listing.hasPods(client, other));
+    }
+
+    private Listed only(List<String> namespaces) {
+        Listing listing = Listing.of(client, namespaces, profiles, forDump);
+        ClusterView view = listing.read().view();
+        return new Listed(
+                listing,
+                OperatorResources.list(
+                        client,
+                        listing.namespaces(),
+                        listed -> {
+                            Databases.of(view, presets, listed);
+                            if (forDump) {
+                                var _ = new ReadSettings(view, presets, listed);
+                            }
+                        }));
+    }
+}
