@@ -71,9 +71,9 @@ final class Departures implements Turn.Judge {
         latest.readReports(departures.concerned(asked));
         departures.readMembers(asked);
         for (PolicyMembers policy : latest.policies()) {
-            latest.refreshFacts(policy.policy().key());
-            departures.readNeeded(policy);
+            latest.refreshFacts(latest.view(), policy.policy().key());
         }
+        departures.readNeeded();
         latest.correctMembers();
         for (LedgerDraft ledger : latest.ledgers()) {
             departures.correct(ledger);
@@ -122,17 +122,24 @@ final class Departures implements Turn.Judge {
     }
 
     /** A large one, such as Ceph, counts as the watch has it: no list may grow with the cluster. */
-    private void readNeeded(PolicyMembers policy) throws IOException {
-        for (Need need : Need.allOf(latest.view(), policy.policy().key())) {
-            List<String> names =
+    private void readNeeded() throws IOException {
+        Set<String> seen = new HashSet<>();
+        List<Need> needs =
+                latest.policies().stream()
+                        .flatMap(
+                                policy -> Need.allOf(latest.view(), policy.policy().key()).stream())
+                        .filter(need -> seen.add(need.policy()))
+                        .toList();
+        for (Need need : needs) {
+            List<PodState> members =
                     latest.view().judging(need).policy(need.policy()).stream()
                             .flatMap(needed -> StorageDrain.members(needed).stream())
-                            .map(PodState::name)
                             .distinct()
                             .toList();
-            if (names.size() <= MOST_BY_NAME) {
-                latest.read(need.namespace(), names);
-                latest.refreshFacts(need.policy());
+            if (members.size() <= MOST_BY_NAME) {
+                latest.readReports(members);
+                latest.read(need.namespace(), members.stream().map(PodState::name).toList());
+                latest.refreshFacts(latest.view().judging(need), need.policy());
             }
         }
     }
@@ -212,8 +219,7 @@ final class Departures implements Turn.Judge {
             // The request may take another pod of that name.
             return Optional.of(new Verdict.Busy());
         }
-        if (Call.keys(latest.policies()).stream()
-                .anyMatch(key -> latest.view().factsOf(key).pending().contains(key))) {
+        if (latest.policies().stream().anyMatch(latest.view()::awaitsFacts)) {
             return Optional.of(new Verdict.Busy());
         }
         Optional<String> own = found.storageNode().map(StorageNode::name);

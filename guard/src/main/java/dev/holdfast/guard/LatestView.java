@@ -136,12 +136,16 @@ final class LatestView {
         }
     }
 
-    /** Makes the facts of a policy as fresh as its pods, which were read before. */
-    void refreshFacts(String key) {
-        view.policy(key)
+    /**
+     * Makes the facts of a policy as fresh as its pods, which were read before.
+     *
+     * @param judging this view with that policy, which may be only assumed
+     */
+    void refreshFacts(ClusterView judging, String key) {
+        judging.policy(key)
                 .ifPresent(policy -> {
                     String namespace = policy.policy().namespace();
-                    DatabaseFacts facts = current.facts(view, policy);
+                    DatabaseFacts facts = current.facts(judging, policy);
                     if (!facts.equals(view.facts(namespace))) {
                         apply(new Change.FactsPut(namespace, facts));
                     }

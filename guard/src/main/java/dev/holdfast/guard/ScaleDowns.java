@@ -51,7 +51,8 @@ public final class ScaleDowns {
             Instant now)
             throws IOException {
         @Nullable StatefulSetState seen = view.owner(namespace, name);
-        if (seen == null) {
+        if (seen == null
+                || Eviction.enforcing(view, seen.pod(0)).stream().anyMatch(view::awaitsFacts)) {
             return new Verdict.Refused(
                     List.of(
                             Reason.of(
@@ -85,7 +86,7 @@ public final class ScaleDowns {
         for (PolicyMembers policy : policies) {
             read.readAll(policy);
             read.readReports(StorageDrain.members(policy));
-            read.refreshFacts(policy.policy().key());
+            read.refreshFacts(read.view(), policy.policy().key());
         }
         EvictionAnswer answer =
                 Eviction.ofEnforcedRoles(

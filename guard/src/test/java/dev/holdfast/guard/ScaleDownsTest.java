@@ -4,9 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.eviction.Caller;
 import dev.holdfast.testkit.SmallCluster;
+import dev.holdfast.view.Change;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.DatabaseFacts;
 import dev.holdfast.view.PodState;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -32,9 +37,32 @@ class ScaleDownsTest {
         for (int i = 0; i < 3; i++) {
             cluster.change("more-" + i, fields -> fields.owner = Optional.of(more));
         }
-        return new ScaleDowns(new SharedState(cluster.view()), new StoredOwners(cluster.view()))
+        return toTwo(cluster.view());
+    }
+
+    @Test
+    void aScaleDownWaitsUntilTheFactsOfANewPolicyAreIn() throws IOException {
+        ClusterView known =
+                new SmallCluster()
+                        .nodes("a1", "b1", "c1")
+                        .enforce(
+                                "replication: {by: All, factor: 2}, quorum: {read: One, write: One}")
+                        .owner("db", 3, SmallCluster.DB)
+                        .db("db-0@a1", "db-1@b1", "db-2@c1")
+                        .view();
+        String policy = known.policies("ns").getFirst().policy().key();
+        ClusterView early =
+                known.apply(
+                        new Change.FactsPut("ns", DatabaseFacts.NONE.withPending(Set.of(policy))));
+
+        assertThat(toTwo(known)).isInstanceOf(Verdict.Allowed.class);
+        assertThat(toTwo(early)).isInstanceOf(Verdict.Refused.class);
+    }
+
+    private static Verdict toTwo(ClusterView view) throws IOException {
+        return new ScaleDowns(new SharedState(view), new StoredOwners(view))
                 .judge(
-                        cluster.view(),
+                        view,
                         "ns",
                         "db",
                         set -> set.withReplicas(2),

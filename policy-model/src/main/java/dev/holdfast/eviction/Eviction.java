@@ -132,8 +132,9 @@ public final class Eviction {
         List<PolicyMembers> policies =
                 members.stream().flatMap(pod -> enforcing(view, pod).stream()).toList();
         return members.isEmpty()
-                || ofEnforcedRoles(view, policies, state -> together(state, members, now))
-                        .allowed();
+                || (policies.stream().noneMatch(view::awaitsFacts)
+                        && ofEnforcedRoles(view, policies, state -> together(state, members, now))
+                                .allowed());
     }
 
     /**

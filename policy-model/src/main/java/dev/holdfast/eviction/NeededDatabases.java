@@ -24,7 +24,8 @@ import java.util.stream.LongStream;
 
 /**
  * What the databases that a member needs say to its eviction. A member that runs may not start
- * again while one of them is down, so it waits for them. It does not wait for ever.
+ * again while one of them is down, so it waits for them. The wait ends when that database is known
+ * to stay down. Otherwise the refusal offers an exemption.
  */
 final class NeededDatabases {
     private NeededDatabases() {}

@@ -193,6 +193,13 @@ public final class ClusterView {
                 : shared(ClusterView.class, need.policy(), () -> assumed.addTo(this));
     }
 
+    /**
+     * Whether a watch has still to find the facts of a policy, so that nothing may be allowed yet.
+     */
+    public boolean awaitsFacts(PolicyMembers policy) {
+        return facts(policy.policy().namespace()).pending().contains(policy.policy().key());
+    }
+
     /** This view with the workloads and policies of one namespace only. */
     public ClusterView only(String namespace) {
         NextView next = new NextView(parts);

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -34,6 +35,12 @@ final class LiveFacts {
 
     private static final int REST = 19;
 
+    /**
+     * A tenant that keeps changing an address must not make others' namespaces be listed all the
+     * time.
+     */
+    private static final long BETWEEN_RELEASES = Duration.ofMinutes(1).toNanos();
+
     private final FactMaker maker;
     private final OperatorObjects objects;
     private final Assembly assembly;
@@ -49,6 +56,12 @@ final class LiveFacts {
 
     /** Those whose facts were made while a list that they need was on its way. */
     private final Set<String> incomplete = new HashSet<>();
+
+    /** The needed namespaces that cannot be followed. */
+    private Set<String> lost = Set.of();
+
+    /** When a namespace last stopped to need another, if that was a moment ago. */
+    private final Map<String, Long> releasedAt = new HashMap<>();
 
     /**
      * The last facts of a namespace.
@@ -123,6 +136,28 @@ final class LiveFacts {
             all.add(namespace);
         }
         return all;
+    }
+
+    /** Notices what changes without an event. */
+    void look() {
+        Set<String> now =
+                needs.all().stream()
+                        .filter(name -> namespaces.whyUnlisted(name).isPresent())
+                        .collect(Collectors.toSet());
+        for (String name : needs.all()) {
+            if (now.contains(name) != lost.contains(name)) {
+                due.add(name);
+                due.addAll(needs.needing(name));
+            }
+        }
+        lost = now;
+        List<String> over =
+                releasedAt.entrySet().stream()
+                        .filter(each -> System.nanoTime() - each.getValue() > BETWEEN_RELEASES)
+                        .map(Map.Entry::getKey)
+                        .toList();
+        over.forEach(releasedAt::remove);
+        due.addAll(over);
     }
 
     /** Whether it wants to {@link #proceed} soon, even if no event comes. */
@@ -209,11 +244,21 @@ final class LiveFacts {
             needs.needing(namespace).forEach(changes::addBusy);
         }
         DatabaseFacts facts = made.facts();
-        for (String other : needs.neededBy(namespace)) {
-            Optional<String> why = namespaces.whyUnlisted(other);
+        for (String other : made.lookedAt()) {
+            Optional<String> why = whyUnread(namespace, other);
             facts = why.isPresent() ? facts.withUnread(policies, why.get()) : facts;
         }
         assembly.put(namespace, facts.withPending(pending.getOrDefault(namespace, Set.of())));
+    }
+
+    private Optional<String> whyUnread(String namespace, String other) {
+        return needs.neededBy(namespace).contains(other)
+                ? namespaces.whyUnlisted(other)
+                : Optional.of(other)
+                        .filter(exists)
+                        .map(_ ->
+                                "Holdfast watches at most %d other namespaces for needed databases, and not %s"
+                                        .formatted(NeededNamespaces.MOST, other));
     }
 
     /** Whatever a tenant writes, only the answers for its own namespace may suffer. */
@@ -236,7 +281,10 @@ final class LiveFacts {
     }
 
     private void lookAt(String namespace, Set<String> others) {
-        for (String turned : needs.put(namespace, others, exists)) {
+        boolean releases =
+                !others.containsAll(needs.neededBy(namespace))
+                        && releasedAt.putIfAbsent(namespace, System.nanoTime()) == null;
+        for (String turned : needs.put(namespace, others, exists, releases)) {
             namespaces.need(turned, !needs.needing(turned).isEmpty());
             touch(turned);
         }

@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Which namespace's databases may need those of which other. For one thread. */
 final class NeededNamespaces {
@@ -22,15 +23,23 @@ final class NeededNamespaces {
      * Notes where the databases of a namespace look.
      *
      * @param exists an address outside the cluster seems to name a namespace, too
+     * @param releases whether those that it no longer names stop to be needed
      * @return the namespaces that are needed now and were not, or the other way round
      */
-    Set<String> put(String namespace, Set<String> names, Predicate<String> exists) {
+    Set<String> put(
+            String namespace, Set<String> names, Predicate<String> exists, boolean releases) {
         replace(named, namedBy, namespace, names);
+        Stream<String> kept =
+                neededBy(namespace).stream().filter(name -> !releases || names.contains(name));
         return replace(
                 needed,
                 neededBy,
                 namespace,
-                names.stream().filter(exists).sorted().limit(MOST).collect(Collectors.toSet()));
+                Stream.concat(kept, names.stream().sorted())
+                        .filter(exists)
+                        .distinct()
+                        .limit(MOST)
+                        .collect(Collectors.toSet()));
     }
 
     private static Set<String> replace(
@@ -71,5 +80,10 @@ final class NeededNamespaces {
     /** The same, whether or not the namespace exists. */
     Set<String> naming(String namespace) {
         return namedBy.getOrDefault(namespace, Set.of());
+    }
+
+    /** All that some other namespace needs. */
+    Set<String> all() {
+        return neededBy.keySet();
     }
 }

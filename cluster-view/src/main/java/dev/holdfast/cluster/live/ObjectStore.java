@@ -20,6 +20,7 @@ final class ObjectStore {
 
     private final Map<String, SortedMap<String, Map<?, ?>>> objects = new HashMap<>();
     private final Map<String, Long> bytes = new HashMap<>();
+    private boolean roomAgain;
 
     /** Whether that has changed what presets read. */
     synchronized boolean put(Map<?, ?> object) {
@@ -43,10 +44,19 @@ final class ObjectStore {
         if (before != null) {
             bytes.merge(id.namespace(), -ObjectTree.bytes(before), Long::sum);
         }
+        roomAgain |=
+                its != null
+                        && bytes.getOrDefault(id.namespace(), 0L) < MOST_BYTES / 2
+                        && its.containsValue(LEFT_OUT);
         if (its != null && its.isEmpty()) {
             objects.remove(id.namespace());
             bytes.remove(id.namespace());
         }
+    }
+
+    /** Whether a new list would bring objects that found no room before. */
+    synchronized boolean hasRoomAgain() {
+        return roomAgain;
     }
 
     /** A copy of those in a namespace, by their names in order; empty if some found no room. */

@@ -28,6 +28,8 @@ final class OperatorWatch implements AutoCloseable {
     /** Many namespaces may lack the same permission, for good. */
     private static final Duration LAST_RETRY_IF_FORBIDDEN = Duration.ofMinutes(2);
 
+    private static final State NOT_SERVED = new State.Read(new ObjectStore());
+
     private final Shared shared;
     private final ApiResource kind;
     private final String namespace;
@@ -128,8 +130,11 @@ final class OperatorWatch implements AutoCloseable {
                 shared.firstLists.release();
             }
             heard = System.nanoTime();
-            become(new State.Read(objects));
-            while (watch != null && isUp(watch) && restores == shared.restores.getAsLong()) {
+            become(watch == null ? NOT_SERVED : new State.Read(objects));
+            while (watch != null
+                    && isUp(watch)
+                    && !objects.hasRoomAgain()
+                    && restores == shared.restores.getAsLong()) {
                 heard = System.nanoTime();
                 Thread.sleep(LOOK);
                 watch.look();

@@ -64,7 +64,9 @@ final class ResourceWatch implements FirstLists.Resource {
     /** Since when {@link #ask} can list the resource while there is no watch. */
     private OptionalLong listable = OptionalLong.empty();
 
+    /** 0 while it waits for its turn. */
     private long started;
+
     private boolean succeeds;
     private boolean stands;
     private long standsSince;
@@ -174,7 +176,9 @@ final class ResourceWatch implements FirstLists.Resource {
     @Override
     public boolean isListing() {
         boolean patient =
-                !isSilentFor(PATIENCE) || System.nanoTime() - started <= PATIENCE.toNanos();
+                started == 0
+                        || !isSilentFor(PATIENCE)
+                        || System.nanoTime() - started <= PATIENCE.toNanos();
         return !listed && !stopped && problem == null && patient;
     }
 

@@ -102,14 +102,14 @@ final class ViewUpdater implements Runnable {
         this.objects =
                 new OperatorObjects(
                         client, options, restores, namespace -> tell(new Event.Touched(namespace)));
-        this.facts =
-                new LiveFacts(
-                        maker,
-                        objects,
-                        assembly,
-                        namespaces,
-                        name -> labels.has(new ObjectId("", Kinds.NAMESPACE.kind(), "", name)),
-                        changes);
+        this.facts = new LiveFacts(maker, objects, assembly, namespaces, this::mayExist, changes);
+    }
+
+    /** Without the permission to list namespaces, any may. */
+    private boolean mayExist(String namespace) {
+        return labels.isListed()
+                ? labels.has(new ObjectId("", Kinds.NAMESPACE.kind(), "", namespace))
+                : !labels.isListing();
     }
 
     private void changed(Change change) {
@@ -408,6 +408,7 @@ final class ViewUpdater implements Runnable {
             lookedAt = now;
             sources.forEach(ResourceWatch::look);
             namespaces.look();
+            facts.look();
             List<ResourceWatch> needed = new ArrayList<>(everywhere);
             needed.addAll(namespaces.needed());
             health.lookAt(needed, missing == null);

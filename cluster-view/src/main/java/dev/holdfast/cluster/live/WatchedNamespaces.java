@@ -127,16 +127,16 @@ final class WatchedNamespaces {
         return watched != null && watched.watches.isListing();
     }
 
-    /** Why a watched namespace could not be listed, as a sentence without its end. */
+    /** Why a watched namespace could not be listed or followed, as a sentence without its end. */
     Optional<String> whyUnlisted(String namespace) {
         return Optional.ofNullable(namespaces.get(namespace)).stream()
                 .flatMap(watched -> watched.watches.sources().stream())
-                .filter(source -> !source.isListed() && !source.isListing())
+                .filter(source -> !source.isUpToDate(options.lostAfter()) && !source.isListing())
                 .findFirst()
                 .map(source ->
                         (source.isForbidden()
                                         ? "Holdfast needs the permission to list and watch "
-                                        : "Holdfast could not list ")
+                                        : "Holdfast could not list and watch ")
                                 + source.place());
     }
 

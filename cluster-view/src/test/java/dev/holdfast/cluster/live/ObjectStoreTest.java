@@ -41,4 +41,16 @@ final class ObjectStoreTest {
         store.remove(new ObjectId("", "ConfigMap", "a", "two"));
         assertThat(store.in("a").orElseThrow()).containsOnlyKeys("one");
     }
+
+    @Test
+    void anObjectThatWasLeftOutIsWantedAgainOnceThereIsRoom() {
+        String half = "x".repeat((int) ObjectStore.MOST_BYTES / 2);
+        store.put(configMap("a", "one", "1", half));
+        store.put(configMap("a", "two", "1", half));
+        assertThat(store.hasRoomAgain()).isFalse();
+
+        store.remove(new ObjectId("", "ConfigMap", "a", "one"));
+
+        assertThat(store.hasRoomAgain()).isTrue();
+    }
 }

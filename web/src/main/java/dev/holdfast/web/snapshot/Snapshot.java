@@ -53,6 +53,16 @@ public record Snapshot(Questions questions, String about, Coverage coverage) {
         Set<String> watched = new TreeSet<>();
         situation.view().forEachPolicy(members -> watched.add(members.policy().namespace()));
         situation.view().forEachProtected((namespace, _) -> watched.add(namespace));
+        List.copyOf(watched)
+                .forEach(namespace ->
+                        situation
+                                .view()
+                                .facts(namespace)
+                                .needs()
+                                .found()
+                                .values()
+                                .forEach(needs ->
+                                        needs.forEach(need -> watched.add(need.namespace()))));
         Snapshot whole =
                 of(
                         situation,
