@@ -54,14 +54,14 @@ final class RolesTest {
     }
 
     @Test
-    void everyResourceThatABuiltInPresetReadsMayBeListedButNoConfigMap() {
-        Set<String> expected =
-                new TreeSet<>(Set.of("apps/deployments", "policy/poddisruptionbudgets"));
+    void everyResourceThatABuiltInPresetReadsMayBeWatchedButNoConfigMap() {
+        Set<String> expected = new TreeSet<>(Set.of("apps/deployments"));
         Presets.builtIn().stream()
                 .flatMap(Preset::kinds)
                 .forEach(kind -> expected.add(kind.group() + "/" + kind.plural()));
 
-        assertThat(granted("list")).isEqualTo(expected);
+        assertThat(granted("list", "watch")).isEqualTo(expected);
+        assertThat(granted("list")).containsExactly("policy/poddisruptionbudgets");
     }
 
     @Test

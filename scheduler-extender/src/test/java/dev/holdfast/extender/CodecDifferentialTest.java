@@ -167,8 +167,13 @@ final class CodecDifferentialTest {
         Map<String, Object> object = new HashMap<>(pod);
         object.putAll(Map.of("apiVersion", "v1", "kind", "Pod"));
         PodState watched = ((ObservedObject.OfPod) WATCH.read(object).orElseThrow()).pod();
-        // kube-scheduler has checked the pod's needs, so the extender does not read them.
-        return withSortedClaims(watched.with(fields -> fields.needs = PodNeeds.NONE));
+        // kube-scheduler has checked the pod's needs, so the extender does not read them. Only
+        // evictions ask since when a pod is down.
+        return withSortedClaims(
+                watched.with(fields -> {
+                    fields.needs = PodNeeds.NONE;
+                    fields.unreadySince = 0;
+                }));
     }
 
     /** The extender lists ephemeral claims last. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.cluster.Dump;
 import dev.holdfast.cluster.Views;
+import dev.holdfast.cluster.storage.Profiles;
 import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.Component;
 import dev.holdfast.harness.ControlPlane;
@@ -23,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -313,7 +315,11 @@ class LiveViewKT {
                             .orThrow()
                             .output();
             Path file = Files.writeString(folder.resolve("dump.yaml"), all);
-            Dump read = Dump.read(file);
+            Dump read =
+                    Dump.read(
+                            List.of(file),
+                            new Dump.Options(
+                                    Profiles.builtIn(), Set.of(Dump.CONFIG_MAP), Dump.MAX_BYTES));
             assertThat(read.errors()).isEmpty();
             return Views.content(
                     read.view(),

@@ -92,13 +92,12 @@ final class ProtectedNamespacesIT {
         pod("shop", "first-0", "");
         start(USUAL.selecting(Optional.of("member")));
         assertThat(names("shop")).containsExactlyInAnyOrder("db-0", "db-1");
-        assertThat(software("shop", "db-0")).isEqualTo(Software.UNREAD);
+        assertThat(software("shop", "db-0").containers()).hasSize(1);
 
         server.deleteUnheard("pods", "shop/db-1");
         namespace("shop", "holdfast.dev/protect: Warn");
         await(view -> isWhole(view, "shop"));
         assertThat(names("shop")).containsExactlyInAnyOrder("db-0", "first-0");
-        assertThat(software("shop", "db-0").containers()).hasSize(1);
 
         namespace("shop", "holdfast.dev/protect: 'Off'");
         await(has("shop", 1).and(_ -> server.watches("pods") == 1));

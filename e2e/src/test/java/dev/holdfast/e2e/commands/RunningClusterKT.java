@@ -404,7 +404,7 @@ final class RunningClusterKT {
                         apiVersion: v1
                         kind: Pod
                         metadata: {name: db, annotations: {holdfast.dev/data: majority}}
-                        spec: {nodeName: %s, containers: [{name: c, image: c}]}
+                        spec: {nodeName: %s, containers: [{name: c, image: c}], volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]}
                         ---
                         apiVersion: apps/v1
                         kind: StatefulSet
@@ -413,8 +413,8 @@ final class RunningClusterKT {
                           replicas: 0
                           selector: {matchLabels: {app: odd}}
                           template:
-                            metadata: {labels: {app: odd}}
-                            spec: {containers: [{name: c, image: c}], volumes: [{name: data, persistentVolumeClaim: {claimName: ""}}]}
+                            metadata: {labels: {app: odd}, creationTimestamp: "9999-12-31T23:59:59-23:00"}
+                            spec: {containers: [{name: c, image: c}]}
                         """
                                 .formatted(node));
         String other =
@@ -431,12 +431,10 @@ final class RunningClusterKT {
 
             assertThat(ofOther.exitCode()).as(ofOther.out()).isZero();
             assertThat(ofOther.err()).contains(tenant + "/odd").doesNotContain("huge");
-            assertThat(ofOwn.exitCode()).isNotZero();
-            assertThat(
-                            ask(cluster.kubeconfig(), "waves", other, node)
-                                    .out()
-                                    .replaceAll("\\s+", " "))
-                    .contains(other, tenant + "/odd cannot be read");
+            assertThat(ofOwn.out().replaceAll("\\s+", " "))
+                    .contains("is unknown", tenant + "/odd cannot be read");
+            assertThat(ask(cluster.kubeconfig(), "waves", other, node).out())
+                    .contains("Only 1 of 2 nodes may be drained");
         } finally {
             cluster.kubectl("delete", "statefulset/odd", "pod/db", "--wait=false", "-n", tenant)
                     .orThrow();
