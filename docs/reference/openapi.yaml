@@ -764,6 +764,7 @@ components:
       - waves
       - blocked
       - slowBudgets
+      - budgetSettings
       - unknown
       - notes
       properties:
@@ -898,6 +899,10 @@ components:
             type: string
         wavesWithoutBudgets:
           type: integer
+        budgetSettings:
+          type: array
+          items:
+            type: string
         unknown:
           type: array
           items:

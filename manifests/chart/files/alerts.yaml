@@ -13,6 +13,7 @@ groups:
     expr: |
       (max by (policy) (holdfast_database_at_risk)
         or max by (policy) (last_over_time(holdfast_database_at_risk[5m])) unless on () holdfast:leader:settled) == 1
+      unless max by (policy) (last_over_time(holdfast_database_risk_accepted[5m])) == 1
     for: 15m
     labels:
       severity: warning
@@ -22,6 +23,17 @@ groups:
       summary: "{{ $labels.policy }}: the data would not survive a failure that the policy names."
       runbook: docs/alerts/HoldfastDataAtRisk.md
       runbook_url: "http://localhost:9445/runbook?alert=HoldfastDataAtRisk"
+  - alert: HoldfastEvictionsRefused
+    expr: max by (policy) (holdfast_database_eviction_refused) == 1
+    for: 20m
+    labels:
+      severity: warning
+      namespace: '{{ reReplaceAll "/.*" "" $labels.policy }}'
+      database: '{{ reReplaceAll ".*/" "" $labels.policy }}'
+    annotations:
+      summary: "{{ $labels.policy }}: Holdfast keeps refusing evictions, so a drain is stuck."
+      runbook: docs/alerts/HoldfastEvictionsRefused.md
+      runbook_url: "http://localhost:9445/runbook?alert=HoldfastEvictionsRefused"
   - alert: HoldfastDataUnavailable
     # A new database that still starts has never been available.
     expr: |

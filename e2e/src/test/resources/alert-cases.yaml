@@ -335,3 +335,31 @@ tests:
         summary: "Namespace bus has generated policies that Holdfast cannot write: 1."
         runbook: docs/alerts/HoldfastGenerationFailing.md
         runbook_url: http://localhost:9445/runbook?alert=HoldfastGenerationFailing
+- name: an accepted risk raises no alert
+  interval: 1m
+  input_series:
+  - series: 'holdfast_database_at_risk{policy="shop/pg", database_namespace="shop", database="pg", instance="a"}'
+    values: 1x30
+  - series: 'holdfast_database_risk_accepted{policy="shop/pg", database_namespace="shop", database="pg", instance="a"}'
+    values: 0x16 1x13
+  alert_rule_test:
+  - {eval_time: 20m, alertname: HoldfastDataAtRisk, exp_alerts: []}
+- name: evictions that either instance keeps refusing raise an alert for their database
+  interval: 1m
+  input_series:
+  - series: 'holdfast_database_eviction_refused{policy="shop/pg", database_namespace="shop", database="pg", instance="a"}'
+    values: 1x10 0x15
+  - series: 'holdfast_database_eviction_refused{policy="shop/pg", database_namespace="shop", database="pg", instance="b"}'
+    values: 0x8 1x17
+  - series: 'holdfast_database_eviction_refused{policy="bus/kafka", database_namespace="bus", database="kafka", instance="a"}'
+    values: 1x10 0x15
+  alert_rule_test:
+  - {eval_time: 19m, alertname: HoldfastEvictionsRefused, exp_alerts: []}
+  - eval_time: 20m
+    alertname: HoldfastEvictionsRefused
+    exp_alerts:
+    - exp_labels: {severity: warning, namespace: shop, database: pg, policy: shop/pg}
+      exp_annotations:
+        summary: "shop/pg: Holdfast keeps refusing evictions, so a drain is stuck."
+        runbook: docs/alerts/HoldfastEvictionsRefused.md
+        runbook_url: http://localhost:9445/runbook?alert=HoldfastEvictionsRefused

@@ -27,3 +27,66 @@
   exit: [0]
   lacks: [add a replica, kubectl edit pdb]
   why: Two other copies are current, so Longhorn lifts its budget after the cordon; there is nothing to do, and no replica to add.
+- name: deployment-per-member-all-together
+  command: [drain-check, a1, b1, c1, --state, deployment-per-member-all-together.yaml]
+  exit: [1, 2]
+  why: The three Deployments are the master-eligible nodes of one Elasticsearch (label cluster-name), not three applications with one pod.
+- name: deployment-per-member-one-node
+  command: [drain-check, a1, --state, deployment-per-member-one-node.yaml]
+  exit: [0, 2]
+  lacks: [Single-pod application]
+  why: Two of the three members of this Elasticsearch stay, so nothing shows that it loses reads or writes.
+- name: cloudnativepg-standby-on-a-cordoned-node
+  command: [waves, n2, --state, cloudnativepg-standby-on-a-cordoned-node.yaml]
+  exit: [1]
+  contains: [n1]
+  why: CloudNativePG never switches over to a standby on a cordoned node, so the budget of the primary holds the drain of n2 until n1 is uncordoned.
+- name: longhorn-keeps-the-only-copy-of-a-standby
+  command: [waves, n2, --state, longhorn-keeps-the-only-copy-of-a-standby.yaml]
+  exit: [1]
+  contains: [instance-manager-n2]
+  why: With block-if-contains-last-replica, the default, Longhorn keeps its budget on a node with the only copy of a volume, so this drain never ends.
+- name: deploymentconfigs-merged-by-label-app
+  command: [survive, deploymentconfigs-merged-by-label-app.yaml]
+  survives: {node: restart, zone: 'no'}
+  why: One MySQL and one Redis with different owners and images share only the label app; each is a single pod on a zonal disk.
+- name: efs-makes-every-node-unknown
+  command: [drain-check, b1, --state, efs-makes-every-node-unknown.yaml]
+  exit: [0]
+  why: No pod with data runs on b1, and Amazon EFS keeps no data on a node of the cluster.
+- name: openshift-has-no-pods-in-kube-system
+  command: [drain-check, b1, --state, openshift-has-no-pods-in-kube-system.yaml]
+  exit: [0]
+  why: One List with the pods of three namespaces comes from kubectl get -A; OpenShift on AWS has no pod in kube-system, and b1 has no data.
+- name: karpenter-packs-its-nodes
+  command: [waves, a1, b1, --state, karpenter-packs-its-nodes.yaml]
+  exit: [0, 2]
+  lacks: [can never go]
+  why: Karpenter keeps its nodes full and adds one for an evicted pod, so a lack of room does not keep a node for ever.
+- name: troubleshoot-bundle-with-a-run-collector
+  command: [survive, troubleshoot-bundle-with-a-run-collector]
+  exit: [0]
+  contains: [postgres-shop]
+  lacks: [unknown]
+  why: The collectors run and runPod save the events of their pod as a list without kinds; no answer needs them, and all else is there.
+- name: rancher-bundle-priority-with-exponent
+  command: [survive, rancher-bundle-priority-with-exponent]
+  survives: {node: 'yes'}
+  why: support-bundle-kit writes the priority of system pods as 2e+09, which is a whole number that fits; the three etcd members survive the loss of a node.
+- name: why-does-not-name-the-zone-of-the-volume
+  command: [why, search/logs-es-default-2, --state, why-does-not-name-the-zone-of-the-volume.yaml]
+  exit: [0, 1]
+  contains: [west-3]
+  why: The volume is in zone west-3, which has no node; without that name nobody knows where to add one.
+- name: only-node-advice-waits-for-ready-pods
+  command: [drain-check, n1, --state, only-node-advice-waits-for-ready-pods.yaml]
+  exit: [0, 1]
+  contains: [coredns]
+  lacks: [wait until more of its pods are Ready]
+  why: Both pods of the budget are Ready and no other node exists, so waiting never helps; waves says so.
+- name: prometheus-on-emptydir-in-waves
+  command: [waves, a1, --state, prometheus-on-emptydir-in-waves.yaml]
+  exit: [1]
+  contains: [holdfast.dev/data]
+  lacks: [cannot run on another node]
+  why: The pod can run on a2, only without its metrics; the way out that drain-check names, the annotation, is missing here.

@@ -102,7 +102,7 @@ final class MistakesTest {
                     survive DEMO --preset ./policy.yaml   | 65 | policy.yaml: not a preset: apiVersion: unknown field
                     survive --server http://localhost:1 --kubeconfig ./lost-authority | 65 | kubeconfig lost-authority: cluster c: certificate-authority /none.crt: no such file
                     survive ./none                        | 65 | none: has no .yaml, .yml or .json file
-                    survive ./empty.yaml                  | 65 | the state has no nodes, so nothing can be judged; run: holdfast dump
+                    survive ./empty.yaml                  | 65 | warning: empty.yaml: is empty
                     survive ./table.txt                   | 65 | table.txt:1: is text, not a Kubernetes object; kubectl get needs -o yaml
                     survive ./appended.yaml               | 65 | appended.yaml:110: has apiVersion twice: write --- between objects
                     survive ./half.yaml                   | 65 | half.yaml:5: the list ends without its kind: the file may be truncated

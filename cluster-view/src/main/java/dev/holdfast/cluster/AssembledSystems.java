@@ -6,6 +6,7 @@ import dev.holdfast.cluster.object.StorageFact.DeletesPodsOf;
 import dev.holdfast.cluster.object.StorageFact.VoteOf;
 import dev.holdfast.cluster.storage.StorageProfile;
 import dev.holdfast.view.Change;
+import dev.holdfast.view.PodState;
 import dev.holdfast.view.StorageSystemState;
 import dev.holdfast.view.StorageSystemState.Voter;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -31,10 +33,24 @@ final class AssembledSystems {
                 profiles.stream()
                         .filter(profile ->
                                 profile.failover().isPresent()
+                                        || profile.pods()
+                                                .flatMap(StorageProfile.Pods::lifts)
+                                                .isPresent()
                                         || profile.nodes()
                                                 .flatMap(nodes -> nodes.quorum())
                                                 .isPresent())
                         .toList();
+    }
+
+    /**
+     * A system without a volume has no object that is read, and still keeps budgets for its pods.
+     */
+    void see(PodState pod) {
+        for (StorageProfile profile : profiles) {
+            if (profile.needs(pod) && published.add(profile.name())) {
+                changes.accept(new Change.StorageSystemPut(state(profile)));
+            }
+        }
     }
 
     /** A system changes with its first object, and then only with a vote or a setting. */
@@ -44,7 +60,10 @@ final class AssembledSystems {
             all.stream().map(StorageFact::profile).filter(published::add).forEach(touched::add);
             List<StorageFact> now =
                     all.stream()
-                            .filter(fact -> fact instanceof VoteOf || fact instanceof DeletesPodsOf)
+                            .filter(fact ->
+                                    fact instanceof VoteOf
+                                            || fact instanceof DeletesPodsOf
+                                            || fact instanceof StorageFact.LiftsAlways)
                             .toList();
             List<StorageFact> before =
                     Objects.requireNonNullElse(
@@ -78,7 +97,22 @@ final class AssembledSystems {
                 profile.name(),
                 voters(votes),
                 owners,
-                profile.failover().map(StorageProfile.Failover::advice));
+                profile.failover().map(StorageProfile.Failover::advice),
+                budgets(profile));
+    }
+
+    private Optional<StorageSystemState.Budgets> budgets(StorageProfile profile) {
+        boolean always =
+                said.values().stream()
+                        .anyMatch(facts ->
+                                facts.contains(new StorageFact.LiftsAlways(profile.name())));
+        return profile.pods()
+                .flatMap(pods ->
+                        pods.lifts()
+                                .map(lifts ->
+                                        new StorageSystemState.Budgets(
+                                                pods.namespace() + "/" + pods.prefix(),
+                                                always ? List.of() : lifts.needs())));
     }
 
     private static List<Voter> voters(List<VoteOf> votes) {

@@ -56,6 +56,7 @@ public final class Assembly {
         switch (fact) {
             case ObservedObject.OfNode(var node) -> nodes.put(node);
             case ObservedObject.OfPod(var pod) -> {
+                systems.see(pod);
                 if (!pod.equals(view.pod(pod.namespace(), pod.name()))) {
                     apply(new Change.PodPut(pod));
                 }

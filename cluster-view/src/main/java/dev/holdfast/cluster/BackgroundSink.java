@@ -38,6 +38,11 @@ final class BackgroundSink implements ObjectSink, AutoCloseable {
     }
 
     @Override
+    public void documentEnded() {
+        hand(sink::documentEnded);
+    }
+
+    @Override
     public void skipped(String file) {
         hand(() -> sink.skipped(file));
     }

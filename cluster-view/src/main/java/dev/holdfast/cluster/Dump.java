@@ -37,6 +37,7 @@ import java.util.stream.Stream;
  * @param unreadable why files of folders and archives were left out
  * @param gaps what answers need and the files lack, each with the namespace that it concerns
  * @param only the namespaces of a bundle that may not have all
+ * @param everyPod whether it has the pods of all namespaces, as far as anything tells
  * @param infos what {@code holdfast dump} noted, if it wrote some of the files
  * @param copies with {@link Options#copies}: what was read of the objects of the view, without the
  *     settings and the foreign annotations of pods
@@ -52,6 +53,7 @@ public record Dump(
         List<String> unreadable,
         List<Gap> gaps,
         Optional<NavigableSet<String>> only,
+        boolean everyPod,
         List<DumpInfo> infos,
         Map<ObjectId, Map<String, Object>> copies) {
     /**

@@ -1,5 +1,6 @@
 package dev.holdfast.cluster;
 
+import dev.holdfast.cluster.bundle.Gap;
 import dev.holdfast.cluster.bundle.Inventory;
 import dev.holdfast.cluster.document.ObjectSink;
 import dev.holdfast.cluster.document.Traced;
@@ -16,6 +17,9 @@ import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.document.Problem;
 import dev.holdfast.view.ClusterView;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -24,6 +28,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Collects what the objects of a dump say, and makes the view when all are there. */
 final class DumpCollector implements ObjectSink {
@@ -46,6 +51,14 @@ final class DumpCollector implements ObjectSink {
     private final StorageAnswers answers;
     private final Optional<ReadFields> copies;
     private final List<DumpInfo> infos = new ArrayList<>();
+    private final Map<String, Optional<String>> meant = new HashMap<>();
+    private final Set<Gap> misspelt = new LinkedHashSet<>();
+
+    /** The namespaces of the pods in the document that is being read. */
+    private final Set<String> ofDocument = new HashSet<>();
+
+    /** Whether one list had pods of several namespaces. kubectl makes such a list only for all. */
+    private boolean listOfAll;
 
     DumpCollector(List<StorageProfile> profiles, Set<String> others, boolean copies) {
         this.copies = copies ? Optional.of(new ReadFields(profiles)) : Optional.empty();
@@ -90,11 +103,14 @@ final class DumpCollector implements ObjectSink {
             Optional<ObservedObject> fact =
                     reader.read(copies.isPresent() ? traced.object() : object);
             if (fact.isPresent()) {
+                if (fact.get() instanceof ObservedObject.OfPod) {
+                    ofDocument.add(id.namespace());
+                }
                 Map<String, Object> copy =
                         copies.map(it -> it.of(traced, fact.get())).orElse(Map.of());
                 seen.add(new Versions.Seen(id, fact.get(), Versions.of(object), file, line, copy));
             } else {
-                skipped.merge(id.type(), 1, Integer::sum);
+                skip(id, file, line);
             }
         } catch (MalformedObjectException e) {
             for (Problem problem : e.problems()) {
@@ -102,6 +118,32 @@ final class DumpCollector implements ObjectSink {
                         new Finding(file, line, id, problem.path(), problem.message()).in(object));
             }
         }
+    }
+
+    private void skip(ObjectId id, String file, int line) {
+        skipped.merge(id.type(), 1, Integer::sum);
+        meant.computeIfAbsent(id.type(), _ -> MisspeltKinds.meant(id))
+                .ifPresent(type -> {
+                    warnings.add(
+                            new Finding(
+                                    file,
+                                    line,
+                                    id,
+                                    "kind",
+                                    "is not read; did you mean " + type + "?"));
+                    misspelt.add(
+                            new Gap(
+                                    "",
+                                    id.namespace(),
+                                    "%s has a %s, which may be meant as %s"
+                                            .formatted(file, id.type(), type)));
+                });
+    }
+
+    @Override
+    public void documentEnded() {
+        listOfAll |= ofDocument.size() > 1;
+        ofDocument.clear();
     }
 
     @Override
@@ -162,6 +204,13 @@ final class DumpCollector implements ObjectSink {
             excuseBundles(files);
         }
         nameForeignFiles();
+        Optional<NavigableSet<String>> only = only(files, gaps.withPods());
+        boolean everyPod =
+                view.hasEveryPod()
+                        || files.hasCollected("kube-system")
+                        || (infos.isEmpty()
+                                ? listOfAll && files.bundle().isEmpty()
+                                : infos.stream().anyMatch(DumpInfo::everyPod));
         return new Dump(
                 view,
                 List.copyOf(errors),
@@ -171,8 +220,9 @@ final class DumpCollector implements ObjectSink {
                 Map.copyOf(skipped),
                 newest.get(!infos.isEmpty()),
                 files.failures().stream().map(each -> String.valueOf(each.getMessage())).toList(),
-                gaps.needed(files),
-                only(files, gaps.withPods()),
+                Stream.concat(gaps.needed(files).stream(), misspelt.stream()).toList(),
+                only,
+                only.isEmpty() && everyPod,
                 List.copyOf(infos),
                 copied);
     }

@@ -77,6 +77,7 @@ final class ReadFields {
         return annotation.startsWith(WellKnown.DOMAIN)
                 || annotation.equals(WellKnown.DATA)
                 || annotation.equals(WellKnown.MOVE_BACK)
+                || annotation.equals(WellKnown.MAY_PAUSE)
                 || annotation.equals(WellKnown.LEAVING);
     }
 

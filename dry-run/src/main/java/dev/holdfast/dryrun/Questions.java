@@ -23,6 +23,7 @@ import dev.holdfast.policy.PolicySpec.Enforcement;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.presets.discovery.Evidence;
+import dev.holdfast.presets.facts.Consent;
 import dev.holdfast.presets.generate.Init;
 import dev.holdfast.presets.recognition.EmbeddedEtcd;
 import dev.holdfast.status.Survival;
@@ -97,6 +98,13 @@ public final class Questions {
         return required.compareTo(situation.judging().required()) <= 0
                 ? this
                 : stricter.computeIfAbsent(required, _ -> about(situation.requiring(required)));
+    }
+
+    /** The same questions, for a drain that accepts these risks. */
+    public Questions accepting(Consent consent) {
+        return consent.equals(situation.judging().consent())
+                ? this
+                : about(situation.accepting(consent));
     }
 
     /** The same, with policies of presets for databases that have none. */

@@ -5,17 +5,21 @@ import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.policy.Role;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.reason.Remedy;
+import dev.holdfast.reason.RiskRemedy;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.replica.GroupBounds;
 import dev.holdfast.replica.MemberHistory;
 import dev.holdfast.status.Wording;
+import dev.holdfast.view.AcceptedRisks;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -129,11 +133,17 @@ record DeletedData(GroupState state) {
             case HOLD -> findings.lose(goes + ", and must be copied from other members again");
             case FAIL -> {
                 findings.withoutEnd();
-                findings.refused(
-                        ReasonCode.LAST_COPY,
-                        "%s would lose data for good: %s, and too few other members are known to have it%s"
-                                .formatted(group, goes, state.facts()),
-                        remedy(deleted));
+                if (deleted.stream().allMatch(this::isLossAccepted)) {
+                    findings.lose(
+                            "%s loses data for good, which is accepted: %s".formatted(group, goes));
+                } else {
+                    findings.refused(
+                            ReasonCode.LAST_COPY,
+                            "%s would lose data for good: %s, and too few other members are known to have it%s"
+                                    .formatted(group, goes, state.facts()),
+                            Stream.concat(Stream.of(remedy(deleted)), acceptance(deleted).stream())
+                                    .toList());
+                }
             }
             case UNKNOWN ->
                     findings.unknown(
@@ -141,6 +151,40 @@ record DeletedData(GroupState state) {
                                     .formatted(group, goes, String.join("; ", after.unknown())),
                             new GroupRemedies(state).makeKnown());
         }
+    }
+
+    private boolean isLossAccepted(PodState pod) {
+        AcceptedRisks accepted = state.context().view().facts(pod.namespace()).accepted();
+        return (state.replaced().isPresent() && accepted.lossWithNode().contains(pod.name()))
+                || (isOnlyCopyInPod(pod) && accepted.lossWithPod().contains(pod.name()));
+    }
+
+    /** Where other members could have the data, it is worth waiting for them. */
+    private boolean isOnlyCopyInPod(PodState pod) {
+        return pod.claims().isEmpty()
+                && !pod.needs().storesOnNode()
+                && state.reported().isEmpty()
+                && state.context().role().replication().factor() == 1;
+    }
+
+    private Optional<Remedy> acceptance(List<PodState> deleted) {
+        PodState pod = deleted.getFirst();
+        if (isOnlyCopyInPod(pod)) {
+            // The annotation does not overrule a policy that a person wrote.
+            return Optional.<Remedy>of(
+                            new RiskRemedy.AcceptLossWithPod(
+                                    pod.namespace(),
+                                    pod.name(),
+                                    pod.workload(),
+                                    state.context().policy().enforces(pod)))
+                    .filter(_ -> state.context().policy().policy().generated());
+        }
+        return deleted.stream()
+                        .allMatch(each -> goesWithNode(each) && each.node().equals(pod.node()))
+                ? Optional.of(
+                        new RiskRemedy.AcceptLossWithNode(
+                                deleted.stream().map(PodState::key).sorted().toList()))
+                : Optional.empty();
     }
 
     private Remedy remedy(List<PodState> deleted) {

@@ -23,7 +23,7 @@ public sealed interface Departure {
     record Evicted() implements Departure {
         @Override
         public EvictionAnswer ask(ClusterView view, PodState pod, Instant now) {
-            return Eviction.of(view, pod, now);
+            return Eviction.ofDrain(view, pod, now);
         }
 
         @Override

@@ -78,8 +78,7 @@ public record DisruptionBudget(
         return owned || selector.keys().stream().anyMatch(Labels::changes) || isMadeByOperator(pod);
     }
 
-    /** Longhorn and CloudNativePG make their pods themselves, and move budgets during a drain. */
-    public static boolean isMadeByOperator(PodState pod) {
+    private static boolean isMadeByOperator(PodState pod) {
         return pod.owner().filter(owner -> !OF_KUBERNETES.contains(owner.kind())).isPresent();
     }
 

@@ -34,13 +34,18 @@ public final class Eviction {
      * data goes with it.
      */
     public static EvictionAnswer of(ClusterView view, PodState pod, Instant now) {
+        return of(view, pod, now, Back.ELSEWHERE);
+    }
+
+    /** The same for a drain, in which a member may stay down if its pause is accepted. */
+    public static EvictionAnswer ofDrain(ClusterView view, PodState pod, Instant now) {
+        return of(view, pod, now, Back.AFTER_EVICTION);
+    }
+
+    private static EvictionAnswer of(ClusterView view, PodState pod, Instant now, Back back) {
         ClusterView then = view.at(now);
         EvictionAnswer own =
-                together(
-                        then,
-                        List.of(pod),
-                        now,
-                        NodeDrain.isStatic(pod) ? Back.HERE : Back.ELSEWHERE);
+                together(then, List.of(pod), now, NodeDrain.isStatic(pod) ? Back.HERE : back);
         return own.allowed() && !view.facts(pod.namespace()).needs().found().isEmpty()
                 ? own.and(NeededDatabases.onSameNode(then, pod, now))
                 : own;

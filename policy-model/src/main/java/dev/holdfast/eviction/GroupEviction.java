@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** One replica group with some of its members, or the copies on one node, gone. */
 final class GroupEviction {
@@ -45,7 +46,9 @@ final class GroupEviction {
     enum Back {
         HERE,
         ELSEWHERE,
-        /** Elsewhere, but those that a drain {@link NodeDrain#leaves} are back with their node. */
+        /** Elsewhere, or with their node if their pause is accepted. */
+        AFTER_EVICTION,
+        /** The same, but those that a drain {@link NodeDrain#leaves} are back with their node. */
         AFTER_DRAIN,
         NEVER
     }
@@ -275,20 +278,37 @@ final class GroupEviction {
     }
 
     /** An operation that needs the whole group stops until the members run again elsewhere. */
-    private void moveAway(Set<String> gone, Operation operation, List<String> others) {
+    private void moveAway(Set<String> all, Operation operation, List<String> others) {
         Result result = Result.HOLD;
         List<String> unknown = new ArrayList<>();
-        List<PodState> going = members.stream().filter(pod -> gone.contains(pod.name())).toList();
+        List<PodState> going = new ArrayList<>();
         List<Remedy> moves = new ArrayList<>();
-        for (PodState pod : going) {
+        List<Remedy> pauses = new ArrayList<>();
+        for (PodState pod : members.stream().filter(each -> all.contains(each.name())).toList()) {
             GroupBounds alone = GroupBounds.of(context, builder -> builder.addMovable(pod));
             Result one = alone.restarts();
+            if (one != Result.HOLD && mayPause() && Pauses.isAccepted(state, pod)) {
+                findings.warn(outage(Set.of(pod.name()), " again; that pause is accepted", others));
+                continue;
+            }
+            going.add(pod);
             result = Result.worse(result, one);
             unknown.addAll(alone.unknown());
             if (one == Result.FAIL) {
                 moves.addAll(MoveRemedies.of(context, pod));
             }
+            if (one != Result.HOLD
+                    && mayPause()
+                    && Pauses.endsWithReturn(state, pod)
+                    && !new DeletedData(state).goesWith(pod)) {
+                pauses.add(Pauses.remedy(context.view(), pod));
+            }
         }
+        if (going.isEmpty()) {
+            return;
+        }
+        Set<String> gone =
+                going.stream().map(PodState::name).collect(Collectors.toCollection(TreeSet::new));
         String names = String.join(" and ", gone);
         switch (result) {
             case HOLD -> {
@@ -305,15 +325,36 @@ final class GroupEviction {
             case FAIL ->
                     findings.refused(
                             ReasonCode.QUORUM_LOST,
-                            "%s would lose %ss: it needs all its members, and %s cannot run on another node%s"
-                                    .formatted(state.name(), operation, names, state.facts()),
-                            moves);
+                            "%s would lose %ss: it needs all its members, and %s cannot %s another node%s"
+                                    .formatted(
+                                            state.name(),
+                                            operation,
+                                            names,
+                                            going.stream()
+                                                            .allMatch(pod ->
+                                                                    Nodes.keepsDataAtHome(
+                                                                            context, pod))
+                                                    ? "take the data to"
+                                                    : "run on",
+                                            state.facts()),
+                            Stream.concat(moves.stream(), pauses.stream()).toList());
             case UNKNOWN ->
                     findings.unknown(
                             "whether %s can run on another node is unknown: %s"
                                     .formatted(names, String.join("; ", unknown)),
-                            UnknownRemedies.of(context, going));
+                            Stream.concat(
+                                            UnknownRemedies.of(context, going).stream(),
+                                            pauses.stream())
+                                    .toList());
         }
+    }
+
+    /**
+     * Only a drain may use an accepted pause. A move or an autoscaler would not bring the member
+     * back.
+     */
+    private boolean mayPause() {
+        return back == Back.AFTER_EVICTION || back == Back.AFTER_DRAIN;
     }
 
     private String outage(Set<String> gone, String where, List<String> others) {

@@ -215,7 +215,11 @@ public final class JointDrain {
         private EvictionAnswer judge(List<PodState> pods) {
             return origin.replaced.isPresent()
                     ? Eviction.together(
-                            view, pods, origin.now, Back.ELSEWHERE, Optional.of(down::containsKey))
+                            view,
+                            pods,
+                            origin.now,
+                            Back.AFTER_EVICTION,
+                            Optional.of(down::containsKey))
                     : Eviction.together(view, pods, origin.now, Back.AFTER_DRAIN);
         }
 

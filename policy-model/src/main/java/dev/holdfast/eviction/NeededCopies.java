@@ -72,7 +72,7 @@ final class NeededCopies {
         Role first = policy.roles().get(policy.rolesOf(pod).getFirst()).role();
         for (DataVolume data : DataVolume.of(view, first, pod)) {
             @Nullable VolumeState volume = data.volume();
-            if (volume == null || first.volume().opaque()) {
+            if (volume == null || first.volume().opaque() || data.isInUnknownZone()) {
                 continue;
             }
             if (volume.copies() instanceof VolumeState.Copies.Unknown(String cause, var _)) {

@@ -274,7 +274,7 @@ public final class StorageDrain {
                                 Optional.of(node),
                                 findings,
                                 group ->
-                                        new GroupEviction(group, Back.ELSEWHERE, findings)
+                                        new GroupEviction(group, Back.AFTER_EVICTION, findings)
                                                 .removeStorage());
                 for (PodState pod : members.ungrouped().values()) {
                     if (DataVolume.allOf(view, pod).stream().anyMatch(DataVolume::keptByStorage)) {

@@ -130,6 +130,18 @@ public final class WellKnown {
      */
     public static final String STORED = "holdfast.dev/stored";
 
+    /**
+     * Annotation of a node: the annotations for autoscalers that a drain has added, and will
+     * remove.
+     */
+    public static final String DRAIN_ADDED = "holdfast.dev/drain-added";
+
+    /**
+     * Annotation of a workload or of its operator's resource. With {@code true} it may be down
+     * until its node is back.
+     */
+    public static final String MAY_PAUSE = "holdfast.dev/may-pause";
+
     /** Its value for storage that outlives every node and zone of the cluster. */
     public static final String STORED_OUTSIDE = "outside";
 

@@ -68,6 +68,22 @@ public interface BudgetRemedy extends Remedy {
         }
     }
 
+    /** An operator lifts a PodDisruptionBudget by itself. */
+    record AwaitOperator() implements BudgetRemedy {
+        @Override
+        public String action() {
+            return "leave the budget as it is; a drain tries again until the operator has lifted it";
+        }
+    }
+
+    /** An operator opens a PodDisruptionBudget once its database has recovered. */
+    record AwaitRecovery(String database) implements BudgetRemedy {
+        @Override
+        public String action() {
+            return "wait until " + database + " has recovered";
+        }
+    }
+
     /** Several PodDisruptionBudgets select one pod. */
     record KeepOneBudget(String namespace) implements BudgetRemedy {
         @Override

@@ -42,4 +42,10 @@ public final class Kubectl {
                 + " "
                 + ShellCommand.of("--overwrite", annotation);
     }
+
+    /** Sets an annotation of an object such as {@code statefulset/db}. */
+    public static String annotate(String namespace, String object, String annotation) {
+        return ShellCommand.of(
+                "kubectl", "annotate", "--overwrite", object, "-n", namespace, annotation);
+    }
 }

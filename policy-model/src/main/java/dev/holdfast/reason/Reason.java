@@ -46,7 +46,8 @@ public record Reason(ReasonCode code, String message, String field, List<Remedy>
         Stream<Remedy> exemptions =
                 reasons.stream()
                         .flatMap(reason -> reason.remedies.stream())
-                        .filter(Remedy.Exempt.class::isInstance);
+                        .filter(remedy ->
+                                remedy instanceof Remedy.Exempt || remedy instanceof RiskRemedy);
         return Stream.concat(
                         reasons.stream().map(Reason::toString),
                         Stream.concat(first, exemptions).map(Remedy::text).distinct())

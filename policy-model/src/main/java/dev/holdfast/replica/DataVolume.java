@@ -332,6 +332,13 @@ public record DataVolume(
      * node affinity is known.
      */
     public boolean keptByStorage() {
-        return unknownCause() != null || isListed();
+        return (unknownCause() != null && !isInUnknownZone()) || isListed();
+    }
+
+    /** Whether it is on no node, and only its zones are unknown. */
+    public boolean isInUnknownZone() {
+        return volume != null
+                && volume.copies() instanceof VolumeState.Copies.Unknown
+                && VolumeState.isCloudService(volume.driver());
     }
 }

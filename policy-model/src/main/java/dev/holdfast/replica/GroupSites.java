@@ -146,6 +146,18 @@ public final class GroupSites {
         return siteOfCell.computeIfAbsent(topology.cell(node), cell -> cellSite(cell, Sites.NONE));
     }
 
+    /** A site that the failure of any zone or rack takes, and that of no node. */
+    int onNoNode() {
+        int[] values = new int[sites.domains()];
+        Arrays.setAll(
+                values,
+                domain ->
+                        domain < topology.labelled() && !topology.isUnlabelled(domain)
+                                ? Sites.ANY
+                                : Sites.NONE);
+        return sites.add(values);
+    }
+
     /** A site that every failure takes. */
     int anywhere() {
         if (anywhere < 0) {

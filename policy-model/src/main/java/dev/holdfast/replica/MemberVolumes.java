@@ -134,6 +134,10 @@ final class MemberVolumes {
 
     private Need volume(Volume promise, DataVolume data, int home, boolean toAttach) {
         @Nullable String cause = data.unknownCause();
+        if (cause != null && data.isInUnknownZone() && context.view().allReady()) {
+            unknown.add(cause);
+            return assume == Assume.BEST ? Need.NOTHING : Need.of(sites.onNoNode());
+        }
         if (cause != null) {
             return unknownPlace(cause);
         }

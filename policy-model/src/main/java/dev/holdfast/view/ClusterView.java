@@ -290,6 +290,11 @@ public final class ClusterView {
                 : null;
     }
 
+    /** The storage systems that say something about themselves. */
+    public List<StorageSystemState> storageSystems() {
+        return parts.storageSystems.values();
+    }
+
     /** A StorageClass, or null. */
     public @Nullable StorageClassState storageClass(String name) {
         return parts.storageClasses.get(name);
@@ -378,7 +383,7 @@ public final class ClusterView {
         return parts.pods.size(namespace) > 0;
     }
 
-    /** Whether it has pods of kube-system, as each cluster has them: then none was left out. */
+    /** Whether it has pods of kube-system, as most clusters have: then none was left out. */
     public boolean hasEveryPod() {
         return hasPods("kube-system");
     }

@@ -15,15 +15,19 @@ import java.util.stream.Stream;
  * @param pending the policies for which a watch has still to find the facts
  */
 public record DatabaseFacts(
-        Signs signs, Needs needs, Map<String, List<String>> unread, Set<String> pending) {
-
+        Signs signs,
+        Needs needs,
+        Map<String, List<String>> unread,
+        Set<String> pending,
+        AcceptedRisks accepted) {
     /** Of a namespace of which presets know nothing. */
     public static final DatabaseFacts NONE =
             new DatabaseFacts(
                     new Signs(Map.of(), Map.of()),
                     new Needs(Map.of(), Map.of(), Map.of(), Map.of()),
                     Map.of(),
-                    Set.of());
+                    Set.of(),
+                    AcceptedRisks.NONE);
 
     public DatabaseFacts {
         unread = Map.copyOf(unread);
@@ -76,12 +80,12 @@ public record DatabaseFacts(
 
     /** These facts with other signs. */
     public DatabaseFacts with(Signs other) {
-        return new DatabaseFacts(other, needs, unread, pending);
+        return new DatabaseFacts(other, needs, unread, pending, accepted);
     }
 
     /** These facts while other policies wait for theirs. */
     public DatabaseFacts withPending(Set<String> policies) {
-        return new DatabaseFacts(signs, needs, unread, policies);
+        return new DatabaseFacts(signs, needs, unread, policies, accepted);
     }
 
     /** These facts, in which some policies lack something more. */
@@ -92,7 +96,7 @@ public record DatabaseFacts(
                         policy,
                         List.of(cause),
                         (old, more) -> Stream.concat(old.stream(), more.stream()).toList()));
-        return new DatabaseFacts(signs, needs, all, pending);
+        return new DatabaseFacts(signs, needs, all, pending, accepted);
     }
 
     /** These facts once a member is repaired. */

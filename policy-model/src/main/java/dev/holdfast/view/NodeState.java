@@ -2,6 +2,7 @@ package dev.holdfast.view;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * What rules read of a Node.
@@ -127,6 +128,11 @@ public record NodeState(
         return taints.stream().anyMatch(taint -> taint.key().equals(Taint.OUT_OF_SERVICE));
     }
 
+    /** Whether an autoscaler is about to delete it. */
+    public boolean isChosenByAutoscaler() {
+        return taints.stream().anyMatch(taint -> Taint.CHOSEN.contains(taint.key()));
+    }
+
     /**
      * Whether nobody can tell what runs on it: it sends no sign of life, and was not declared dead.
      */
@@ -165,6 +171,12 @@ public record NodeState(
 
         /** Kubernetes has had no sign of life of the node for a while. */
         static final String UNREACHABLE = "node.kubernetes.io/unreachable";
+
+        private static final Set<String> CHOSEN =
+                Set.of(
+                        "karpenter.sh/disrupted",
+                        "karpenter.sh/disruption",
+                        "ToBeDeletedByClusterAutoscaler");
 
         /** Keys of nodes that start, drain or vanish: by how they begin, and by how they end. */
         private static final List<String> PASSING =

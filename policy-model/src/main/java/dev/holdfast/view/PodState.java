@@ -22,6 +22,7 @@ import java.util.regex.Pattern;
  * @param created when it was created, seconds since the epoch; 0 when unknown
  * @param terminating it has a deletion timestamp
  * @param finished phase Succeeded or Failed
+ * @param starting phase Pending, although it has a node
  * @param claims the claims that it mounts
  * @param constraints where it may run by its own spec
  * @param refused kube-scheduler said that it found no node, and that we refused some
@@ -46,6 +47,7 @@ public record PodState(
         long created,
         boolean terminating,
         boolean finished,
+        boolean starting,
         List<Mount> claims,
         SchedulingConstraints constraints,
         boolean refused,
@@ -61,6 +63,7 @@ public record PodState(
         annotations = Map.copyOf(annotations);
         claims = List.copyOf(claims);
         past = ready ? Past.WAS_READY : past;
+        starting = starting && !ready;
         unreadySince = ready ? 0 : unreadySince;
     }
 
@@ -99,6 +102,18 @@ public record PodState(
         return ORDINAL.matcher(digits).matches()
                 ? Optional.of(Integer.parseInt(digits))
                 : Optional.empty();
+    }
+
+    /** Its StatefulSet or Deployment, else the pod itself, as kubectl names them. */
+    public String workload() {
+        String made = owner.map(Owner::name).orElse("");
+        String hash = "-" + labels.get("pod-template-hash");
+        if (owner.filter(it -> it.kind().equals("StatefulSet")).isPresent()) {
+            return "statefulset/" + made;
+        }
+        return made.endsWith(hash)
+                ? "deployment/" + made.substring(0, made.length() - hash.length())
+                : "pod/" + name;
     }
 
     /** This pod with some fields changed. */
@@ -164,6 +179,7 @@ public record PodState(
         public long created;
         public boolean terminating;
         public boolean finished;
+        public boolean starting;
         public List<Mount> claims = List.of();
         public SchedulingConstraints constraints = SchedulingConstraints.NONE;
         public boolean refused;
@@ -193,6 +209,7 @@ public record PodState(
             created = pod.created;
             terminating = pod.terminating;
             finished = pod.finished;
+            starting = pod.starting;
             claims = pod.claims;
             constraints = pod.constraints;
             refused = pod.refused;
@@ -220,6 +237,7 @@ public record PodState(
                     created,
                     terminating,
                     finished,
+                    starting,
                     claims,
                     constraints,
                     refused,

@@ -1,5 +1,6 @@
 package dev.holdfast.view;
 
+import dev.holdfast.eviction.BudgetCondition;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -13,12 +14,14 @@ import org.jspecify.annotations.Nullable;
  *     system has no quorum of its own
  * @param deletesPodsOf the kinds of owners whose pods it deletes from a dead node
  * @param failoverAdvice how to make it delete them, as sentences
+ * @param budgets absent unless it lifts the PodDisruptionBudgets of its pods
  */
 public record StorageSystemState(
         String name,
         List<Voter> voters,
         Set<String> deletesPodsOf,
-        Optional<String> failoverAdvice) {
+        Optional<String> failoverAdvice,
+        Optional<Budgets> budgets) {
     public StorageSystemState {
         voters = List.copyOf(voters);
         deletesPodsOf = Set.copyOf(deletesPodsOf);
@@ -31,6 +34,17 @@ public record StorageSystemState(
             Up,
             Down,
             Unknown
+        }
+    }
+
+    /**
+     * When it lifts the budgets of its pods.
+     *
+     * @param prefix how their keys begin, with the namespace
+     */
+    public record Budgets(String prefix, List<BudgetCondition> needs) {
+        public Budgets {
+            needs = List.copyOf(needs);
         }
     }
 
@@ -68,6 +82,7 @@ public record StorageSystemState(
                                 voter.node.equals(node) ? new Voter(node, Voter.State.Down) : voter)
                         .toList(),
                 deletesPodsOf,
-                failoverAdvice);
+                failoverAdvice,
+                budgets);
     }
 }

@@ -3,6 +3,7 @@ package dev.holdfast.view;
 import dev.holdfast.policy.Amount;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -22,6 +23,25 @@ public record VolumeState(
         String driver,
         Map<String, String> attributes,
         String stored) {
+    private static final Set<String> CLOUD_SERVICES =
+            Set.of(
+                    "efs.csi.aws.com",
+                    "fsx.csi.aws.com",
+                    "fsx.openzfs.csi.aws.com",
+                    "s3.csi.aws.com",
+                    "file.csi.azure.com",
+                    "azureFile",
+                    "blob.csi.azure.com",
+                    "azurelustre.csi.azure.com",
+                    "filestore.csi.storage.gke.io",
+                    "gcsfuse.csi.storage.gke.io",
+                    "lustre.csi.storage.gke.io",
+                    "parallelstore.csi.storage.gke.io",
+                    "nasplugin.csi.alibabacloud.com",
+                    "ossplugin.csi.alibabacloud.com",
+                    "fss.csi.oraclecloud.com",
+                    "vpc.file.csi.ibm.io");
+
     public VolumeState {
         attributes = Map.copyOf(attributes);
     }
@@ -34,6 +54,13 @@ public record VolumeState(
     /** Whether a plug-in keeps its data on one node, however many the affinity matches. */
     public static boolean isOnANode(String driver) {
         return driver.equals("local") || driver.equals("hostPath");
+    }
+
+    /**
+     * Whether a driver mounts a file or object service of a cloud, which keeps nothing on a node.
+     */
+    public static boolean isCloudService(String driver) {
+        return CLOUD_SERVICES.contains(driver);
     }
 
     /** The same volume with other copies. */

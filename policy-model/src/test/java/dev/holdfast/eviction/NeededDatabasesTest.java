@@ -8,6 +8,7 @@ import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.Remedy;
 import dev.holdfast.status.Survival;
 import dev.holdfast.testkit.SmallCluster;
+import dev.holdfast.view.AcceptedRisks;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.DatabaseFacts;
 import dev.holdfast.view.Need;
@@ -51,7 +52,12 @@ final class NeededDatabasesTest {
         cluster.put(
                 new Change.FactsPut(
                         "ns",
-                        new DatabaseFacts(DatabaseFacts.NONE.signs(), needs, Map.of(), Set.of())));
+                        new DatabaseFacts(
+                                DatabaseFacts.NONE.signs(),
+                                needs,
+                                Map.of(),
+                                Set.of(),
+                                AcceptedRisks.NONE)));
     }
 
     private void down(long seconds, String... pods) {

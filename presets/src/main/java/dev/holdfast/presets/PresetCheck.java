@@ -62,6 +62,8 @@ public final class PresetCheck {
         known(preset.match().flatMap(Preset.Match::apart).stream());
         known(preset.unneeded().stream());
         known(preset.joins().stream());
+        preset.budgets()
+                .ifPresent(budgets -> budgets.lifts().forEach(lift -> known(lift.when().stream())));
         known(preset.down().stream().map(Preset.Down::when));
         preset.doubts()
                 .forEach(it -> known(Stream.concat(Stream.of(it.when()), it.members().stream())));

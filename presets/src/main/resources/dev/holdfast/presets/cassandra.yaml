@@ -1,6 +1,8 @@
 name: cassandra
 database: Cassandra (cass-operator)
 each: [cassandra.datastax.com/cluster, cassandra.datastax.com/datacenter]
+budgets:
+  off: annotate the CassandraDatacenter with cassandra.datastax.com/disable-pdb-creation=true, and delete the budget
 roles:
 - assumed: 3 copies of all data, read and written at QUORUM. If a keyspace has another number, set factor. All keyspaces use NetworkTopologyStrategy.
   role:

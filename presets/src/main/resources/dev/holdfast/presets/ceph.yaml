@@ -80,6 +80,9 @@ doubts:
 - {when: monsDown above stoppedMons, members: daemon is 'mon', because: "Ceph says that monitors are down, and their pods do not show which (down: <monsDown>)"}
 - {when: mdsTrouble is known, members: daemon is 'mds', because: "Ceph says: <mdsTrouble>"}
 - {when: "health matches 'WARN|ERR' and details is 0 and stoppedOsds + stoppedMons is 0", because: "Ceph's health is <health>, and the CephCluster does not say why"}
+budgets:
+  lifts:
+  - {name: 'rook-ceph-osd(-.+)?', needs: [Recovery], wholeNode: true}
 roles:
 - role:
     name: mons

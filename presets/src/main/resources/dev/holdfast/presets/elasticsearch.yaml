@@ -31,6 +31,10 @@ doubts:
 - {when: health is 'unknown', because: its operator does not know its health}
 - {when: health is 'red', because: "its health is red, so some shards have no copy now"}
 - {when: health is 'yellow' and dataNodes above 1, members: holdsShards is known, because: "its health is yellow, so some shards have no replica now"}
+budgets:
+  off: set spec.podDisruptionBudget of the Elasticsearch to {}
+  lifts:
+  - {name: '.+-es-default(-.+)?', when: health is not 'green', needs: [Recovery]}
 roles:
 - assumed: A majority of the master-eligible nodes elects the master.
   role:

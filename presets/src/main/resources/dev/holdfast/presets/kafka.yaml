@@ -35,6 +35,8 @@ pools:
   values: {cluster: metadata.name, count: spec.kafka.replicas}
   replicas: count
   selector: {strimzi.io/cluster: <cluster>, strimzi.io/name: <cluster>-kafka}
+budgets:
+  off: raise spec.kafka.template.podDisruptionBudget.maxUnavailable of the Kafka
 roles:
 - assumed: A majority of the controllers elects the leader. A node whose pod is gone is known by its claim.
   role:

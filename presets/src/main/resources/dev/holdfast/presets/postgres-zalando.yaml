@@ -31,6 +31,10 @@ down:
 doubts:
 - {when: mostLag above 32, because: 'a standby is <mostLag> MiB behind, and Patroni may not promote it'}
 - {when: paused above 0 and members above 1, because: 'Patroni is paused, so no standby takes over by itself'}
+budgets:
+  lifts:
+  - {label: spilo-role, when: members above 1, needs: [Standby]}
+  - {label: spilo-role} # the operator deletes the only pod itself
 report:
   reporter: patroni
 roles:

@@ -31,6 +31,10 @@ report:
     serverName: <cnpg.io/cluster>-rw
     authority: [{secret: <authority>, key: ca.crt}, {secret: <cnpg.io/cluster>-ca, key: ca.crt}]
   options: {dataDurability: <durability>}
+budgets:
+  off: set spec.enablePDB of the Cluster to false
+  lifts:
+  - {label: 'cnpg\.io/instanceRole|role', needs: [Standby, AllMembers]}
 pools:
 - resource: {group: postgresql.cnpg.io, kind: Cluster, plural: clusters}
   values: {cluster: metadata.name, instances: spec.instances}

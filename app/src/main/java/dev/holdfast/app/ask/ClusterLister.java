@@ -6,6 +6,7 @@ import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.presets.discovery.NamespaceFacts;
 import dev.holdfast.presets.dump.ReadSettings;
 import dev.holdfast.presets.format.Preset;
+import dev.holdfast.presets.recognition.AutoscalerStatus;
 import dev.holdfast.view.ClusterView;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
@@ -62,6 +63,9 @@ record ClusterLister(
                         listing.namespaces(),
                         listed -> {
                             Databases.of(view, presets, listed);
+                            if (namespaces.isEmpty()) {
+                                var _ = AutoscalerStatus.in(listed);
+                            }
                             if (forDump) {
                                 var _ = new ReadSettings(view, presets, listed);
                             }

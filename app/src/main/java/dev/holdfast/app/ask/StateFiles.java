@@ -71,9 +71,7 @@ final class StateFiles {
                 resources,
                 Optional.empty(),
                 unread,
-                read.only().isEmpty()
-                        && (read.view().hasEveryPod()
-                                || read.infos().stream().anyMatch(DumpInfo::everyPod)),
+                read.everyPod(),
                 read.budgets(),
                 read.only()
                         .map(names -> Coverage.collected(List.copyOf(names)))

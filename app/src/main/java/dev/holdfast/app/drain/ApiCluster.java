@@ -20,8 +20,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The cluster behind an API server. */
-record ApiCluster(Api api, Watched watched, Reader reader) implements Cluster {
+/**
+ * The cluster behind an API server.
+ *
+ * @param keepsNodes whether the nodes are to come back, so that no autoscaler may delete them
+ */
+record ApiCluster(Api api, Watched watched, Reader reader, boolean keepsNodes) implements Cluster {
     /** Reads the cluster for the engine, as {@code drain-check} does. */
     @FunctionalInterface
     interface Reader {
@@ -126,10 +130,7 @@ record ApiCluster(Api api, Watched watched, Reader reader) implements Cluster {
                     api.send(
                             "PATCH",
                             "/api/v1/nodes/" + name + "?fieldManager=" + Documents.MANAGER,
-                            Documents.patch(
-                                    from,
-                                    to,
-                                    object.get().at("metadata").at("resourceVersion").text()));
+                            Documents.patch(object.get(), from, to, keepsNodes));
             if (answer.code() != HTTP_CONFLICT && answer.code() != HTTP_NOT_FOUND) {
                 return Optional.of(node(answer.required()));
             }

@@ -1,9 +1,13 @@
 package dev.holdfast.app.drain;
 
+import dev.holdfast.app.exit.CommandFailed;
+import dev.holdfast.dryrun.Questions;
+import dev.holdfast.view.PodState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** What all steps of one drain work with. */
 record Context(
@@ -23,6 +27,11 @@ record Context(
 
     private static final Duration SHORTEST_RETRY = Duration.ofMillis(200);
     private static final Duration LONGEST_RETRY = Duration.ofSeconds(3);
+
+    /** The cluster as it is now, with the risks that the options accept. */
+    Questions look(Predicate<PodState> about) throws CommandFailed {
+        return cluster.look(about).accepting(options.consent());
+    }
 
     /** How long ago that was. */
     Duration since(Instant time) {

@@ -21,6 +21,11 @@ final class Documents {
     /** Our name in managedFields. */
     static final String MANAGER = "holdfast-drain";
 
+    private static final List<String> NO_SCALE_DOWN =
+            List.of(
+                    "karpenter.sh/do-not-disrupt",
+                    "cluster-autoscaler.kubernetes.io/scale-down-disabled");
+
     private static final JsonMapper JSON = new JsonMapper();
 
     private Documents() {}
@@ -39,6 +44,7 @@ final class Documents {
                         ready.map(it -> it.at("lastTransitionTime").text()).orElse("")),
                 isTrue(ready),
                 outages,
+                node.at("status").at("volumesAttached").items().size(),
                 node.at("spec").at("unschedulable").flag(),
                 metadata.at("managedFields").items().stream()
                         .anyMatch(entry ->
@@ -88,10 +94,15 @@ final class Documents {
         return condition.filter(it -> it.at("status").text().equals("True")).isPresent();
     }
 
-    /** A JSON merge patch that holds for one version of the node. */
-    static Map<String, Object> patch(Node from, Node to, String version) {
+    /**
+     * A JSON merge patch that holds for this version of the node.
+     *
+     * @param keep whether autoscalers must leave the node alone while it is in a wave
+     */
+    static Map<String, Object> patch(Field object, Node from, Node to, boolean keep) {
         boolean holds = !to.hold().members().isEmpty();
-        Map<String, @Nullable String> annotations = new HashMap<>();
+        Map<String, @Nullable String> annotations =
+                forAutoscalers(object.at("metadata").at("annotations"), keep && to.isInWave());
         annotations.put(WellKnown.DRAIN, to.mark().map(JSON::writeValueAsString).orElse(null));
         annotations.put(
                 WellKnown.DRAINED_MEMBERS, holds ? String.join(",", to.hold().members()) : null);
@@ -99,13 +110,37 @@ final class Documents {
                 WellKnown.DRAINED_UNTIL,
                 holds ? Instant.ofEpochSecond(to.hold().until()).toString() : null);
         Map<String, Object> patch = new HashMap<>();
-        patch.put("metadata", Map.of("resourceVersion", version, "annotations", annotations));
+        patch.put(
+                "metadata",
+                Map.of(
+                        "resourceVersion",
+                        object.at("metadata").at("resourceVersion").text(),
+                        "annotations",
+                        annotations));
         if (from.unschedulable() != to.unschedulable()) {
             Map<String, @Nullable Boolean> spec = new HashMap<>();
             spec.put("unschedulable", to.unschedulable() ? true : null);
             patch.put("spec", spec);
         }
         return patch;
+    }
+
+    /**
+     * An autoscaler deletes an empty node, even while its command runs. What others have set stays.
+     */
+    private static Map<String, @Nullable String> forAutoscalers(Field present, boolean wanted) {
+        List<String> ours = List.of(present.at(WellKnown.DRAIN_ADDED).text().split(",", -1));
+        List<String> keys =
+                NO_SCALE_DOWN.stream()
+                        .filter(key ->
+                                ours.contains(key) || (wanted && !present.at(key).isPresent()))
+                        .toList();
+        Map<String, @Nullable String> annotations = new HashMap<>();
+        keys.forEach(key -> annotations.put(key, wanted ? "true" : null));
+        if (!keys.isEmpty()) {
+            annotations.put(WellKnown.DRAIN_ADDED, wanted ? String.join(",", keys) : null);
+        }
+        return annotations;
     }
 
     /** By the rules of kubectl drain with {@code --ignore-daemonsets}. */
@@ -140,6 +175,14 @@ final class Documents {
                 controller.isEmpty(),
                 pod.at("spec").at("volumes").items().stream()
                         .anyMatch(volume -> volume.at("emptyDir").isPresent()),
+                finished
+                        ? 0
+                        : (int)
+                                pod.at("spec").at("volumes").items().stream()
+                                        .filter(volume ->
+                                                volume.at("persistentVolumeClaim").isPresent()
+                                                        || volume.at("ephemeral").isPresent())
+                                        .count(),
                 finished || own,
                 isTrue(ready(pod)) && !terminating,
                 terminating);

@@ -127,6 +127,12 @@ final class Drain {
     /** Finishes the wave in which an earlier drain stopped. */
     private Questions resume() throws CommandFailed {
         selected.stream().filter(name -> !history.isDone(name)).forEach(remaining::add);
+        Questions first = context.look(about(List.of()));
+        Forecast.tell(
+                context,
+                first,
+                remaining,
+                history.adopted(selected).stream().allMatch(entry -> entry.wave().isEmpty()));
         List<String> lacking =
                 Occupant.lackingFlags(
                         remaining.stream().flatMap(node -> cluster.pods(node).stream()).toList(),
@@ -157,8 +163,12 @@ final class Drain {
                 "Still cordoned by an unfinished drain, and not chosen now: %s");
 
         List<Node> open = open();
-        Questions first = cluster.look(about(List.of()));
-        foretold.addAll(new Workloads(first.databases()).risks(remaining::contains));
+        if (cluster.nodes().values().stream().anyMatch(node -> node.mark().isPresent())) {
+            // What an earlier drain has left may have been waited for.
+            first = context.look(about(List.of()));
+        }
+        foretold.addAll(
+                new Workloads(first.situation(), first.databases()).risks(remaining::contains));
         foretold.forEach(risk -> progress.say(Event.note, List.of(), "Warning: " + risk));
         List<Journal.Entry> adopted = history.adopted(selected);
         List<Baseline> before =
@@ -185,7 +195,7 @@ final class Drain {
             new Wave(
                             context,
                             new Permit(context, first, List.of()),
-                            new Workloads(first.databases()))
+                            new Workloads(first.situation(), first.databases()))
                     .run(
                             members(
                                     first,
@@ -246,18 +256,23 @@ final class Drain {
                     next.passing().stream().anyMatch(onceFree::contains)
                             ? options.timeout()
                             : options.patience();
-            if (next.passing().isEmpty() || context.isOver(blockedSince, limit)) {
+            // An operator may open its budget a moment after its database is whole again.
+            boolean hopeless =
+                    next.passing().isEmpty() && next.held().stream().noneMatch(onceFree::contains);
+            if (hopeless || context.isOver(blockedSince, limit)) {
                 throw blocked(next.blocked());
             }
+            Instant deadline = blockedSince.plus(limit);
             next.blocked().entrySet().stream()
                     .limit(3)
                     .forEach(each ->
                             progress.waiting(
                                     List.of(each.getKey()),
-                                    "Waiting for " + each.getKey() + ": " + each.getValue()));
+                                    "Waiting for " + each.getKey() + ": " + each.getValue(),
+                                    deadline));
             cluster.pause(context.retry(blockedSince));
             Instant asked = cluster.now();
-            state = cluster.look(about(List.of()));
+            state = context.look(about(List.of()));
             cluster.pause(Collections.min(List.of(context.since(asked), Duration.ofSeconds(1))));
         }
     }
@@ -284,7 +299,7 @@ final class Drain {
         next.warnings().stream()
                 .filter(warning -> !foretold.contains(warning))
                 .forEach(warning -> progress.say(Event.note, nodes, "Warning: " + warning));
-        new Wave(context, permit, new Workloads(state.databases()))
+        new Wave(context, permit, new Workloads(state.situation(), state.databases()))
                 .run(members(state, nodes), List.of());
         waits.awaitStatus(state, nodes);
         finish(nodes);
@@ -297,6 +312,10 @@ final class Drain {
     private void finish(List<String> nodes) {
         nodes.forEach(remaining::remove);
         finished += nodes.size();
+        progress.say(
+                Event.note,
+                nodes,
+                "%d of %d done".formatted(selected.size() - remaining.size(), selected.size()));
     }
 
     /** By node, the members that a drain evicts from it. */

@@ -14,6 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -104,6 +106,20 @@ public final class DrainCommand implements Callable<Integer> {
     @Option(names = "--delete-emptydir-data", description = "also evict pods that have an emptyDir")
     private boolean deleteEmptyDir;
 
+    @Option(
+            names = "--accept-pause",
+            description =
+                    "also evict pods that no other node can take; they are down until their node is back")
+    private boolean acceptPause;
+
+    @Option(
+            names = "--accept-data-loss",
+            paramLabel = "NAMESPACE/POD",
+            split = ",",
+            description =
+                    "with --replace: these pods may lose the last copy of their data for good")
+    private Set<String> lossOf = new TreeSet<>();
+
     /** People type it for kubectl drain. */
     @Option(names = "--ignore-daemonsets", hidden = true)
     @SuppressWarnings("unused")
@@ -192,6 +208,10 @@ public final class DrainCommand implements Callable<Integer> {
         refuseIf(dashes && command.isEmpty(), "there is no command after --");
         refuseIf(max < 1 || parallel < 1, "--max and --parallel must be at least 1");
         refuseIf(timeout.filter(Duration::isZero).isPresent(), "--timeout must be above 0");
+        refuseIf(!lossOf.isEmpty() && !replace, "--accept-data-loss needs --replace");
+        refuseIf(
+                !lossOf.stream().allMatch(pod -> pod.matches("[^/]+/[^/]+")),
+                "--accept-data-loss names a pod as NAMESPACE/POD");
         refuseIf(resume && startOver, "--resume and --start-over do not go together");
         refuseIf(inquiry.namespace().isPresent(), "a node has pods of any namespace; leave out -n");
         refuseIf(
@@ -214,13 +234,22 @@ public final class DrainCommand implements Callable<Integer> {
     private Options options(NodeChoice choice, List<String> command) {
         Map<Flag, Boolean> given =
                 Map.of(
-                        Flag.REPLACE, replace,
-                        Flag.FORCE, force,
-                        Flag.DELETE_EMPTYDIR_DATA, deleteEmptyDir,
-                        Flag.RESUME, resume,
-                        Flag.START_OVER, startOver,
-                        Flag.SKIP_RECOVERY, skipRecovery,
-                        Flag.ALLOW_WORSE_PLACEMENT, allowWorse);
+                        Flag.REPLACE,
+                        replace,
+                        Flag.FORCE,
+                        force,
+                        Flag.DELETE_EMPTYDIR_DATA,
+                        deleteEmptyDir,
+                        Flag.RESUME,
+                        resume,
+                        Flag.START_OVER,
+                        startOver,
+                        Flag.SKIP_RECOVERY,
+                        skipRecovery,
+                        Flag.ALLOW_WORSE_PLACEMENT,
+                        allowWorse,
+                        Flag.ACCEPT_PAUSE,
+                        acceptPause);
         return new Options(
                 choice.toString(),
                 command,
@@ -232,6 +261,7 @@ public final class DrainCommand implements Callable<Integer> {
                         Processes.isHarmless(command) && !(replace && command.isEmpty())
                                 ? Duration.ZERO
                                 : RESTART_WAIT),
-                given.keySet().stream().filter(given::get).collect(Collectors.toSet()));
+                given.keySet().stream().filter(given::get).collect(Collectors.toSet()),
+                lossOf);
     }
 }

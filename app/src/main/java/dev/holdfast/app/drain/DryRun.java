@@ -37,7 +37,8 @@ record DryRun(Options options, Format format, PrintWriter out, PrintWriter err) 
         }
         int code = ExitCode.OK;
         if (!nodes.isEmpty()) {
-            Printout waves = Printout.of(NextWave.plan(state, nodes, options));
+            Printout waves =
+                    Printout.of(NextWave.plan(state.accepting(options.consent()), nodes, options));
             out.print(waves.in(format, false));
             out.flush();
             code = waves.exitCode();

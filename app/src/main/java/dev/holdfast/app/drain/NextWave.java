@@ -9,12 +9,16 @@ import dev.holdfast.dryrun.waves.Hindrance;
 import dev.holdfast.dryrun.waves.WaveOptions;
 import dev.holdfast.dryrun.waves.Waves;
 import dev.holdfast.reason.Kubectl;
+import dev.holdfast.reason.Remedy;
+import dev.holdfast.reason.RiskRemedy;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.NodeState;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,12 +27,14 @@ import org.jspecify.annotations.Nullable;
  * @param nodes empty when none can go
  * @param blocked by node, why it cannot go
  * @param passing those of them that waiting may help
+ * @param held those of them that a PodDisruptionBudget keeps
  */
 record NextWave(
         List<String> nodes,
         List<String> warnings,
         NavigableMap<String, String> blocked,
-        List<String> passing) {
+        List<String> passing,
+        List<String> held) {
     /** The engine's first wave among the nodes that the drain can bring back. */
     static NextWave of(Context context, Questions state, List<String> remaining)
             throws CommandFailed {
@@ -38,7 +44,7 @@ record NextWave(
         }
         List<String> free = remaining.stream().filter(node -> !blocked.containsKey(node)).toList();
         if (free.isEmpty()) {
-            return new NextWave(List.of(), List.of(), blocked, List.of());
+            return new NextWave(List.of(), List.of(), blocked, List.of(), List.of());
         }
         Waves waves = plan(state, free, context.options());
         if (!waves.unknown().isEmpty()) {
@@ -55,6 +61,10 @@ record NextWave(
                 waves.blocked().stream()
                         .filter(each -> each.hindrance().passes())
                         .map(Waves.Blocked::node)
+                        .toList(),
+                waves.blocked().stream()
+                        .filter(each -> each.hindrance() instanceof Hindrance.Held)
+                        .map(Waves.Blocked::node)
                         .toList());
     }
 
@@ -68,11 +78,14 @@ record NextWave(
     }
 
     private static String text(Hindrance hindrance) {
+        List<Remedy> all = hindrance.remedies();
         return String.join("; ", hindrance.reasons())
-                + hindrance.remedies().stream()
-                        .findFirst()
+                + Stream.concat(
+                                all.stream().limit(1),
+                                all.stream().filter(RiskRemedy.class::isInstance))
+                        .distinct()
                         .map(remedy -> ". To do: " + remedy.text())
-                        .orElse("");
+                        .collect(Collectors.joining());
     }
 
     private static Optional<String> obstacle(Context context, Questions state, String name)

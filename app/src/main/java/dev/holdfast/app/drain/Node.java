@@ -8,6 +8,7 @@ import java.util.Optional;
  * What a drain needs to know of a Node.
  *
  * @param outages how often this process has seen it turn NotReady
+ * @param attached how many volumes are attached to it
  * @param othersCordon whether its managedFields name somebody else for the cordon. Only {@link
  *     Cluster#read} tells
  */
@@ -18,6 +19,7 @@ record Node(
         Life life,
         boolean ready,
         int outages,
+        int attached,
         boolean unschedulable,
         boolean othersCordon,
         Optional<Mark> mark,
@@ -47,6 +49,16 @@ record Node(
 
     Node with(boolean cordon, Optional<Mark> next, Drained members) {
         return new Node(
-                name, zone, created, life, ready, outages, cordon, othersCordon, next, members);
+                name,
+                zone,
+                created,
+                life,
+                ready,
+                outages,
+                attached,
+                cordon,
+                othersCordon,
+                next,
+                members);
     }
 }

@@ -13,6 +13,7 @@ import java.util.function.Predicate;
  * @param workload the key of its Deployment, StatefulSet or the like; empty without one
  * @param stays a DaemonSet's pod, or the mirror of a static pod
  * @param unowned it has no controller, so nobody makes it again
+ * @param claims how many it mounts
  * @param harmless it has finished, or is one of Holdfast's own
  */
 record Occupant(
@@ -24,6 +25,7 @@ record Occupant(
         boolean stays,
         boolean unowned,
         boolean emptyDir,
+        int claims,
         boolean harmless,
         boolean ready,
         boolean terminating) {

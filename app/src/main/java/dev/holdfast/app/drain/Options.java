@@ -2,6 +2,7 @@ package dev.holdfast.app.drain;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.holdfast.presets.facts.Consent;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +19,7 @@ import java.util.UUID;
  * @param timeout for each step
  * @param patience for what will hardly end by itself
  * @param restartWait for a node to go down after its command has ended
+ * @param lossOf see {@link Consent}
  */
 record Options(
         String selection,
@@ -27,7 +29,8 @@ record Options(
         Duration timeout,
         Duration patience,
         Duration restartWait,
-        Set<Flag> flags) {
+        Set<Flag> flags,
+        Set<String> lossOf) {
     /** The options without a value. */
     enum Flag {
         REPLACE,
@@ -36,11 +39,16 @@ record Options(
         RESUME,
         START_OVER,
         SKIP_RECOVERY,
-        ALLOW_WORSE_PLACEMENT
+        ALLOW_WORSE_PLACEMENT,
+        ACCEPT_PAUSE
     }
 
     boolean has(Flag flag) {
         return flags.contains(flag);
+    }
+
+    Consent consent() {
+        return new Consent(has(Flag.ACCEPT_PAUSE), has(Flag.DELETE_EMPTYDIR_DATA), lossOf);
     }
 
     boolean replaces() {

@@ -92,7 +92,7 @@ final class Permit {
             return Optional.empty();
         }
         Set<String> names = Set.copyOf(nodes);
-        seen = context.cluster().look(pod -> pod.node().filter(names::contains).isPresent());
+        seen = context.look(pod -> pod.node().filter(names::contains).isPresent());
         refusal = refusal(seen, nodes, context.options().replaces());
         Instant now = context.cluster().now();
         until = refusal.isEmpty() ? now.plus(LASTS) : Instant.MIN;

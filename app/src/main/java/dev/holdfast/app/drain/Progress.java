@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -73,11 +74,21 @@ final class Progress {
     }
 
     /** Says what is waited for, unless that was just said. */
-    synchronized void waiting(List<String> nodes, String message) {
+    void waiting(List<String> nodes, String message) {
+        waiting(nodes, message, Optional.empty());
+    }
+
+    /** The same for a wait that gives up at some time. */
+    void waiting(List<String> nodes, String message, Instant deadline) {
+        waiting(nodes, message, Optional.of(deadline));
+    }
+
+    private synchronized void waiting(
+            List<String> nodes, String message, Optional<Instant> deadline) {
         Instant now = clock.get();
         if (told.getOrDefault(message, Instant.MIN).plus(REMINDER).isBefore(now)) {
             told.put(message, now);
-            say(Event.waiting, nodes, message);
+            say(Event.waiting, nodes, message, deadline);
         }
     }
 
@@ -96,7 +107,12 @@ final class Progress {
                 json ? line : "[" + node + "] " + line.replace("\t", "    "));
     }
 
-    synchronized void say(Event event, List<String> nodes, String message) {
+    void say(Event event, List<String> nodes, String message) {
+        say(event, nodes, message, Optional.empty());
+    }
+
+    private synchronized void say(
+            Event event, List<String> nodes, String message, Optional<Instant> deadline) {
         Instant now = clock.get();
         if (json) {
             Map<String, Object> line = new LinkedHashMap<>();
@@ -105,14 +121,22 @@ final class Progress {
             line.put("wave", wave);
             line.put("nodes", nodes);
             line.put("message", message);
+            deadline.ifPresent(
+                    time -> line.put("deadline", time.truncatedTo(ChronoUnit.SECONDS).toString()));
             out.println(JSON.writeValueAsString(line));
         } else {
+            // A message may end with a command, so the deadline stands before it.
             out.println(
-                    TIME.format(now.atZone(ZoneId.systemDefault()))
+                    clockTime(now)
+                            + deadline.map(time -> " [until " + clockTime(time) + "]").orElse("")
                             + " "
                             + Printable.escape(message));
         }
         out.flush();
+    }
+
+    private static String clockTime(Instant time) {
+        return TIME.format(time.atZone(ZoneId.systemDefault()));
     }
 
     /** For example {@code 1m30s}. */

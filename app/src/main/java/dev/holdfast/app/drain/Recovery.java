@@ -62,7 +62,7 @@ final class Recovery {
         List<String> lastDown = List.of();
         while (true) {
             Instant asked = cluster.now();
-            Questions state = cluster.look(about);
+            Questions state = context.look(about);
             Duration read = context.since(asked);
             List<Awaited> awaited =
                     awaited(state.databases().view(), context.isOver(start, context.grace()));
@@ -131,7 +131,8 @@ final class Recovery {
                             "With --skip-recovery the drain goes on without them, as far as their databases allow it."));
         }
         if (context.isOver(start, QUIET)) {
-            context.progress().waiting(List.of(), "Waiting for members: " + text);
+            context.progress()
+                    .waiting(List.of(), "Waiting for members: " + text, start.plus(limit));
         }
     }
 

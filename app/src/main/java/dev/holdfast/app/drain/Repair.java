@@ -113,7 +113,7 @@ final class Repair {
                                 List.of(),
                                 "Waiting to move " + chosen.get().pod.key() + ": " + refusal.get());
                 cluster.pause(context.retry(start));
-                state = cluster.look(about);
+                state = context.look(about);
             }
         }
     }

@@ -132,8 +132,8 @@ final class Return {
         };
     }
 
-    /** Tells how some nodes stand. */
-    static void tell(Context context, State state, List<String> nodes) {
+    /** Tells how some nodes stand, and when the wait for the first of them ends. */
+    static void tell(Context context, State state, List<String> nodes, Instant deadline) {
         Progress progress = context.progress();
         String names = Wording.names(nodes);
         switch (state) {
@@ -141,14 +141,15 @@ final class Return {
             case REPLACED -> progress.about(Event.back, nodes, "Gone: %s");
             case STAYED_UP ->
                     progress.about(Event.back, nodes, "Ready, and no restart was seen: %s");
-            case STILL_UP -> progress.waiting(nodes, stillUp(context.options(), names));
-            case DOWN -> progress.waiting(nodes, "Waiting for " + names + " to be Ready");
+            case STILL_UP -> progress.waiting(nodes, stillUp(context.options(), names), deadline);
+            case DOWN -> progress.waiting(nodes, "Waiting for " + names + " to be Ready", deadline);
             case MISSING ->
                     progress.waiting(
                             nodes,
                             "Waiting for "
                                     + names
-                                    + " to register again. If the command replaces nodes, press Ctrl-C and add --replace --resume");
+                                    + " to register again. If the command replaces nodes, press Ctrl-C and add --replace --resume",
+                            deadline);
         }
     }
 

@@ -96,7 +96,9 @@ final class Session {
                 List<String> chosen =
                         chosen(read, new History(options, Map.of(), journal.peek(), Instant.now()));
                 Rights.require(api, namespaces(read, chosen));
-                Cluster cluster = new ApiCluster(api, watched, about -> read(about, true));
+                Cluster cluster =
+                        new ApiCluster(
+                                api, watched, about -> read(about, true), !options.replaces());
                 Marks marks = new Marks(cluster, options);
                 Thread farewell = new Thread(() -> interrupted(marks, journal));
                 Runtime.getRuntime().addShutdownHook(farewell);

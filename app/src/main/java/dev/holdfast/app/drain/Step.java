@@ -1,6 +1,9 @@
 package dev.holdfast.app.drain;
 
+import dev.holdfast.app.drain.Progress.Event;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -10,6 +13,9 @@ import java.util.Set;
 final class Step {
     /** A pod that tolerates the cordon can come back to its node after each eviction. */
     private static final int ROUNDS = 3;
+
+    /** Detaching takes seconds. If the node goes down first, Kubernetes waits six minutes. */
+    private static final Duration DETACH = Duration.ofMinutes(2);
 
     /** In their order. */
     enum Stage {
@@ -43,6 +49,11 @@ final class Step {
 
     private final Context context;
     private final Set<String> toEvict = new HashSet<>();
+
+    /** When its last pod went; empty once nothing is to be detached any more. */
+    private Optional<Instant> emptiedAt = Optional.empty();
+
+    private Optional<Instant> notReadyAt = Optional.empty();
     private int round = 1;
     private int evictedBeforeRound;
 
@@ -57,6 +68,52 @@ final class Step {
         stage = next;
         since = context.cluster().now();
         obstacle = Optional.empty();
+    }
+
+    /** Its pods are gone. */
+    void empties() {
+        enter(Stage.EMPTY);
+        emptiedAt = Optional.of(since).filter(_ -> !context.options().command().isEmpty());
+    }
+
+    /**
+     * Whether the volumes of the evicted pods have left the node, or were waited for long enough.
+     */
+    boolean isDetached() {
+        Node now = context.cluster().nodes().getOrDefault(name, node);
+        int kept = context.cluster().pods(name).stream().mapToInt(Occupant::claims).sum();
+        if (emptiedAt.isEmpty() || !now.ready() || now.attached() <= kept) {
+            return true;
+        }
+        Duration limit = Collections.min(List.of(DETACH, context.options().timeout()));
+        if (context.isOver(emptiedAt.get(), limit)) {
+            emptiedAt = Optional.empty();
+            context.progress()
+                    .about(
+                            Event.note,
+                            List.of(name),
+                            "Going on although volumes are still attached to %s");
+            return true;
+        }
+        if (context.isOver(emptiedAt.get(), Wave.QUIET)) {
+            context.progress()
+                    .waiting(
+                            List.of(name),
+                            "Waiting for the volumes of " + name + " to be detached",
+                            emptiedAt.get().plus(limit));
+        }
+        return false;
+    }
+
+    /** Whether no kubelet will end its pods, and the command ends them with the node. */
+    boolean isDeadAndReplaced() {
+        boolean ready = context.cluster().nodes().getOrDefault(name, node).ready();
+        notReadyAt =
+                ready
+                        ? Optional.empty()
+                        : notReadyAt.or(() -> Optional.of(context.cluster().now()));
+        return context.options().replaces()
+                && notReadyAt.filter(time -> context.isOver(time, context.grace())).isPresent();
     }
 
     /** Its command has ended well. */

@@ -9,6 +9,7 @@ import dev.holdfast.dryrun.waves.Workloads;
 import dev.holdfast.status.Wording;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +25,7 @@ import java.util.stream.Collectors;
  */
 final class Wave {
     /** Shorter waits are not told. */
-    private static final Duration QUIET = Duration.ofSeconds(2);
+    static final Duration QUIET = Duration.ofSeconds(2);
 
     /** A command that runs for longer is told of. */
     private static final Duration SLOW = Duration.ofMinutes(1);
@@ -108,8 +109,8 @@ final class Wave {
                             .filter(pod -> !pod.terminating() && !step.evicted.contains(pod.uid()))
                             .toList();
             List<String> lacking = Occupant.lackingFlags(staying, options);
-            if (left.isEmpty()) {
-                step.enter(Stage.EMPTY);
+            if (left.isEmpty() || (staying.isEmpty() && step.isDeadAndReplaced())) {
+                step.empties();
                 empty.add(step);
             } else if (!lacking.isEmpty()) {
                 failures.add(lacking.getFirst());
@@ -121,7 +122,7 @@ final class Wave {
                                 + Wording.names(left.stream().map(Occupant::key).sorted().toList())
                                 + (cluster.nodes().getOrDefault(step.name, step.node).ready()
                                         ? ""
-                                        : ". The node is not Ready, so no kubelet ends them. Repair it, or leave it out"));
+                                        : ". The node is not Ready, so no kubelet ends them. Repair it, leave it out, or give --replace"));
             } else if (!cluster.now().isBefore(step.nextEviction)) {
                 due.addAll(staying);
                 asking.add(step);
@@ -209,13 +210,17 @@ final class Wave {
                     "%s was not drained within %s: %s"
                             .formatted(step.name, Progress.text(options.timeout()), why));
         } else if (step.obstacle.isPresent() || context.isOver(step.since, QUIET)) {
-            progress.waiting(List.of(step.name), "Waiting for " + step.name + ": " + why);
+            progress.waiting(
+                    List.of(step.name),
+                    "Waiting for " + step.name + ": " + why,
+                    step.since.plus(options.timeout()));
         }
     }
 
     private void start() throws CommandFailed {
         List<Step> next =
                 in(Stage.EMPTY).stream()
+                        .filter(Step::isDetached)
                         .limit(options.parallel() - in(Stage.RUNNING).size())
                         .toList();
         if (next.isEmpty() || !failures.isEmpty()) {
@@ -227,7 +232,7 @@ final class Wave {
         List<Occupant> late =
                 next.stream()
                         .flatMap(step -> cluster.pods(step.name).stream())
-                        .filter(pod -> !pod.stays())
+                        .filter(pod -> !pod.stays() && !pod.terminating())
                         .toList();
         Optional<String> refusal = permit.refusal(goingDown(), late);
         if (refusal.isPresent()) {
@@ -310,7 +315,7 @@ final class Wave {
     }
 
     private void watch() throws CommandFailed {
-        Map<Return.State, List<String>> by = new TreeMap<>();
+        Map<Return.State, List<Step>> by = new TreeMap<>();
         for (Step step : in(Stage.RETURNING)) {
             Return.State state = step.comeback.orElseThrow().state();
             Optional<String> lacks = Return.lacks(state);
@@ -331,9 +336,21 @@ final class Wave {
             } else if (!context.isOver(step.since, QUIET)) {
                 continue;
             }
-            by.computeIfAbsent(state, _ -> new ArrayList<>()).add(step.name);
+            by.computeIfAbsent(state, _ -> new ArrayList<>()).add(step);
         }
-        by.forEach((state, nodes) -> Return.tell(context, state, nodes));
+        by.forEach((state, some) ->
+                Return.tell(
+                        context,
+                        state,
+                        names(some),
+                        some.stream()
+                                .map(step -> step.since)
+                                .min(Comparator.naturalOrder())
+                                .orElseThrow()
+                                .plus(
+                                        state == Return.State.STILL_UP
+                                                ? options.timeToGoDown().orElse(options.timeout())
+                                                : options.timeout())));
     }
 
     /** Together if they can: all members that wait for the zone would start on its first node. */

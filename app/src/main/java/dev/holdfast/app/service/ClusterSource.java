@@ -75,6 +75,9 @@ sealed interface ClusterSource permits DumpSource, LiveSource {
     /** The PodDisruptionBudgets, for people's questions. */
     DisruptionBudgets budgets();
 
+    /** Whether the view has the pods of all namespaces. */
+    boolean everyPod();
+
     /** What presets read besides the view, as it is now. */
     Resources resources();
 

@@ -27,7 +27,8 @@ record DumpSource(
         Instant now,
         Schedulers schedulers,
         DisruptionBudgets budgets,
-        Resources resources)
+        Resources resources,
+        boolean everyPod)
         implements ClusterSource {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterSource.class);
 
@@ -63,7 +64,8 @@ record DumpSource(
                     read.newest().orElseGet(Instant::now),
                     schedulers,
                     read.budgets(),
-                    resources);
+                    resources,
+                    read.everyPod());
         } catch (UnreadableDocumentException e) {
             throw new CommandFailed(ExitCode.DATA, e.getMessage());
         }

@@ -25,6 +25,7 @@ import dev.holdfast.serving.Request;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.ViewState;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
 import java.time.InstantSource;
 import java.util.Map;
@@ -46,7 +47,7 @@ final class Guarding implements AutoCloseable {
     private final WorkloadHooks workloads;
 
     /** Begins to watch the ledgers. The client stays the caller's. */
-    Guarding(LiveSource source, Configuration configuration) {
+    Guarding(LiveSource source, Configuration configuration, MeterRegistry registry) {
         KubernetesClient client = source.apiServer();
         Supplier<ViewState> states = source::state;
         KubernetesClient impatient = ClusterClient.impatient(client);
@@ -69,7 +70,8 @@ final class Guarding implements AutoCloseable {
         this.views = states;
         this.watch = new LedgerWatch(client, ledgers, source.cluster()::restores, let::written);
         this.restarts = RefusedRestarts.start(states, client, guard);
-        this.events = new RefusalEvents(states, impatient, Instance.NAME, Clock.systemUTC());
+        this.events =
+                new RefusalEvents(states, impatient, Instance.NAME, Clock.systemUTC(), registry);
         Consumer<Refusal> refusals = restarts::note;
         GuardCalls calls = new GuardCalls(states, refusals.andThen(events::tell));
         this.hooks = new GuardHooks(calls, guard);

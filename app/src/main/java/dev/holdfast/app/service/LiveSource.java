@@ -79,6 +79,11 @@ record LiveSource(
     }
 
     @Override
+    public boolean everyPod() {
+        return cluster.options().watchesEveryPod();
+    }
+
+    @Override
     public DisruptionBudgets budgets() {
         return DisruptionBudgets.notRead(
                 "an installation does not watch them, but holdfast drain-check without --server reads them");

@@ -54,14 +54,14 @@ final class ServedClusters implements Snapshot.Source {
         }
         Snapshot snapshot =
                 source.live()
-                        .map(live -> watched(view, now, live.cluster().options().watchesEveryPod()))
+                        .map(_ -> watched(view, now, source.everyPod()))
                         .orElseGet(() -> dumped(view, now));
         last = new Judged(view, snapshot);
         return snapshot;
     }
 
     private Snapshot dumped(ClusterView view, Instant now) {
-        return Snapshot.of(situation(view, now, view.hasEveryPod(), List.of()), "");
+        return Snapshot.of(situation(view, now, source.everyPod(), List.of()), "");
     }
 
     private Snapshot watched(ClusterView view, Instant now, boolean everyPod) {

@@ -90,7 +90,7 @@ public final class Service implements AutoCloseable {
         Optional<Guarding> guarding =
                 source.live()
                         .filter(_ -> configuration.admission().isPresent())
-                        .map(live -> chores.add(new Guarding(live, configuration)));
+                        .map(live -> chores.add(new Guarding(live, configuration, registry)));
         Supplier<ViewState> views =
                 guarding.isPresent() ? guarding.get()::withRecentBindings : source::state;
         Extender extender =

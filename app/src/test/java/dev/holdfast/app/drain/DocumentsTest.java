@@ -1,5 +1,6 @@
 package dev.holdfast.app.drain;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.app.Release;
@@ -10,6 +11,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,7 +35,13 @@ final class DocumentsTest {
         Node marked =
                 bare.with(true, Optional.of(mark), new Drained(List.of("ns/db-0", "ns/db-1"), 60));
 
-        Field patch = Field.root(Documents.patch(bare, marked, "7"));
+        Field patch =
+                Field.root(
+                        Documents.patch(
+                                object("{'metadata': {'resourceVersion': '7'}}"),
+                                bare,
+                                marked,
+                                true));
 
         assertThat(patch.at("metadata").at("resourceVersion").text()).isEqualTo("7");
         assertThat(Documents.node(patch, 0))
@@ -55,7 +63,9 @@ final class DocumentsTest {
                     } else {
                         Node node =
                                 Documents.node(Field.root(JSON.treeToValue(stored, Map.class)), 0);
-                        JsonNode patch = JSON.valueToTree(Documents.patch(node, node, ""));
+                        JsonNode patch =
+                                JSON.valueToTree(
+                                        Documents.patch(Field.root(Map.of()), node, node, false));
                         assertThat(notes.properties())
                                 .filteredOn(note -> note.getKey().startsWith("holdfast.dev/"))
                                 .hasSameElementsAs(patch.at("/metadata/annotations").properties());
@@ -110,5 +120,43 @@ final class DocumentsTest {
                 .isTrue();
         assertThat(Documents.occupant(object("{'spec': {'volumes': [{'emptyDir': {}}]}}")))
                 .matches(pod -> pod.emptyDir() && pod.unowned() && !pod.harmless() && !pod.stays());
+    }
+
+    @Test
+    void autoscalersLeaveANodeAloneWhileItIsInAWaveAndWhatOthersSetStays() {
+        String karpenter = "karpenter.sh/do-not-disrupt";
+        String autoscaler = "cluster-autoscaler.kubernetes.io/scale-down-disabled";
+        Field found = object("{'metadata': {'annotations': {'%s': 'true'}}}".formatted(karpenter));
+        Node bare = Documents.node(found, 0);
+        Node marked =
+                bare.with(
+                        true,
+                        Optional.of(
+                                new Mark(
+                                        "w",
+                                        Mark.Phase.Running,
+                                        Instant.EPOCH,
+                                        true,
+                                        true,
+                                        bare.life())),
+                        Drained.NOBODY);
+
+        Field begun = Field.root(Documents.patch(found, bare, marked, true));
+        Field ended = Field.root(Documents.patch(begun, marked, bare, true));
+
+        assertThat(annotations(begun))
+                .containsEntry(autoscaler, "true")
+                .doesNotContainKey(karpenter);
+        assertThat(annotations(ended))
+                .containsEntry(autoscaler, null)
+                .containsEntry(WellKnown.DRAIN_ADDED, null)
+                .doesNotContainKey(karpenter);
+        assertThat(annotations(Field.root(Documents.patch(found, bare, marked, false))))
+                .doesNotContainKey(autoscaler);
+    }
+
+    private static Map<Object, Object> annotations(Field object) {
+        return new HashMap<>(
+                (Map<?, ?>) requireNonNull(object.at("metadata").at("annotations").value()));
     }
 }

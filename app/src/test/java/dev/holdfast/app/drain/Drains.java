@@ -21,6 +21,7 @@ abstract class Drains {
     final StringWriter out = new StringWriter();
     FakeCluster cluster = new FakeCluster(pinned(ONE_EACH));
     List<String> command = List.of("reboot");
+    Set<String> lossOf = Set.of();
     int max = Integer.MAX_VALUE;
     int parallel = Integer.MAX_VALUE;
 
@@ -49,7 +50,8 @@ abstract class Drains {
                         Duration.ofMinutes(10),
                         Duration.ofMinutes(1),
                         Duration.ofSeconds(command.isEmpty() ? 0 : 90),
-                        Set.of(flags));
+                        Set.of(flags),
+                        lossOf);
         Progress progress = new Progress(new PrintWriter(out), false, cluster::now);
         new Drain(
                         new Context(

@@ -122,6 +122,7 @@ final class FakeCluster implements Cluster, Journal, Commands {
                         new Node.Life("uid-" + uids++, "boot", "t"),
                         true,
                         0,
+                        0,
                         false,
                         false,
                         Optional.empty(),
@@ -155,6 +156,7 @@ final class FakeCluster implements Cluster, Journal, Commands {
                         new Node.Life(was.life().uid(), boot, "t"),
                         ready,
                         was.outages(),
+                        was.attached(),
                         cordoned,
                         byOthers,
                         was.mark(),
@@ -305,9 +307,10 @@ final class FakeCluster implements Cluster, Journal, Commands {
                 NodeDrain.leaves(pod),
                 pod.owner().isEmpty(),
                 emptyDirs.contains(pod.name()),
+                pod.claims().size(),
                 false,
                 pod.ready(),
-                false);
+                pod.terminating());
     }
 
     @Override
@@ -350,7 +353,10 @@ final class FakeCluster implements Cluster, Journal, Commands {
             throw new CommandFailed(ExitCode.UNAVAILABLE, pod.key() + " cannot be evicted");
         }
         Optional<String> refusal = guard.apply(pod);
-        if (refusal.isEmpty()) {
+        if (refusal.isEmpty() && !node(pod.node()).ready()) {
+            evictions.add(pod.name());
+            state.change(pod.name(), it -> it.terminating = true);
+        } else if (refusal.isEmpty()) {
             evictions.add(pod.name());
             state.change(
                     pod.name(),
@@ -409,5 +415,23 @@ final class FakeCluster implements Cluster, Journal, Commands {
                 commands.add("killed " + node);
             }
         };
+    }
+
+    /** Sets how many volumes are attached to a node. */
+    void attach(String name, int volumes) {
+        Node was = node(name);
+        put(
+                new Node(
+                        name,
+                        was.zone(),
+                        was.created(),
+                        was.life(),
+                        was.ready(),
+                        was.outages(),
+                        volumes,
+                        was.unschedulable(),
+                        was.othersCordon(),
+                        was.mark(),
+                        was.hold()));
     }
 }

@@ -1,6 +1,7 @@
 package dev.holdfast.app.whole;
 
 import static java.util.stream.Collectors.joining;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -243,5 +244,37 @@ final class Cluster {
 
     Path write(Path file) throws IOException {
         return Files.writeString(file, objects.stream().collect(joining("\n---\n", "---\n", "\n")));
+    }
+
+    /** Replaces a text in the objects that have another. It must be in one. */
+    Cluster edit(String having, String old, String with) {
+        List<String> before = List.copyOf(objects);
+        objects.replaceAll(object -> object.contains(having) ? object.replace(old, with) : object);
+        assertThat(objects).as("%s in %s", old, having).isNotEqualTo(before);
+        return this;
+    }
+
+    Cluster cordon(String node) {
+        return edit(
+                "kind: Node, metadata: {name: " + node + ",",
+                "spec: {}",
+                "spec: {unschedulable: true}");
+    }
+
+    /** Changes a text of one pod. */
+    Cluster pod(String name, String old, String with) {
+        return edit("kind: Pod, metadata: {name: " + name + ",", old, with);
+    }
+
+    Cluster unready(String pod) {
+        return pod(pod, "status: 'True'", "status: 'False'");
+    }
+
+    /** Adds a PodDisruptionBudget, {@code namespace/name}. */
+    Cluster budget(String key, String limit, String labels) {
+        String[] names = key.split("/", 2);
+        return add(
+                "{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: %s, namespace: %s}, spec: {%s, selector: {matchLabels: {%s}}}}"
+                        .formatted(names[1], names[0], limit, labels));
     }
 }

@@ -42,7 +42,7 @@ final class WholeClustersTest {
         Path dump = Clusters.longhorn().write(folder.resolve("cluster.yaml"));
 
         assertThat(Run.of("drain-check", "n2", "--state=" + dump).out().replaceAll("\\s+", " "))
-                .contains("the operator of the pod may lift that once the node is cordoned");
+                .contains("until the node is cordoned; its operator then lifts it");
     }
 
     @Test

@@ -5,16 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.ControlPlane;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * All nodes restart, first under budgets and then under an installed Holdfast. Not a test: no build
- * runs it but {@code benchmarks/upgrade}.
+ * All nodes restart: by kubectl under budgets, and by an installed Holdfast with these budgets and
+ * without. Not a test: no build runs it but {@code benchmarks/upgrade}.
  */
 @ControlPlane(nodeMonitorGracePeriodSeconds = 50)
 @Timeout(value = 3, unit = TimeUnit.HOURS)
@@ -24,6 +26,7 @@ class Upgrade {
             Duration.ofSeconds(Integer.getInteger("holdfast.benchmark.reboot", 5));
     private static final Duration READY_AFTER =
             Duration.ofSeconds(Integer.getInteger("holdfast.benchmark.ready", 2));
+    private static final int RUNS = Integer.getInteger("holdfast.benchmark.runs", 3);
     private static final Duration STEP = Databases.STOP.plus(REBOOT).plus(READY_AFTER);
     private static final Duration LIMIT = STEP.plusSeconds(30);
     private static final String HOLDFAST =
@@ -55,13 +58,34 @@ class Upgrade {
                                 Databases.STOP.toSeconds(),
                                 READY_AFTER.toSeconds()));
         print("arm             seconds  members  most nodes down  most members down  faults");
-        double budgets = underBudgets();
-        double holdfast = underHoldfast();
+        double kubectl = median(this::underBudgets);
+        cluster.kubectl("apply", "-k", "../manifests/install").orThrow();
+        // The JVM sizes its heap by the container's limit, which a process here does not have.
+        cluster.runDeployment(
+                "holdfast",
+                "holdfast",
+                List.of("env", "JDK_JAVA_OPTIONS=-XX:MaxRAM=512m", HOLDFAST));
+        double withBudgets = median(() -> underHoldfast(true));
+        double without = median(() -> underHoldfast(false));
         int cassandra = 3 * (NODES_IN_A_ZONE / 2);
         print(
                 "no upgrade under these budgets is faster than %d s: %d members of Cassandra, one after the other"
                         .formatted(cassandra * STEP.toSeconds(), cassandra));
-        print("holdfast drain is %.1f times as fast".formatted(budgets / holdfast));
+        print(
+                "medians of %d: holdfast drain is %.1f times as fast with the budgets, and %.1f times without"
+                        .formatted(RUNS, kubectl / withBudgets, kubectl / without));
+        print(
+                "without budgets it takes %.1f times what the nodes and members of three waves need"
+                        .formatted(without / (3 * STEP.toSeconds())));
+    }
+
+    private static double median(Callable<Double> arm) throws Exception {
+        double[] seconds = new double[RUNS];
+        for (int run = 0; run < RUNS; run++) {
+            seconds[run] = arm.call();
+        }
+        Arrays.sort(seconds);
+        return seconds[RUNS / 2];
     }
 
     private double underBudgets() throws Exception {
@@ -78,21 +102,24 @@ class Upgrade {
         }
     }
 
-    private double underHoldfast() throws Exception {
-        cluster.kubectl("apply", "-k", "../manifests/install").orThrow();
-        // The JVM sizes its heap by the container's limit, which a process here does not have.
-        cluster.runDeployment(
-                "holdfast",
-                "holdfast",
-                List.of("env", "JDK_JAVA_OPTIONS=-XX:MaxRAM=512m", HOLDFAST));
-        var databases = new Databases(cluster, nodes, READY_AFTER);
-        databases.createPolicies();
-        databases.start();
-        databases.awaitAll("dpp", "--for=condition=Safe");
-        try (var history = new History(cluster.client(), databases.namespace(), LIMIT);
-                var drain = new HoldfastDrain(cluster, REBOOT)) {
-            return measure(
-                    "holdfast drain", databases.members(), history, () -> drain.run(HOLDFAST));
+    private double underHoldfast(boolean budgets) throws Exception {
+        try (var databases = new Databases(cluster, nodes, READY_AFTER)) {
+            databases.createPolicies();
+            if (budgets) {
+                databases.createBudgets();
+            }
+            databases.start();
+            databases.awaitAll("dpp", "--for=condition=Safe");
+            try (var history = new History(cluster.client(), databases.namespace(), LIMIT);
+                    var drain = new HoldfastDrain(cluster, REBOOT)) {
+                return measure(
+                        budgets ? "holdfast+pdb" : "holdfast drain",
+                        databases.members(),
+                        history,
+                        () -> drain.run(HOLDFAST));
+            }
+        } finally {
+            cluster.kubectl("delete", "dpp", "--all", "-A").orThrow();
         }
     }
 

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Hands out the objects of files, folders and archives, in the same order always. What a file is,
@@ -21,6 +22,9 @@ import java.util.Optional;
  */
 public final class DumpReader {
     private static final int START = 1 << 16;
+
+    /** White space, separators of documents and byte order marks. */
+    private static final Pattern NOTHING = Pattern.compile("[-\\s\\x00\\xEF\\xBB\\xBF\\xFE\\xFF]*");
 
     private final long maxBytes;
     private final ObjectSink sink;
@@ -67,6 +71,13 @@ public final class DumpReader {
             }
         }
         inventory.foreign().forEach(sink::skipped);
+        inventory
+                .emptyFiles()
+                .forEach(file ->
+                        sink.suspicious(
+                                file,
+                                0,
+                                "is empty; if the command that wrote it has failed, run it again"));
         return inventory;
     }
 
@@ -79,6 +90,8 @@ public final class DumpReader {
                 new Archive(name, maxBytes, this::entry).readTar(in);
             } else if (Archive.isZip(start)) {
                 new Archive(name, maxBytes, this::entry).readZip(file);
+            } else if (isEmpty(start)) {
+                inventory.empty(name, "");
             } else {
                 document(in, start, name, sink);
             }
@@ -119,13 +132,15 @@ public final class DumpReader {
                 InputStream in = Documents.plain(packed)) {
             String start = start(in);
             boolean expected = place.filter(Dialect::tellsKind).isPresent() && !start.isBlank();
-            if (!expected && !hasObjects(start)) {
+            if (place.isEmpty() && isEmpty(start)) {
+                inventory.empty(entry.name(), entry.path());
+            } else if (!expected && !hasObjects(start)) {
                 inventory.withoutObjects(entry);
             } else if (place.isPresent()) {
                 InputStream text = Dialect.text(place.get(), entry.path(), in);
                 document(text, start, entry.name(), new Placed(place.get()));
             } else {
-                document(in, start, entry.name(), sink);
+                document(in, start, entry.name(), bundles ? new Loose(entry) : sink);
             }
         }
     }
@@ -151,10 +166,54 @@ public final class DumpReader {
         return start;
     }
 
-    /** Objects name their apiVersion and kind. The kind may stand behind long data. */
+    /**
+     * Objects name their apiVersion and kind, or are the items of a list. The kind may stand behind
+     * long data.
+     */
     private static boolean hasObjects(String start) {
         String text = start.replace("\0", "");
-        return text.contains("apiVersion") && (text.contains("kind") || start.length() == START);
+        return (text.contains("apiVersion") && (text.contains("kind") || start.length() == START))
+                || (text.contains("\"items\"") && text.contains("\"metadata\""));
+    }
+
+    private static boolean isEmpty(String start) {
+        return start.length() < START && NOTHING.matcher(start).matches();
+    }
+
+    /**
+     * Takes the objects of a file of which no layout tells what it has. Whether one without a kind
+     * matters, its path tells.
+     */
+    private final class Loose implements ObjectSink {
+        private final Entry entry;
+
+        Loose(Entry entry) {
+            this.entry = entry;
+        }
+
+        @Override
+        public void accept(Map<String, Object> object, String file, int line) {
+            if (object.containsKey("kind") || object.containsKey("apiVersion")) {
+                sink.accept(object, file, line);
+            } else {
+                inventory.withoutKind(entry);
+            }
+        }
+
+        @Override
+        public void documentEnded() {
+            sink.documentEnded();
+        }
+
+        @Override
+        public void suspicious(String file, int line, String message) {
+            sink.suspicious(file, line, message);
+        }
+
+        @Override
+        public Unread unread() {
+            return sink.unread();
+        }
     }
 
     /** Takes the objects of a file that a known tool wrote. */

@@ -62,6 +62,12 @@ public final class Inventory {
     /** The path of each such file, by its name. */
     private final Map<String, String> withoutObjects = new LinkedHashMap<>();
 
+    /** The same for files with nothing in them. A file that was named has no path. */
+    private final Map<String, String> empty = new LinkedHashMap<>();
+
+    /** The same for files with objects whose kind nothing tells. */
+    private final Map<String, String> withoutKind = new LinkedHashMap<>();
+
     private final Set<Gap> gaps = new LinkedHashSet<>();
 
     private record Failure(String path, UnreadableDocumentException cause) {}
@@ -120,6 +126,27 @@ public final class Inventory {
         withoutObjects.put(entry.name(), entry.path());
     }
 
+    void empty(String name, String path) {
+        empty.put(name, path);
+    }
+
+    void withoutKind(Entry entry) {
+        withoutKind.put(entry.name(), entry.path());
+    }
+
+    /** The empty files that are no usual part of a bundle. */
+    List<String> emptyFiles() {
+        return empty.entrySet().stream()
+                .filter(file -> root(file.getValue()).isEmpty())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Whether a bundle has the list of a namespace's pods, even an empty one. */
+    public boolean hasCollected(String namespace) {
+        return collected.contains(namespace);
+    }
+
     /** An object of a file that {@link #isOfBundle is of a bundle} is left out. */
     public void spoiled(String file, String why) {
         @Nullable Place place = places.get(key(file));
@@ -165,6 +192,11 @@ public final class Inventory {
         withoutObjects.forEach((file, path) ->
                 gap(file, path, file + " has no Kubernetes objects", false)
                         .filter(gap -> !gap.resource().isEmpty() || promisesObjects(path))
+                        .ifPresent(all::add));
+        empty.forEach((file, path) ->
+                gap(file, path, file + " is empty", promisesObjects(path)).ifPresent(all::add));
+        withoutKind.forEach((file, path) ->
+                gap(file, path, file + " has an object without a kind", promisesObjects(path))
                         .ifPresent(all::add));
         return all;
     }

@@ -13,6 +13,7 @@ import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+import org.tukaani.xz.XZInputStream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.ObjectReadContext;
@@ -24,15 +25,21 @@ import tools.jackson.core.json.JsonFactory;
 import tools.jackson.dataformat.yaml.YAMLFactory;
 
 /**
- * Reads the objects of YAML or JSON files, plain or gzip, one at a time: single objects, several
- * documents, bare lists, and lists as {@code kubectl get -o yaml} or {@code -o json} writes them.
- * JSON is three to six times as fast as YAML.
+ * Reads the objects of YAML or JSON files, plain, gzip or xz, one at a time: single objects,
+ * several documents, bare lists, and lists as {@code kubectl get -o yaml} or {@code -o json} writes
+ * them. JSON is three to six times as fast as YAML.
  */
 public final class Documents {
     /** How deep objects may nest; custom resources stay far below. */
     public static final int DEEPEST = 200;
 
     private static final int SNIFFED = 4096;
+    private static final String GZIP_START = "\u001F\u008B";
+    private static final String XZ_START = "\u00FD7zXZ\0";
+
+    /** Enough for {@code xz -9}. A header may ask for gigabytes. */
+    private static final int XZ_MEMORY_KIB = 80 << 10;
+
     private static final String BYTE_ORDER_MARKS = "\u00EF\u00BB\u00BF\u00FE\u00FF";
 
     /**
@@ -127,7 +134,7 @@ public final class Documents {
         }
     }
 
-    /** The same bytes without gzip, in a stream that supports {@link InputStream#mark}. */
+    /** The same bytes without gzip or xz, in a stream that supports {@link InputStream#mark}. */
     public static InputStream plain(InputStream in) throws IOException {
         return buffered(unpacked(buffered(in)));
     }
@@ -176,10 +183,13 @@ public final class Documents {
     }
 
     private static InputStream unpacked(InputStream in) throws IOException {
-        in.mark(2);
-        boolean gzip = in.read() == 0x1f && in.read() == 0x8b;
+        in.mark(XZ_START.length());
+        String start = new String(in.readNBytes(XZ_START.length()), StandardCharsets.ISO_8859_1);
         in.reset();
-        return gzip ? new GZIPInputStream(in, 1 << 16) : in;
+        if (start.equals(XZ_START)) {
+            return new XZInputStream(in, XZ_MEMORY_KIB);
+        }
+        return start.startsWith(GZIP_START) ? new GZIPInputStream(in, 1 << 16) : in;
     }
 
     private static boolean looksLikeJson(InputStream in) throws IOException {

@@ -39,6 +39,7 @@ final class Lists {
                                 "is text, not a Kubernetes object; kubectl get needs -o yaml");
                 default -> throw trees.refused("a document must be an object");
             }
+            sink.documentEnded();
         }
     }
 
@@ -79,7 +80,7 @@ final class Lists {
     private void bareList() throws IOException {
         List<Waiting> withoutKind = new ArrayList<>();
         items(Map.of(), withoutKind);
-        withoutKind.forEach(item -> emit(item.object, item.line));
+        withoutKind.forEach(item -> emit(KindByFields.typed(item.object), item.line));
     }
 
     private void items(Map<String, Object> list, List<Waiting> waiting) throws IOException {
@@ -112,7 +113,7 @@ final class Lists {
             item.put("kind", kind.substring(0, kind.length() - LIST.length()));
             item.putIfAbsent("apiVersion", list.getOrDefault("apiVersion", ""));
         }
-        return item;
+        return KindByFields.typed(item);
     }
 
     private void emit(Map<String, Object> object, int line) {

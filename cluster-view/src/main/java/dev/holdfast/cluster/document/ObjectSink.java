@@ -13,6 +13,9 @@ public interface ObjectSink {
      */
     void accept(Map<String, Object> object, String file, int line);
 
+    /** A document has ended, whether it was one object or a list. */
+    default void documentEnded() {}
+
     /** A file of a directory that was left out, since it has no Kubernetes objects. */
     default void skipped(String file) {}
 

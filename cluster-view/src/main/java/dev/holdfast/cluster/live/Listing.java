@@ -312,6 +312,10 @@ public record Listing(Dump read, Map<String, String> refused, List<String> names
                     .flatMap(profile -> profile.resources().stream())
                     .distinct()
                     .forEach(resource -> list(resource, "", refused::put));
+            // Without it the system's default counts.
+            used.stream()
+                    .flatMap(profile -> profile.liftsAlways().stream())
+                    .forEach(setting -> list(setting.resource(), "", (_, _) -> {}));
         }
 
         private void within(String namespace, BiConsumer<String, String> forbidden) {

@@ -63,11 +63,13 @@ public record Field(@Nullable Object value, @Nullable Field parent, String name)
         return text;
     }
 
-    /** True or false, false when absent. */
+    /** True or false, also as Python writes them; false when absent. */
     public boolean flag() {
         return switch (value) {
             case null -> false;
             case Boolean flag -> flag;
+            case String text when text.equals("True") || text.equals("False") ->
+                    text.equals("True");
             default -> throw wrong("true or false");
         };
     }
@@ -78,6 +80,8 @@ public record Field(@Nullable Object value, @Nullable Field parent, String name)
             case null -> whenAbsent;
             case Integer number -> number;
             case Long number when number == number.intValue() -> number.intValue();
+            // Tools that pass objects through Go's maps write 2e+09.
+            case Double number when number == number.intValue() -> number.intValue();
             default -> throw wrong("a whole number below 2147483648");
         };
     }

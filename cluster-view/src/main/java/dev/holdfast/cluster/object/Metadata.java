@@ -42,7 +42,9 @@ final class Metadata {
     }
 
     static boolean isTrue(Field condition) {
-        return condition.at("status").text().equals("True");
+        Field status = condition.at("status");
+        // Without its quotes, YAML reads the word as a truth value.
+        return status.value() instanceof Boolean flag ? flag : status.text().equals("True");
     }
 
     /** A time in seconds since the epoch, 0 when absent. */

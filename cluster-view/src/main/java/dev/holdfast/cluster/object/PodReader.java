@@ -62,6 +62,7 @@ public final class PodReader {
                 created,
                 metadata.at("deletionTimestamp").isPresent(),
                 FINISHED.contains(status.at("phase").text()),
+                node.isPresent() && status.at("phase").text().equals("Pending"),
                 mounts,
                 constraints(spec),
                 isRefused(Metadata.condition(pod, "PodScheduled")),

@@ -85,7 +85,7 @@ final class StatefulSetReader {
     /** What a StatefulSet says about its data goes for its pods, and needs no restart of them. */
     private static Map<String, String> annotations(Field statefulSet, PodState template) {
         Map<String, String> all = new HashMap<>(template.annotations());
-        for (String key : List.of(WellKnown.DATA, WellKnown.MOVE_BACK)) {
+        for (String key : List.of(WellKnown.DATA, WellKnown.MOVE_BACK, WellKnown.MAY_PAUSE)) {
             if (statefulSet.at("metadata").at("annotations").at(key).value() instanceof String value
                     && PodAnnotations.keepsValue(value)) {
                 all.put(key, value);

@@ -47,6 +47,9 @@ public sealed interface StorageFact {
     /** The storage system deletes the pods of this kind of owner from a dead node. */
     record DeletesPodsOf(String profile, String owner) implements StorageFact {}
 
+    /** The storage system lifts the budgets of its pods on no condition. */
+    record LiftsAlways(String profile) implements StorageFact {}
+
     /** The last sign of life, which is to change within some time. */
     record Beat(String sign, Duration within) {}
 }

@@ -39,6 +39,12 @@ public final class AffinityCopies {
                 || (ONE_DATA_CENTRE.contains(driver) && volume.affinity().terms().size() == 1)) {
             return new Copies.FromAffinity();
         }
+        if (VolumeState.isCloudService(driver)) {
+            return new Copies.Unknown(
+                    "driver %s keeps nothing on a node, and nothing says whether its data outlives a zone"
+                            .formatted(driver),
+                    false);
+        }
         return new Copies.Unknown(
                 "driver %s has no copy source, and %s"
                         .formatted(driver.isEmpty() ? "unknown" : driver, lack(volume, places)),

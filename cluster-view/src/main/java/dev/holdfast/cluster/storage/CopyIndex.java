@@ -86,7 +86,10 @@ public final class CopyIndex {
                 wanted.computeIfAbsent(volume.key(), _ -> new TreeMap<>()).put(id, volume);
                 keys.add(volume.key());
             }
-            case StorageFact.NodeOf _, StorageFact.VoteOf _, StorageFact.DeletesPodsOf _ -> {}
+            case StorageFact.NodeOf _,
+                    StorageFact.VoteOf _,
+                    StorageFact.DeletesPodsOf _,
+                    StorageFact.LiftsAlways _ -> {}
         }
     }
 
@@ -110,7 +113,10 @@ public final class CopyIndex {
                 }
                 keys.add(volume.key());
             }
-            case StorageFact.NodeOf _, StorageFact.VoteOf _, StorageFact.DeletesPodsOf _ -> {}
+            case StorageFact.NodeOf _,
+                    StorageFact.VoteOf _,
+                    StorageFact.DeletesPodsOf _,
+                    StorageFact.LiftsAlways _ -> {}
         }
     }
 

@@ -2,6 +2,7 @@ package dev.holdfast.cluster.storage;
 
 import dev.holdfast.cluster.object.ApiResource;
 import dev.holdfast.cluster.object.PersistentVolume;
+import dev.holdfast.eviction.BudgetCondition;
 import dev.holdfast.policy.Schema;
 import dev.holdfast.policy.document.ValuePath;
 import dev.holdfast.view.PodState;
@@ -73,7 +74,18 @@ public record StorageProfile(
 
     /** Everything that it reads where it is there. */
     List<ApiResource> sources() {
-        return Stream.concat(needed().stream(), failover.map(Failover::resource).stream()).toList();
+        return Stream.of(
+                        needed().stream(),
+                        failover.map(Failover::resource).stream(),
+                        liftsAlways().map(Setting::resource).stream())
+                .flatMap(some -> some)
+                .distinct()
+                .toList();
+    }
+
+    /** The setting with which it lifts the budgets of its pods on no condition. */
+    public Optional<Setting> liftsAlways() {
+        return pods.flatMap(Pods::lifts).flatMap(Lifts::always);
     }
 
     private List<ApiResource> needed() {
@@ -104,12 +116,35 @@ public record StorageProfile(
      *
      * @param namespace where they run
      * @param prefix how their names begin
+     * @param lifts when the system lifts the PodDisruptionBudget of such a pod; absent: never
      */
-    public record Pods(String namespace, String prefix) {
+    public record Pods(String namespace, String prefix, Optional<Lifts> lifts) {
         public Pods {
             if (!(namespace + prefix).matches("[-a-z0-9.]+")) {
                 throw new IllegalArgumentException("pods has characters that no name has");
             }
+        }
+    }
+
+    /**
+     * When a system lifts a budget after the cordon of its node.
+     *
+     * @param always the setting with which it needs nothing for that
+     */
+    public record Lifts(List<BudgetCondition> needs, Optional<Setting> always) {
+        public Lifts {
+            needs = List.copyOf(needs);
+        }
+    }
+
+    /**
+     * A setting that is on if all conditions hold for one object. Only commands ask the cluster for
+     * it.
+     */
+    public record Setting(
+            @Schema.Required ApiResource resource, @Schema.Required List<Condition> when) {
+        public Setting {
+            when = List.copyOf(when);
         }
     }
 

@@ -63,6 +63,10 @@ public final class StorageReader implements CustomReader {
                 .filter(rule -> Condition.all(rule.when(), object))
                 .forEach(rule ->
                         facts.add(new StorageFact.DeletesPodsOf(profile.name(), rule.owner())));
+        profile.liftsAlways()
+                .filter(setting ->
+                        setting.resource().holds(id) && Condition.all(setting.when(), object))
+                .ifPresent(_ -> facts.add(new StorageFact.LiftsAlways(profile.name())));
         return facts;
     }
 

@@ -39,7 +39,17 @@ nodes:
   node: metadata.name
   down: [{path: "status.conditions[type=Ready].status", in: ["False"]}]
 # One on each node, without a DaemonSet. It runs the replicas there, and the engines of the volumes that are attached there.
-pods: {namespace: longhorn-system, prefix: instance-manager-}
+pods:
+  namespace: longhorn-system
+  prefix: instance-manager-
+  # The default is block-if-contains-last-replica. With the others Longhorn moves or stops the last copy itself.
+  lifts:
+    needs: [OtherCopies]
+    always:
+      resource: {group: longhorn.io, version: v1beta2, plural: settings, kind: Setting, namespaced: true}
+      when:
+      - {path: metadata.name, in: [node-drain-policy]}
+      - {path: value, in: [always-allow, allow-if-replica-is-stopped, block-for-eviction, block-for-eviction-if-contains-last-replica]}
 # The default is do-nothing (longhorn-manager, types/setting.go).
 failover:
   advice: >-

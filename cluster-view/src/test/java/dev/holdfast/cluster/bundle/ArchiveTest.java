@@ -144,9 +144,6 @@ final class ArchiveTest {
         Inventory read = read(Files.write(folder.resolve("a.tar"), tar.toByteArray()), 1 << 20);
 
         assertThat(objects).isEmpty();
-        assertThat(read.gaps())
-                .singleElement()
-                .asString()
-                .contains("nodes.yaml has no Kubernetes objects");
+        assertThat(read.gaps()).singleElement().asString().contains("nodes.yaml is empty");
     }
 }

@@ -93,7 +93,7 @@ final class PastedTextTest {
     void aNoBreakSpaceFarDownInAListIsNamedWithItsLine() throws IOException {
         String item = "- apiVersion: v1\n  kind: Service\n";
         String list =
-                item.repeat(20_000) + "- apiVersion: v1\n  kind: Node~\n" + item.repeat(20_000);
+                item.repeat(20_000) + "- apiVersion: v1\n  kind: Service~\n" + item.repeat(20_000);
 
         assertThat(Dump.read(file("apiVersion: v1\nitems:\n" + list + "kind: List\n")).warnings())
                 .extracting(Finding::line)

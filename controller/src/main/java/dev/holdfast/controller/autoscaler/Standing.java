@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Whether a member of an enforced policy is to have the marks. */
@@ -26,23 +25,15 @@ enum Standing {
     /** A mark would only be in the way: it is down, a person let it go, or its drain has begun. */
     RELEASED;
 
-    /**
-     * The taints of a node that an autoscaler has chosen. Karpenter does not try to evict a marked
-     * pod, and waits for it. Without the mark the guard alone decides, and says why.
-     */
-    private static final Set<String> CHOSEN =
-            Set.of(
-                    "karpenter.sh/disrupted",
-                    "karpenter.sh/disruption",
-                    "ToBeDeletedByClusterAutoscaler");
-
     static Standing of(ClusterView view, PodState pod, Instant now) {
         @Nullable NodeState node = pod.node().map(view::node).orElse(null);
+        // Karpenter does not try to evict a marked pod, and waits for it. So on a node that it has
+        // chosen, the guard alone decides, and says why.
         if (!pod.ready()
                 || pod.terminating()
                 || node == null
                 || !node.ready()
-                || node.taints().stream().anyMatch(taint -> CHOSEN.contains(taint.key()))
+                || node.isChosenByAutoscaler()
                 || exemptUntil(pod, now).isPresent()) {
             return RELEASED;
         }

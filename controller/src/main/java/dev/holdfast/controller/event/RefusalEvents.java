@@ -1,5 +1,6 @@
 package dev.holdfast.controller.event;
 
+import dev.holdfast.controller.metrics.RefusedEvictions;
 import dev.holdfast.guard.Refusal;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.view.ClusterView;
@@ -7,6 +8,7 @@ import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.ViewState;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -27,6 +29,7 @@ public final class RefusalEvents implements AutoCloseable {
     private final Supplier<ViewState> views;
     private final PodEvents pods;
     private final PolicyEvents policies;
+    private final RefusedEvictions evictions;
     private final ExecutorService thread =
             new ThreadPoolExecutor(
                     1,
@@ -43,8 +46,13 @@ public final class RefusalEvents implements AutoCloseable {
      * @param instance who we are, at most 128 characters
      */
     public RefusalEvents(
-            Supplier<ViewState> views, KubernetesClient client, String instance, Clock clock) {
+            Supplier<ViewState> views,
+            KubernetesClient client,
+            String instance,
+            Clock clock,
+            MeterRegistry registry) {
         this.views = views;
+        this.evictions = new RefusedEvictions(registry, clock);
         this.pods = new PodEvents(client, instance, clock);
         this.policies = new PolicyEvents(client, instance, clock);
     }
@@ -72,6 +80,9 @@ public final class RefusalEvents implements AutoCloseable {
         }
         pods.warn(pod.get(), warning);
         for (PolicyMembers policy : view.policiesOf(pod.get())) {
+            if (refusal.action() == Refusal.Action.EVICTION) {
+                evictions.note(policy.policy().key());
+            }
             policies.warn(refusal.namespace(), policy.policy().name(), warning);
         }
     }

@@ -1,6 +1,7 @@
 package dev.holdfast.controller.metrics;
 
 import dev.holdfast.controller.LeaderTask;
+import dev.holdfast.eviction.Pauses;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.PolicyStatus;
 import dev.holdfast.policy.PolicyStatus.Condition;
@@ -23,8 +24,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Six series for each policy: what it is, and what its status says. Only the leader has them, from
- * its first judgement of the policy until the policy is gone.
+ * Seven series for each policy: what it is, and what its status says. Only the leader has them,
+ * from its first judgement of the policy until the policy is gone.
  *
  * <p>No label is called {@code namespace}: Prometheus gives that name to the namespace of the pod
  * that it scrapes, and would rename ours.
@@ -34,6 +35,9 @@ public final class DatabaseGauges implements LeaderTask {
     private final Supplier<Set<String>> newlyJudged;
     private final MeterRegistry registry;
     private final Map<String, OfPolicy> gauges = new HashMap<>();
+
+    /** An annotation may change while the status stays. */
+    private volatile ClusterView latest = ClusterView.EMPTY;
 
     /**
      * @param judged what was found of a policy last, by its key; empty once it is gone
@@ -49,13 +53,15 @@ public final class DatabaseGauges implements LeaderTask {
     }
 
     private final class OfPolicy {
+        private final String key;
         private final Tags names;
         private final List<Gauge> states;
         private volatile PolicyStatus status;
         private Tags settings;
         private Gauge info;
 
-        OfPolicy(Tags names, Tags settings, PolicyStatus first) {
+        OfPolicy(String key, Tags names, Tags settings, PolicyStatus first) {
+            this.key = key;
             this.names = names;
             this.settings = settings;
             this.status = first;
@@ -67,6 +73,11 @@ public final class DatabaseGauges implements LeaderTask {
             return Stream.of(
                     Gauge.builder("holdfast.database.at.risk", oneIf(now -> is(now, Result.FAIL)))
                             .description("1 while a goal of the policy fails"),
+                    Gauge.builder(
+                                    "holdfast.database.risk.accepted",
+                                    oneIf(now -> isAccepted(key, now)))
+                            .description(
+                                    "1 while only goals of single pods fail whose pause is accepted"),
                     Gauge.builder(
                                     "holdfast.database.unknown",
                                     oneIf(now -> is(now, Result.UNKNOWN)))
@@ -117,10 +128,12 @@ public final class DatabaseGauges implements LeaderTask {
     public void follow(ClusterView view) {
         gauges.values().forEach(OfPolicy::remove);
         gauges.clear();
+        latest = ClusterView.EMPTY;
     }
 
     @Override
     public void lead(ClusterView view) {
+        latest = view;
         for (String key : newlyJudged.get()) {
             judged.apply(key).ifPresentOrElse(status -> show(view, key, status), () -> remove(key));
         }
@@ -130,10 +143,21 @@ public final class DatabaseGauges implements LeaderTask {
         int slash = key.indexOf('/');
         String namespace = key.substring(0, slash);
         String name = key.substring(slash + 1);
-        Tags names = Tags.of("policy", key, "database_namespace", namespace, "database", name);
+        Tags names = names(key);
         Tags settings = settings(policy(view, namespace, name));
-        gauges.computeIfAbsent(key, _ -> new OfPolicy(names, settings, status))
+        gauges.computeIfAbsent(key, _ -> new OfPolicy(key, names, settings, status))
                 .show(settings, status);
+    }
+
+    static Tags names(String key) {
+        int slash = key.indexOf('/');
+        return Tags.of(
+                "policy",
+                key,
+                "database_namespace",
+                key.substring(0, slash),
+                "database",
+                key.substring(slash + 1));
     }
 
     private void remove(String key) {
@@ -163,6 +187,22 @@ public final class DatabaseGauges implements LeaderTask {
 
     private static boolean is(PolicyStatus status, Result result) {
         return status.state().orElse(Result.UNKNOWN) == result;
+    }
+
+    private boolean isAccepted(String key, PolicyStatus status) {
+        ClusterView view = latest;
+        return is(status, Result.FAIL)
+                && view.policy(key)
+                        .filter(policy ->
+                                status.roles().stream()
+                                        .filter(role ->
+                                                role.goals().stream()
+                                                        .flatMap(goal -> goal.now().stream())
+                                                        .anyMatch(
+                                                                now -> now.result() == Result.FAIL))
+                                        .allMatch(role ->
+                                                Pauses.areAccepted(view, policy, role.name())))
+                        .isPresent();
     }
 
     private static boolean isUnavailable(PolicyStatus status) {

@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.controller.Scene;
 import dev.holdfast.controller.metrics.DatabaseGauges;
 import dev.holdfast.policy.document.Problem;
+import dev.holdfast.view.AcceptedRisks;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.DatabaseFacts;
 import dev.holdfast.view.PendingPolicy;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Tag;
@@ -16,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
@@ -51,7 +54,7 @@ final class DatabaseGaugesTest extends StatusScene {
         assertThat(statesOf(withUnready(SAFE, "db-0"))).containsExactly("at.risk");
         assertThat(statesOf(withUnready(last, "db-1"))).containsExactly("at.risk", "unavailable");
         assertThat(statesOf(SAFE)).isEmpty();
-        assertThat(registry.getMeters()).hasSize(6);
+        assertThat(registry.getMeters()).hasSize(7);
     }
 
     @Test
@@ -69,7 +72,7 @@ final class DatabaseGaugesTest extends StatusScene {
         statesOf(SAFE.apply(new Change.PolicyPut(enforced.policy().asGenerated())));
 
         assertThat(info()).contains(entry("enforcement", "Enforce"), entry("generated", "true"));
-        assertThat(registry.getMeters()).hasSize(6);
+        assertThat(registry.getMeters()).hasSize(7);
     }
 
     @Test
@@ -112,5 +115,32 @@ final class DatabaseGaugesTest extends StatusScene {
 
     private static ClusterView pending(PendingPolicy policy) {
         return ClusterView.EMPTY.apply(new Change.PolicyPending(policy));
+    }
+
+    @Test
+    void onlyTheRiskOfASinglePodCanBeAccepted() {
+        Change accepted =
+                new Change.FactsPut(
+                        "db",
+                        new DatabaseFacts(
+                                DatabaseFacts.NONE.signs(),
+                                DatabaseFacts.NONE.needs(),
+                                Map.of(),
+                                Set.of(),
+                                new AcceptedRisks(
+                                        Set.of("db-0", "db-1", "db-2"),
+                                        Set.of(),
+                                        Set.of(),
+                                        Map.of())));
+        assertThat(statesOf(withUnready(SAFE, "db-0").apply(accepted))).containsExactly("at.risk");
+
+        ClusterView single =
+                withMembers("n-a")
+                        .apply(
+                                Scene.policyOf(
+                                        "Warn",
+                                        "replication: {factor: 1}\n    survive: [{lose: {node: 1}}]"));
+        assertThat(statesOf(single)).containsExactly("at.risk");
+        assertThat(statesOf(single.apply(accepted))).containsExactly("at.risk", "risk.accepted");
     }
 }

@@ -12,6 +12,7 @@ import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -28,7 +29,9 @@ final class WebhooksTest {
                     new Address.OfService("holdfast", 443),
                     true,
                     true,
-                    List.of(new StorageProfile.Pods("longhorn-system", "instance-manager-")),
+                    List.of(
+                            new StorageProfile.Pods(
+                                    "longhorn-system", "instance-manager-", Optional.empty())),
                     Set.of());
 
     static final HookAccess ACCESS = new HookAccess("PEM", "/key");

@@ -131,9 +131,9 @@ public record DrainCheck(
         DrainCheck check =
                 new DrainCheck(
                         new Subject(Kind.POD, pod.key()),
-                        Eviction.of(view, pod, situation.now()),
+                        Eviction.ofDrain(view, pod, situation.now()),
                         Optional.empty(),
-                        BudgetHold.of(view, situation.budgets(), List.of(pod)),
+                        new BudgetHolds(databases, situation.budgets()).of(List.of(pod)),
                         Stream.of(
                                         databases.assumed(pod).stream(),
                                         DataVolume.assumptions(view, List.of(pod)).stream(),
@@ -186,10 +186,8 @@ public record DrainCheck(
                         new Subject(Kind.POD, pod),
                         copies.ofPod(node, situation.now()),
                         Optional.empty(),
-                        BudgetHold.of(
-                                view,
-                                situation.budgets(),
-                                known == null ? List.of() : List.of(known)),
+                        new BudgetHolds(databases, situation.budgets())
+                                .of(known == null ? List.of() : List.of(known)),
                         unreadBudgets(situation).stream().toList(),
                         Lint.of(databases));
         return new Grounds(databases)

@@ -40,6 +40,7 @@ final class NodeChecks {
 
     private final NodePods running;
     private final UnknownNodes unknown;
+    private final BudgetHolds holds;
 
     NodeChecks(Situation situation, Databases databases) {
         this.situation = situation;
@@ -49,6 +50,7 @@ final class NodeChecks {
         this.copies = StorageDrain.ofEverything(view);
         this.findings = Lint.of(databases);
         this.running = new NodePods(databases);
+        this.holds = new BudgetHolds(databases, situation.budgets());
         this.unknown = new UnknownNodes(situation, databases);
     }
 
@@ -86,7 +88,7 @@ final class NodeChecks {
                                 nodes),
                         answer,
                         stranded(nodes, members, places),
-                        BudgetHold.ofDrain(view, situation.budgets(), pods),
+                        holds.ofDrain(pods),
                         notes(pods, members, stopped),
                         findings);
         return grounds.of(check, members, stopped).knowingLess(unknown.causes(nodes));
@@ -127,7 +129,7 @@ final class NodeChecks {
                         new DrainCheck.Subject(DrainCheck.Kind.NODE, node),
                         NodeDrain.of(view, copies, node, members, situation.now()),
                         stranded(List.of(node), members, places),
-                        BudgetHold.ofDrain(view, situation.budgets(), running.on(node)),
+                        holds.ofDrain(running.on(node)),
                         notes(running.on(node), members, copies.neededBy(node)),
                         findings);
         return grounds.of(check, members, copies.neededBy(node))

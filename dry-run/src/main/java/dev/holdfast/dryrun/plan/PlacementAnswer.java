@@ -1,6 +1,6 @@
 package dev.holdfast.dryrun.plan;
 
-import dev.holdfast.dryrun.drain.BudgetHold;
+import dev.holdfast.dryrun.drain.BudgetHolds;
 import dev.holdfast.dryrun.drain.UnknownNodes;
 import dev.holdfast.dryrun.plan.PlacementReview.Conclusion;
 import dev.holdfast.dryrun.plan.PlacementReview.Member;
@@ -249,7 +249,8 @@ final class PlacementAnswer {
                         situation.now(),
                         false);
         answer.losses().forEach(loss -> objections.note("In the drain, " + loss + "."));
-        BudgetHold.ofDrain(view, situation.budgets(), there.stream().filter(scope::has).toList())
+        new BudgetHolds(databases, situation.budgets())
+                .ofDrain(there.stream().filter(scope::has).toList())
                 .forEach(hold -> objections.note("In the drain, " + hold.text() + "."));
         objections.refuse("the drain", answer);
         List<String> unread = new UnknownNodes(situation, databases).causes(nodes);

@@ -5,6 +5,7 @@ import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.presets.discovery.Evidence;
 import dev.holdfast.presets.discovery.Judging;
+import dev.holdfast.presets.facts.Consent;
 import dev.holdfast.presets.format.Preset;
 import dev.holdfast.presets.format.Resources;
 import dev.holdfast.view.Change;
@@ -217,7 +218,21 @@ public record Situation(
                 unread,
                 budgets,
                 coverage,
-                new Judging(judging.generates(), required));
+                new Judging(judging.generates(), required, judging.consent()));
+    }
+
+    /** This cluster, in which a drain accepts these risks. */
+    public Situation accepting(Consent consent) {
+        return new Situation(
+                view,
+                presets,
+                resources,
+                now,
+                everyPod,
+                unread,
+                budgets,
+                coverage,
+                new Judging(judging.generates(), judging.required(), consent));
     }
 
     /** Another state of the cluster, with policies of presets where it has none. */

@@ -2,9 +2,11 @@ package dev.holdfast.dryrun.survive;
 
 import dev.holdfast.eviction.DisruptionBudget;
 import dev.holdfast.eviction.DisruptionBudgets;
+import dev.holdfast.eviction.StorageDrain;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.policy.WellKnown;
-import dev.holdfast.reason.ShellCommand;
+import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.reason.Kubectl;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import java.util.ArrayList;
@@ -13,6 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -99,22 +102,7 @@ public record UnknownWorkload(
 
     /** The command that says that the workload of a pod needs a majority. */
     public static String annotate(PodState pod) {
-        String owner = pod.owner().map(PodState.Owner::name).orElse("");
-        String hash = "-" + pod.labels().get("pod-template-hash");
-        String object = "pod/" + pod.name();
-        if (pod.owner().filter(it -> it.kind().equals("StatefulSet")).isPresent()) {
-            object = "statefulset/" + owner;
-        } else if (owner.endsWith(hash)) {
-            object = "deployment/" + owner.substring(0, owner.length() - hash.length());
-        }
-        return ShellCommand.of(
-                "kubectl",
-                "annotate",
-                "--overwrite",
-                object,
-                "-n",
-                pod.namespace(),
-                WellKnown.DATA + "=majority");
+        return Kubectl.annotate(pod.namespace(), pod.workload(), WellKnown.DATA + "=majority");
     }
 
     /** For people, in whole sentences. The commands follow the last one. */
@@ -148,5 +136,24 @@ public record UnknownWorkload(
         return values.stream()
                 .map(value -> domain + " " + value)
                 .collect(Collectors.joining(between));
+    }
+
+    /** The same for each workload on these nodes of which nothing says what it needs, sorted. */
+    public static List<String> commands(Databases databases, Set<String> nodes) {
+        List<PodState> members = new ArrayList<>();
+        databases
+                .view()
+                .forEachPolicy(policy -> {
+                    List<PodState> its = StorageDrain.members(policy);
+                    if (databases.known().containsKey(policy.policy().key())
+                            && policy.roles().stream()
+                                    .anyMatch(role -> role.role().uncertain().isPresent())
+                            && its.stream()
+                                    .anyMatch(pod ->
+                                            pod.node().filter(nodes::contains).isPresent())) {
+                        members.addAll(its);
+                    }
+                });
+        return members.stream().map(UnknownWorkload::annotate).distinct().sorted().toList();
     }
 }

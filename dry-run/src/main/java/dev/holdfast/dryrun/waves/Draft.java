@@ -1,6 +1,7 @@
 package dev.holdfast.dryrun.waves;
 
 import dev.holdfast.eviction.JointDrain;
+import dev.holdfast.eviction.Pauses;
 import dev.holdfast.view.PodState;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,13 +26,14 @@ final class Draft {
     record Rules(
             JointDrain none,
             Shapes shapes,
+            LackOfRoom lacks,
             Services services,
             Workloads workloads,
             int max,
             boolean budgets) {
 
         Rules withoutBudgets() {
-            return new Rules(none, shapes, services, workloads, max, false);
+            return new Rules(none, shapes, lacks, services, workloads, max, false);
         }
     }
 
@@ -48,7 +50,7 @@ final class Draft {
 
     Draft(Rules rules) {
         this.rules = rules;
-        this.room = new Room(rules.shapes);
+        this.room = new Room(rules.shapes, rules.lacks);
         this.drain = rules.none;
     }
 
@@ -64,7 +66,11 @@ final class Draft {
     /** What stops or is lost. Each step knew only of a part, so all nodes are asked about again. */
     List<String> warnings() {
         List<String> ofData = warned ? with(rules.none, nodes).answer().warnings() : List.of();
-        return Stream.concat(ofData.stream(), rules.workloads.warnings(names::contains).stream())
+        return Stream.of(
+                        ofData,
+                        rules.lacks.warnings(waiting()),
+                        rules.workloads.warnings(names::contains))
+                .flatMap(List::stream)
                 .toList();
     }
 
@@ -124,7 +130,10 @@ final class Draft {
         }
         Optional<PodState> homeless = room.take(more, step.stopping());
         if (homeless.isPresent()) {
-            return Optional.of(new Hindrance.NoRoom(homeless.get().key()));
+            return Optional.of(
+                    new Hindrance.NoRoom(
+                            homeless.get().key(),
+                            Pauses.remedy(rules.shapes.view(), homeless.get())));
         }
         drain = step.drain();
         step.stopping().forEach(pod -> stopping.add(pod.key()));
@@ -151,14 +160,14 @@ final class Draft {
     private Optional<Hindrance> spend(Candidate node, Map<String, Integer> sums) {
         List<Budgets.Share> shares = rules.budgets ? node.spends() : List.of();
         for (Budgets.Share share : shares) {
-            int before =
-                    spent.getOrDefault(share.budget(), 0) + sums.getOrDefault(share.budget(), 0);
+            int before = spent.getOrDefault(share.key(), 0) + sums.getOrDefault(share.key(), 0);
             if (before > 0 && before + share.pods() > share.allowed()) {
                 return Optional.of(
-                        new Hindrance.Spent(share.budget(), Math.max(1, share.allowed())));
+                        new Hindrance.Spent(
+                                share.budget(), Math.max(1, share.allowed()), share.rule()));
             }
         }
-        shares.forEach(share -> sums.merge(share.budget(), share.pods(), Integer::sum));
+        shares.forEach(share -> sums.merge(share.key(), share.pods(), Integer::sum));
         return Optional.empty();
     }
 }

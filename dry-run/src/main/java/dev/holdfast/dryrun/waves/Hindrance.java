@@ -7,6 +7,7 @@ import dev.holdfast.reason.BudgetRemedy;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.Remedy;
 import java.util.List;
+import java.util.Optional;
 
 /** What keeps a node out of a wave, or out of all. */
 public sealed interface Hindrance {
@@ -40,6 +41,7 @@ public sealed interface Hindrance {
                 || remedy instanceof Remedy.RenewReport
                 || remedy instanceof Remedy.WaitForCopies
                 || remedy instanceof Remedy.WaitForNodes
+                || remedy instanceof BudgetRemedy.AwaitRecovery
                 || remedy instanceof BudgetRemedy.WaitForBudget;
     }
 
@@ -91,8 +93,9 @@ public sealed interface Hindrance {
      * The wave has as many pods of a PodDisruptionBudget as that lets go.
      *
      * @param budget {@code namespace/name}
+     * @param rule how an operator limits a wave instead, as words that follow the budget
      */
-    record Spent(String budget, int allowed) implements Hindrance {
+    record Spent(String budget, int allowed, Optional<String> rule) implements Hindrance {
         @Override
         public String cause() {
             return "budget";
@@ -101,13 +104,17 @@ public sealed interface Hindrance {
         @Override
         public List<String> reasons() {
             return List.of(
-                    "PodDisruptionBudget %s lets only %d %s go at a time"
-                            .formatted(budget, allowed, allowed == 1 ? "pod" : "pods"));
+                    "PodDisruptionBudget "
+                            + budget
+                            + " "
+                            + rule.orElse(
+                                    "lets only %d %s go at a time"
+                                            .formatted(allowed, allowed == 1 ? "pod" : "pods")));
         }
     }
 
-    /** A PodDisruptionBudget keeps the drain of this node from ending. */
-    record Held(BudgetHold hold) implements Hindrance {
+    /** PodDisruptionBudgets keep the drain of this node from ending. */
+    record Held(List<BudgetHold> holds) implements Hindrance {
         @Override
         public String cause() {
             return "budget";
@@ -115,53 +122,17 @@ public sealed interface Hindrance {
 
         @Override
         public List<String> reasons() {
-            return List.of(
-                    hold.text() + (isEndless() ? ", but they cannot run on another node" : ""));
+            return holds.stream().map(BudgetHold::text).toList();
         }
 
         @Override
         public List<Remedy> remedies() {
-            return List.of(
-                    isEndless()
-                            ? hold.edit(
-                                    new BudgetRemedy.EditBudget(
-                                            hold.namespace(), hold.budgets().getFirst()))
-                            : hold.remedy());
-        }
-
-        private boolean isEndless() {
-            return hold.kind() == BudgetHold.Kind.IN_TURN;
-        }
-    }
-
-    /**
-     * Rook keeps the OSDs of this node while others are down or catch up.
-     *
-     * @param budget {@code namespace/name}
-     */
-    record Recovering(String budget) implements Hindrance {
-        @Override
-        public String cause() {
-            return "budget";
-        }
-
-        @Override
-        public List<String> reasons() {
-            return List.of(
-                    "PodDisruptionBudget %s allows no eviction until Ceph has recovered"
-                            .formatted(budget));
-        }
-
-        @Override
-        public List<Remedy> remedies() {
-            return List.of(
-                    new Remedy.InWords(
-                            "wait until all OSDs are up and all placement groups are active+clean"));
+            return holds.stream().map(BudgetHold::remedy).distinct().toList();
         }
 
         @Override
         public boolean passes() {
-            return true;
+            return holds.stream().map(BudgetHold::remedy).allMatch(Hindrance::isWait);
         }
     }
 
@@ -182,8 +153,9 @@ public sealed interface Hindrance {
      * A pod has to move, and no node that stays has room for it.
      *
      * @param pod {@code namespace/name}
+     * @param pause accepts that the pod waits for its node
      */
-    record NoRoom(String pod) implements Hindrance {
+    record NoRoom(String pod, Remedy pause) implements Hindrance {
         @Override
         public String cause() {
             return "room";
@@ -198,7 +170,8 @@ public sealed interface Hindrance {
         public List<Remedy> remedies() {
             return List.of(
                     new Remedy.InWords(
-                            "add a node that " + pod + " can run on, or make room on one"));
+                            "add a node that " + pod + " can run on, or make room on one"),
+                    pause);
         }
     }
 }

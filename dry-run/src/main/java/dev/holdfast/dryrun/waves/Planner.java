@@ -9,6 +9,7 @@ import dev.holdfast.dryrun.drain.UnknownNodes;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.dryrun.waves.Waves.Blocked;
 import dev.holdfast.dryrun.waves.Waves.Wave;
+import dev.holdfast.eviction.DisruptionBudget;
 import dev.holdfast.eviction.Eviction;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.EvictionResult;
@@ -72,16 +73,19 @@ final class Planner {
         this.pods = new NodePods(databases);
         this.openNodes = countOpen(WhatIf.nodes(view).stream());
         this.unknownNodes = new UnknownNodes(situation, databases);
-        this.budgets = new Budgets(view, situation.budgets());
+
         this.copies = StorageDrain.ofEverything(view);
 
         Shapes shapes = new Shapes(view, pods);
+        LackOfRoom lacks = new LackOfRoom(situation, shapes);
+        this.budgets = new Budgets(databases, situation.budgets(), lacks::waits);
         this.rules =
                 new Draft.Rules(
                         JointDrain.none(view, copies, situation.now(), options.replace()),
                         shapes,
+                        lacks,
                         new Services(view),
-                        new Workloads(view, shapes),
+                        new Workloads(situation, shapes),
                         options.max(),
                         true);
     }
@@ -156,7 +160,7 @@ final class Planner {
                 members,
                 members.stream().filter(this::leads).toList(),
                 budgets.shares(evicted),
-                budgets.inTurn(evicted, pod -> waits(pod, id)),
+                budgets.inTurn(evicted),
                 rules.services().isVitalOn(name),
                 kinds);
     }
@@ -214,13 +218,7 @@ final class Planner {
                     new Hindrance.Data(
                             new EvictionAnswer(EvictionResult.UNKNOWN, unread, List.of()), false));
         }
-        return budgets.endless(node.evicted(), pod -> waits(pod, node.id()));
-    }
-
-    /** Whether a pod stays down until its node is back, even if that node goes alone. */
-    private boolean waits(PodState pod, int node) {
-        Shapes shapes = rules.shapes();
-        return !Room.isMadeElsewhere(pod) || !shapes.hasRoomBesides(shapes.of(pod), node);
+        return budgets.endless(node.evicted());
     }
 
     /** The border is what keeps the next wave out of this one. Without one they are joined. */
@@ -245,6 +243,7 @@ final class Planner {
         draft.nodes()
                 .forEach(node ->
                         budgets.holds(node.evicted()).stream()
+                                .filter(hold -> hold.operator().isEmpty())
                                 .map(BudgetHold::text)
                                 .forEach(warnings::add));
         return new Wave(
@@ -307,7 +306,30 @@ final class Planner {
                                         .thenComparing(Map.Entry.comparingByKey()))
                         .map(Map.Entry::getKey)
                         .toList();
-        return Optional.of(new Waves.Slower(names, without));
+        return Optional.of(
+                new Waves.Slower(
+                        names,
+                        without,
+                        names.stream().flatMap(key -> setting(key).stream()).toList()));
+    }
+
+    /** Only the guard can take the place of a budget, so all its pods need an enforced policy. */
+    private Optional<String> setting(String key) {
+        DisruptionBudget budget =
+                situation.budgets().in(key.substring(0, key.indexOf('/'))).stream()
+                        .filter(each -> each.key().equals(key))
+                        .findFirst()
+                        .orElseThrow();
+        List<PodState> its = view.pods(budget.namespace(), budget.selector());
+        return its.stream().allMatch(pod -> !Eviction.enforcing(view, pod).isEmpty())
+                ? its.stream()
+                        .filter(budget::isOfOperator)
+                        .flatMap(pod -> databases.operators().off(pod).stream())
+                        .findFirst()
+                        .map(off ->
+                                "An enforced policy guards the pods of %s. To do without that budget, %s."
+                                        .formatted(key, off))
+                : Optional.empty();
     }
 
     private List<PodState> oneOfEachRole(List<Candidate> nodes) {

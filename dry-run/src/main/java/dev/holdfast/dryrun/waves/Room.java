@@ -36,6 +36,7 @@ final class Room {
     private record Mover(PodState pod, Shape shape, int from, boolean mayWait) {}
 
     private final Shapes shapes;
+    private final LackOfRoom lacks;
     private final BitSet down = new BitSet();
     private final Map<Integer, List<Mover>> guests = new HashMap<>();
     private final Map<Integer, Map<String, Long>> taken = new HashMap<>();
@@ -46,8 +47,9 @@ final class Room {
     private final List<PodState> waiting = new ArrayList<>();
     private final Deque<Runnable> undo = new ArrayDeque<>();
 
-    Room(Shapes shapes) {
+    Room(Shapes shapes, LackOfRoom lacks) {
         this.shapes = shapes;
+        this.lacks = lacks;
     }
 
     /** The pods that stay down until their nodes are back. */
@@ -113,7 +115,7 @@ final class Room {
             return true;
         }
         if (!mover.mayWait) {
-            return false;
+            return down.cardinality() == 1 && lacks.isHarmless(mover.pod);
         }
         if (homeless.contains(shape) || Arrays.stream(shape.nodes).allMatch(down::get)) {
             homeless.add(shape);

@@ -119,8 +119,8 @@ final class Search {
         for (Candidate node : nodes) {
             for (Budgets.Share share : node.spends()) {
                 int allowed = Math.max(1, share.allowed());
-                int all = pods.merge(share.budget(), Math.min(share.pods(), allowed), Integer::sum);
-                waves.put(share.budget(), Math.ceilDiv(all, allowed));
+                int all = pods.merge(share.key(), Math.min(share.pods(), allowed), Integer::sum);
+                waves.merge(share.budget(), Math.ceilDiv(all, allowed), Math::max);
             }
         }
         return waves;

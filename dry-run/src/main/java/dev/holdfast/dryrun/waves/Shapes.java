@@ -155,4 +155,8 @@ final class Shapes {
                                         .toArray());
         return Arrays.stream(two).anyMatch(id -> id != node);
     }
+
+    ClusterView view() {
+        return view;
+    }
 }

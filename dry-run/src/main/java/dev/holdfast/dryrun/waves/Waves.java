@@ -62,8 +62,9 @@ public record Waves(
      *
      * @param budgets {@code namespace/name}, the one that needs most waves first
      * @param wavesWithout how many there are without any budget
+     * @param settings sentences about the settings of operators that remove them
      */
-    public record Slower(List<String> budgets, int wavesWithout) {}
+    public record Slower(List<String> budgets, int wavesWithout, List<String> settings) {}
 
     /**
      * Finds them. Equal questions about equal clusters get equal answers.

@@ -20,6 +20,7 @@ public record WavesJson(
         List<Blocked> blocked,
         List<String> slowBudgets,
         Optional<Integer> wavesWithoutBudgets,
+        List<String> budgetSettings,
         List<String> unknown,
         List<String> notes,
         Optional<String> evidence) {
@@ -84,6 +85,7 @@ public record WavesJson(
                 answer.blocked().stream().map(Blocked::of).toList(),
                 answer.slower().map(Waves.Slower::budgets).orElse(List.of()),
                 answer.slower().map(Waves.Slower::wavesWithout),
+                answer.slower().map(Waves.Slower::settings).orElse(List.of()),
                 answer.unknown(),
                 answer.notes(),
                 answer.evidence().map(Evidence::toString));

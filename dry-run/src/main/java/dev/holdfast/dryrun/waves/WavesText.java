@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** {@link Waves} for people. The page has the same sentences. */
 public final class WavesText {
@@ -66,9 +67,13 @@ public final class WavesText {
         return answer.slower()
                 .map(slower ->
                         "Without PodDisruptionBudgets it takes %s. These make it slower: %s."
-                                .formatted(
-                                        count(slower.wavesWithout(), "wave"),
-                                        Wording.names(slower.budgets())));
+                                        .formatted(
+                                                count(slower.wavesWithout(), "wave"),
+                                                Wording.names(slower.budgets()))
+                                + slower.settings().stream()
+                                        .limit(MOST)
+                                        .map(" "::concat)
+                                        .collect(Collectors.joining()));
     }
 
     /**
@@ -76,17 +81,24 @@ public final class WavesText {
      *
      * @param title names them
      */
-    public record Alike(String title, Hindrance why) {}
+    public record Alike(String title, List<String> nodes, Hindrance why) {}
 
     /** The nodes that cannot go. */
     public static List<Alike> blocked(Waves answer) {
+        return blocked(answer.blocked());
+    }
+
+    /** These nodes by their reasons. */
+    public static List<Alike> blocked(List<Waves.Blocked> all) {
         Map<Hindrance, List<String>> nodes = new LinkedHashMap<>();
-        answer.blocked()
-                .forEach(one ->
-                        nodes.computeIfAbsent(one.hindrance(), _ -> new ArrayList<>())
-                                .add(one.node()));
+        all.forEach(one ->
+                nodes.computeIfAbsent(one.hindrance(), _ -> new ArrayList<>()).add(one.node()));
         return nodes.entrySet().stream()
-                .map(each -> new Alike(title(each.getKey(), each.getValue()), each.getKey()))
+                .map(each ->
+                        new Alike(
+                                title(each.getKey(), each.getValue()),
+                                each.getValue(),
+                                each.getKey()))
                 .toList();
     }
 

@@ -1,6 +1,7 @@
 package dev.holdfast.dryrun.waves;
 
 import dev.holdfast.dryrun.drain.NodePods;
+import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.ClusterView;
@@ -25,17 +26,19 @@ public final class Workloads {
 
     private final ClusterView view;
     private final Shapes shapes;
+    private final LackOfRoom lacks;
 
     /** Their Ready pods, by their keys. */
     private final Map<String, List<PodState>> ready = new TreeMap<>();
 
-    public Workloads(Databases databases) {
-        this(databases.view(), new Shapes(databases.view(), new NodePods(databases)));
+    public Workloads(Situation situation, Databases databases) {
+        this(situation, new Shapes(databases.view(), new NodePods(databases)));
     }
 
-    Workloads(ClusterView view, Shapes shapes) {
-        this.view = view;
+    Workloads(Situation situation, Shapes shapes) {
+        this.view = shapes.view();
         this.shapes = shapes;
+        this.lacks = new LackOfRoom(situation, shapes);
         // One pod that is being replaced makes two, but of two ReplicaSets.
         Set<List<Object>> owners = new HashSet<>();
         Set<String> several = new HashSet<>();
@@ -91,7 +94,10 @@ public final class Workloads {
 
     private boolean cannotMove(List<PodState> pods) {
         return pods.stream()
-                .allMatch(pod -> shapes.of(pod).isTiedTo(view.nodeId(pod.node().orElseThrow())));
+                .allMatch(pod ->
+                        lacks.waits(pod)
+                                && (shapes.of(pod).isTiedTo(view.nodeId(pod.node().orElseThrow()))
+                                        || lacks.isAccepted(pod)));
     }
 
     private static Set<String> nodes(List<PodState> pods) {

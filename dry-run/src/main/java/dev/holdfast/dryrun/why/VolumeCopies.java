@@ -1,18 +1,21 @@
 package dev.holdfast.dryrun.why;
 
 import dev.holdfast.replica.DataVolume;
+import dev.holdfast.status.Wording;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.NamedPlaces;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.VolumeState;
 import dev.holdfast.view.VolumeState.Copies;
 import dev.holdfast.view.VolumeState.Copy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Where the copies of a volume are, and who says so. */
-public record VolumeCopies(String name, Copies copies) {
+public record VolumeCopies(String name, Copies copies, NamedPlaces places) {
 
     /** The volumes that a pod's claims are bound to. */
     public static List<VolumeCopies> of(ClusterView view, PodState pod) {
@@ -20,7 +23,9 @@ public record VolumeCopies(String name, Copies copies) {
         for (DataVolume data : DataVolume.allOf(view, pod)) {
             @Nullable VolumeState volume = data.volume();
             if (volume != null) {
-                mounted.add(new VolumeCopies(volume.name(), volume.copies()));
+                mounted.add(
+                        new VolumeCopies(
+                                volume.name(), volume.copies(), NamedPlaces.of(volume.affinity())));
             }
         }
         return mounted;
@@ -39,8 +44,7 @@ public record VolumeCopies(String name, Copies copies) {
                 + name
                 + ": "
                 + switch (copies) {
-                    case Copies.FromAffinity() ->
-                            "one, wherever the node affinity of the volume matches.";
+                    case Copies.FromAffinity() -> byAffinity();
                     case Copies.Elsewhere(String keptBy) -> "kept by " + keptBy + ".";
                     case Copies.Unknown(String cause, var _) -> "unknown: " + cause + ".";
                     case Copies.Listed listed ->
@@ -51,6 +55,19 @@ public record VolumeCopies(String name, Copies copies) {
                                             ? ", which is silent now; they still count."
                                             : ".");
                 };
+    }
+
+    private String byAffinity() {
+        String names = Wording.names(new TreeSet<>(places.values()));
+        return switch (places.kind()) {
+            case Nodes -> "one, on node " + names + ".";
+            case Zones ->
+                    places.values().size() == 1
+                            ? "one, in zone " + names + "."
+                            : "in the zones " + names + ".";
+            case Other -> "one, where the nodes have the label value " + names + ".";
+            case Nothing -> "one, wherever the node affinity of the volume matches.";
+        };
     }
 
     private static String places(Copies.Listed listed) {

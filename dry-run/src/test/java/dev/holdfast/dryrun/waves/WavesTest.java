@@ -169,7 +169,7 @@ final class WavesTest {
         Waves answer = waves(ring());
 
         assertThat(answer.waves()).hasSize(9);
-        assertThat(answer.slower()).contains(new Waves.Slower(List.of("db/db"), 3));
+        assertThat(answer.slower()).contains(new Waves.Slower(List.of("db/db"), 3, List.of()));
     }
 
     @Test
@@ -234,9 +234,10 @@ final class WavesTest {
         web(cluster, "web-y", "b1", 3);
 
         assertThat(waves(cluster).blocked())
-                .extracting(Waves.Blocked::hindrance)
+                .flatExtracting(one -> one.hindrance().reasons())
                 .containsExactly(
-                        new Hindrance.NoRoom("db/web-x"), new Hindrance.NoRoom("db/web-y"));
+                        "no other node has room for db/web-x",
+                        "no other node has room for db/web-y");
     }
 
     @Test
@@ -438,37 +439,6 @@ final class WavesTest {
         assertThat(sets(waves(cluster))).hasSize(2).noneMatch(set -> set.contains("a1 a2"));
     }
 
-    private static SmallCluster withOsds() {
-        SmallCluster cluster = new SmallCluster("db").nodes("a1", "b1");
-        for (String osd : List.of("a1-0", "a1-1", "b1-0", "b1-1")) {
-            String node = osd.substring(0, 2);
-            cluster.pod(osd, node, Map.of("app", "rook-ceph-osd", "host", node))
-                    .change(
-                            osd,
-                            pod ->
-                                    pod.constraints =
-                                            new SchedulingConstraints(
-                                                    NodeAffinity.only(node), List.of()));
-            own(cluster, osd, "ReplicaSet", osd);
-        }
-        return cluster;
-    }
-
-    @Test
-    void rookLetsAllOsdsOfOneNodeGo() throws Unanswerable {
-        budget("rook-ceph-osd", 1);
-
-        assertThat(sets(waves(withOsds()))).containsExactly("a1", "b1");
-    }
-
-    @Test
-    void rookHoldsTheOtherNodesOnlyUntilCephHasRecovered() throws Unanswerable {
-        budget("rook-ceph-osd-host-b1", Map.of("host", "b1"), 2);
-
-        assertThat(waves(withOsds()).lines().text())
-                .contains("b1 cannot go now", "allows no eviction until Ceph");
-    }
-
     @Test
     void anInstanceManagerOfLonghornNeedsNoRoomElsewhere() throws Unanswerable {
         SmallCluster cluster = withCpu(new SmallCluster("db").nodes("a1", "b1"), 4);
@@ -478,31 +448,6 @@ final class WavesTest {
         }
 
         assertThat(waves(cluster).blocked()).isEmpty();
-    }
-
-    /** The first is the primary. No policy limits them. */
-    private SmallCluster cloudNativePg(String... nodes) {
-        SmallCluster cluster = new SmallCluster("db").nodes("a1", "a2", "b1");
-        for (String node : nodes) {
-            String role = node.equals(nodes[0]) ? "primary" : "replica";
-            cluster.pod("pg-" + node, node, Map.of("cnpg.io/cluster", "pg", "role", role));
-            own(cluster, "pg-" + node, "Cluster", "pg");
-        }
-        budget("pg-primary", Map.of("role", "primary"), 1);
-        budget("pg", Map.of("role", "replica"), 1);
-        return cluster;
-    }
-
-    @Test
-    void aPrimaryOfCloudNativePgTakesOfTheBudgetOfItsReplicas() throws Unanswerable {
-        assertThat(waves(cloudNativePg("a1", "a2", "b1")).waves()).hasSize(3);
-    }
-
-    @Test
-    void theBudgetOfASingleInstanceOfCloudNativePgKeepsItsNode() throws Unanswerable {
-        assertThat(waves(cloudNativePg("a1")).lines().text())
-                .contains("a1 can never go")
-                .doesNotContain("may lift");
     }
 
     private Result replacing(SmallCluster cluster, String node) throws Unanswerable {

@@ -2,6 +2,7 @@ package dev.holdfast.e2e.installed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.app.Run;
 import dev.holdfast.e2e.fixture.Holdfast;
 import dev.holdfast.e2e.fixture.Installed;
 import dev.holdfast.e2e.fixture.SharedInstallation;
@@ -97,7 +98,7 @@ final class DrainKT {
         cluster.client().leases().inNamespace("kube-system").withName("holdfast-drain").delete();
     }
 
-    private record Run(Process process, Path log) {
+    private record Draining(Process process, Path log) {
         String output() {
             try {
                 return Files.readString(log);
@@ -113,11 +114,11 @@ final class DrainKT {
         }
     }
 
-    private Run drain(String... arguments) throws IOException {
+    private Draining drain(String... arguments) throws IOException {
         return drain(cluster.kubeconfig(), arguments);
     }
 
-    private Run drain(Path kubeconfig, String... arguments) throws IOException {
+    private Draining drain(Path kubeconfig, String... arguments) throws IOException {
         List<String> command = new ArrayList<>(Holdfast.program());
         command.addAll(List.of("drain", "--timeout=90s", "--kubeconfig=" + kubeconfig));
         command.addAll(List.of(arguments));
@@ -129,7 +130,7 @@ final class DrainKT {
         builder.environment().put("KUBECONFIG", cluster.kubeconfig().toString());
         builder.environment().put("KUBECTL", cluster.kubectlProgram());
         started.add(builder.start());
-        return new Run(started.getLast(), log);
+        return new Draining(started.getLast(), log);
     }
 
     private List<Node> nodes() {
@@ -154,7 +155,7 @@ final class DrainKT {
     private void assertNothingIsLeft() {
         assertThat(cordoned()).isEmpty();
         assertThat(cluster.kubectl("get", "nodes", "-o=json").output())
-                .doesNotContain("holdfast.dev/drain");
+                .doesNotContain("holdfast.dev/drain", "do-not-disrupt", "scale-down-disabled");
         assertThat(cluster.kubectl("get", "leases", "-n", "kube-system").output())
                 .doesNotContain("holdfast-drain");
     }
@@ -165,7 +166,7 @@ final class DrainKT {
         return set;
     }
 
-    private void awaitFile(String name, Run run) {
+    private void awaitFile(String name, Draining run) {
         cluster.await(
                 () -> Files.exists(work.resolve(name)) || !run.process.isAlive(),
                 Duration.ofSeconds(120),
@@ -236,12 +237,20 @@ final class DrainKT {
         List<String> three = firstOfZones;
         Files.createFile(work.resolve("block-" + three.get(1)));
         String[] arguments = {"--max=1", three.get(0), three.get(1), three.get(2)};
-        Run first = drain(arguments);
+        Draining first = drain(arguments);
         awaitFile("blocked-" + three.get(1), first);
         List<ProcessHandle> commands = first.process.descendants().toList();
         first.process.destroyForcibly().waitFor();
         commands.forEach(ProcessHandle::destroyForcibly);
         assertThat(cordoned()).containsExactly(three.get(1));
+        assertThat(
+                        cluster.client()
+                                .nodes()
+                                .withName(three.get(1))
+                                .get()
+                                .getMetadata()
+                                .getAnnotations())
+                .containsEntry("karpenter.sh/do-not-disrupt", "true");
         Files.delete(work.resolve("block-" + three.get(1)));
 
         String output = drain(arguments).endsWith(0);
@@ -259,11 +268,11 @@ final class DrainKT {
         String other = firstOfZones.get(2);
         cluster.kubectl("cordon", before).orThrow();
         Files.createFile(work.resolve("block-" + during));
-        Run first = drain(before, during);
+        Draining first = drain(before, during);
         awaitFile("blocked-" + during, first);
         cluster.kubectl("uncordon", during).orThrow();
         cluster.kubectl("cordon", during).orThrow();
-        Run second = drain(other);
+        Draining second = drain(other);
         cluster.await(
                 () -> second.output().contains("Waiting for the drain on"),
                 Duration.ofSeconds(120),
@@ -298,7 +307,7 @@ final class DrainKT {
     void anApiServerThatIsAwayIsWaitedFor() throws Exception {
         String node = firstOfZones.getFirst();
         Files.createFile(work.resolve("block-" + node));
-        Run run = drain(node);
+        Draining run = drain(node);
         awaitFile("blocked-" + node, run);
 
         cluster.stop(Component.API_SERVER);
@@ -321,7 +330,7 @@ final class DrainKT {
     void aReplacedNodeIsDoneWhenAnotherHasTakenItsPlace() throws Exception {
         String old = cluster.addNodes("d", 1).getFirst();
         Files.createFile(work.resolve("replace-" + old));
-        Run run = drain("--replace", "-l", ZONE + "=d");
+        Draining run = drain("--replace", "-l", ZONE + "=d");
         cluster.await(
                 () -> run.output().contains("for new nodes") || !run.process.isAlive(),
                 Duration.ofSeconds(120),
@@ -370,5 +379,42 @@ final class DrainKT {
                 .orThrow();
         drain(ann, firstOfZones.getFirst()).endsWith(0);
         assertNothingIsLeft();
+    }
+
+    @Test
+    void thePrepareStepOfTheManualStopsAnUpgradeJobOnlyWhileTheDataNeedsItsNode()
+            throws IOException {
+        String namespace = holdfast.namespaceWithRole(Holdfast.ONE_EACH);
+        running(holdfast.members(namespace, 3).parallel(), namespace, 3);
+        String node = cluster.in(namespace).pod("db-0").getSpec().getNodeName();
+        String manual = Files.readString(Path.of("../docs/how-to/other-upgrade-tools.md"));
+        cluster.apply(manual.split("```yaml\n", -1)[2].split("```", 2)[0]);
+        // The job's own pod is on the node, with all of its disk.
+        cluster.in(namespace)
+                .apply(
+                        """
+                        apiVersion: batch/v1
+                        kind: Job
+                        metadata: {name: apply-plan}
+                        spec:
+                          template:
+                            spec:
+                              nodeName: %s
+                              restartPolicy: Never
+                              containers: [{name: upgrade, image: upgrade, volumeMounts: [{name: host-root, mountPath: /host}]}]
+                              volumes: [{name: host-root, hostPath: {path: /}}]
+                        """
+                                .formatted(node));
+        String[] prepare = {
+            "drain-check",
+            node,
+            "--kubeconfig="
+                    + cluster.kubeconfigFor("system:serviceaccount:system-upgrade:system-upgrade")
+        };
+
+        cluster.await(() -> Run.of(prepare).exitCode() == 0, "the node may go");
+        cluster.setPodReady(namespace, "db-1", false);
+
+        assertThat(Run.of(prepare).exitCode()).isEqualTo(1);
     }
 }

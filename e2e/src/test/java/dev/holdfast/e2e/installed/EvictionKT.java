@@ -10,6 +10,7 @@ import dev.holdfast.e2e.fixture.Longhorn;
 import dev.holdfast.e2e.fixture.SharedInstallation;
 import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.CommandResult;
+import dev.holdfast.harness.LocalVolume;
 import dev.holdfast.harness.Namespaced;
 import dev.holdfast.harness.NodeSpec;
 import dev.holdfast.harness.StatefulSetSpec;
@@ -283,5 +284,41 @@ final class EvictionKT {
                 .contains("HF4001: " + namespace + "/db (db) would lose Reads and Writes");
         // None of these pods is recreated, so the other one was there all the time.
         assertThat(cluster.in("longhorn-system").pods()).hasSize(1);
+    }
+
+    @Test
+    void aSinglePodOnALocalDiskGoesOnceItsPauseIsAcceptedAndItsRefusalsAreCounted() {
+        String namespace =
+                holdfast.namespaceWithRole(
+                        "replication: {factor: 1}, survive: [{lose: {node: 1}}]");
+        cluster.addStorageClass(namespace);
+        cluster.addVolume(
+                LocalVolume.on(cluster.addNodes("a", 1).getFirst(), namespace, namespace, "1Gi"));
+        cluster.createStatefulSet(
+                holdfast.members(namespace, 1).claiming("data", namespace, "1Gi"));
+        cluster.in(namespace).awaitServing(1);
+        String policy = "database_namespace=\"" + namespace + "\"";
+
+        String node = cluster.in(namespace).pod("db-0").getSpec().getNodeName();
+        String refusal =
+                cluster.kubectl("drain", node, "--pod-selector=app=db", "--timeout=2s").errors();
+        assertThat(refusal)
+                .contains(
+                        "kubectl annotate --overwrite statefulset/db -n %s holdfast.dev/may-pause=true"
+                                .formatted(namespace));
+        holdfast.await(
+                () -> holdfast.metric("holdfast_database_eviction_refused", policy) > 0,
+                "the refusal is counted");
+
+        cluster.in(namespace)
+                .kubectl("annotate", "statefulset/db", "holdfast.dev/may-pause=true")
+                .orThrow();
+
+        holdfast.await(
+                () -> holdfast.tryEviction(namespace, "db-0").exitCode() == 0,
+                "the eviction is allowed");
+        holdfast.await(
+                () -> holdfast.metric("holdfast_database_risk_accepted", policy) > 0,
+                "the risk is accepted");
     }
 }

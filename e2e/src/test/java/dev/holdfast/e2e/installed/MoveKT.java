@@ -190,6 +190,7 @@ final class MoveKT {
         Map<String, String> both = Map.of(KARPENTER, "true", AUTOSCALER, "false");
         awaitMarks(namespace, "db-0", both);
         awaitMarks(namespace, "db-2", both);
+        assertThat(blockingKured(cluster.in(namespace).pod("db-2"))).contains("db-2");
         assertThat(marks(cluster.in(namespace).pod("db-1"))).isEmpty();
         cluster.in(namespace).kubectl("annotate", "pod/db-2", AUTOSCALER + "-").orThrow();
         cluster.in(namespace).kubectl("annotate", "pod/db-2", AUTOSCALER + "=false").orThrow();
@@ -200,5 +201,20 @@ final class MoveKT {
         assertThat(claims(namespace)).isEqualTo(before);
         awaitMarks(namespace, "db-0", Map.of(KARPENTER, "true"));
         awaitMarks(namespace, "db-2", Map.of(AUTOSCALER, "false"));
+        assertThat(blockingKured(cluster.in(namespace).pod("db-2"))).doesNotContain("db-2");
+    }
+
+    /** The pods on the node of this one that kured lists with the selector of the manual. */
+    private String blockingKured(Pod pod) {
+        return cluster.in(pod.getMetadata().getNamespace())
+                .kubectl(
+                        "get",
+                        "pods",
+                        "-o=name",
+                        "--selector=holdfast.dev/autoscaler-marks",
+                        "--field-selector=status.phase!=Succeeded,status.phase!=Failed,status.phase!=Unknown,spec.nodeName="
+                                + pod.getSpec().getNodeName())
+                .orThrow()
+                .output();
     }
 }

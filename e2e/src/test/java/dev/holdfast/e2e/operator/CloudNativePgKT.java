@@ -105,7 +105,8 @@ class CloudNativePgKT {
         Run drain = drain(primary, "1s");
 
         assertThat(drain.exitCode()).as(drain.out() + drain.err()).isEqualTo(1);
-        assertThat(drain.out() + drain.err()).contains(standbys.getFirst());
+        assertThat(drain.out() + drain.err())
+                .contains(standbys.getFirst() + " is down, so it does not switch over");
         assertThat(cluster.client().nodes().list().getItems())
                 .noneMatch(node -> Boolean.TRUE.equals(node.getSpec().getUnschedulable()));
         holdfast.awaitStatus(NAMESPACE, "Not running: " + standbys.getFirst());

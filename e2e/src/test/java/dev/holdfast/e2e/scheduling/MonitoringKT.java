@@ -36,6 +36,7 @@ class MonitoringKT {
     private static final Set<String> EXPECTED =
             Set.of(
                     "holdfast_databases",
+                    "holdfast_database_eviction_refused",
                     "holdfast_reports_fresh",
                     "holdfast_generated_left_out",
                     "holdfast_generated_failing",

@@ -49,7 +49,8 @@ public record Databases(
         Set<String> presets,
         ReportedRoles reported,
         Set<String> askable,
-        Growth growth) {
+        Growth growth,
+        OperatorRules operators) {
 
     /** What a policy was made from. */
     public enum Origin {

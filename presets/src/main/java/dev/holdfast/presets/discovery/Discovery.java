@@ -11,6 +11,7 @@ import dev.holdfast.presets.format.Preset;
 import dev.holdfast.presets.format.Resources;
 import dev.holdfast.presets.recognition.DataAnnotations;
 import dev.holdfast.presets.recognition.EmptyStatefulSets;
+import dev.holdfast.presets.recognition.MemberDeployments;
 import dev.holdfast.presets.recognition.PolicyTree;
 import dev.holdfast.presets.recognition.PoolClaims;
 import dev.holdfast.presets.recognition.Recognised;
@@ -110,7 +111,9 @@ final class Discovery {
         List<PodState> open = pods.stream().filter(this::keepsData).filter(this::isOpen).toList();
         databases.forEach(this::addFormerClaims);
         databases.forEach(database -> byPreset(database, annotations));
-        for (Workload workload : Workload.of(open.stream().filter(this::isOpen).toList())) {
+        for (Workload workload :
+                MemberDeployments.joined(
+                        Workload.of(open.stream().filter(this::isOpen).toList()), annotations)) {
             List<Workload> parts = workload.split(judged.view(), annotations);
             parts.forEach(part -> byGeneralRules(part, annotations, parts.size() > 1));
         }
@@ -148,7 +151,13 @@ final class Discovery {
                 judged.apply(
                         new Change.FactsPut(
                                 namespace,
-                                PresetFacts.of(view, namespace, its, resources, others))));
+                                PresetFacts.of(
+                                        view,
+                                        namespace,
+                                        its,
+                                        resources,
+                                        others,
+                                        judging.consent()))));
     }
 
     /** What others may need of a namespace, once its databases have their policies. */
@@ -199,7 +208,8 @@ final class Discovery {
                 Set.copyOf(recognised.stream().map(it -> it.preset().name()).toList()),
                 reported,
                 askable,
-                growth);
+                growth,
+                new OperatorRules(judged.view(), resources, recognised));
     }
 
     private boolean hasLived(PodState pod) {

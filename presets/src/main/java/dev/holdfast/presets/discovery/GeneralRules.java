@@ -23,7 +23,7 @@ public final class GeneralRules {
     static final String ROLE = "members";
 
     public static final String MAJORITY = "majority";
-    public static final String ONE_COPY = "one-copy";
+    public static final String ONE_COPY = DataAnnotations.ONE_COPY;
     private static final String VALUES = MAJORITY + ", " + ONE_COPY + " or " + DataAnnotations.NONE;
 
     /** The largest factor of a policy. */

@@ -1,5 +1,7 @@
 package dev.holdfast.presets.discovery;
 
+import dev.holdfast.presets.facts.Consent;
+
 /**
  * How the data that no policy covers is judged.
  *
@@ -7,10 +9,10 @@ package dev.holdfast.presets.discovery;
  *     only named
  * @param required a yes with weaker evidence is unknown
  */
-public record Judging(boolean generates, Evidence required) {
+public record Judging(boolean generates, Evidence required, Consent consent) {
     /** All of it, by whatever there is. */
-    public static final Judging ALL = new Judging(true, Evidence.NONE);
+    public static final Judging ALL = new Judging(true, Evidence.NONE, Consent.NONE);
 
     /** None of it. Presets still tell what is wrong now, and which database needs which. */
-    public static final Judging POLICIES_ONLY = new Judging(false, Evidence.NONE);
+    public static final Judging POLICIES_ONLY = new Judging(false, Evidence.NONE, Consent.NONE);
 }

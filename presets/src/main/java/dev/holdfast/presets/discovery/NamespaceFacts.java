@@ -71,7 +71,8 @@ public record NamespaceFacts(DatabaseFacts facts, Offer offer, Set<String> looke
                         new DatabaseFacts.Needs(
                                 needs.found(), needs.notFound(), needs.keepers(), assumed),
                         found.unread(),
-                        Set.of()),
+                        Set.of(),
+                        found.accepted()),
                 offered ? discovery.offer(namespace) : Offer.NOTHING,
                 lookedAt);
     }

@@ -1,10 +1,12 @@
 package dev.holdfast.presets.dump;
 
 import dev.holdfast.policy.document.ValuePath;
+import dev.holdfast.presets.facts.Acceptance;
 import dev.holdfast.presets.format.Pool;
 import dev.holdfast.presets.format.Preset;
 import dev.holdfast.presets.format.Resources;
 import dev.holdfast.presets.format.Source;
+import dev.holdfast.presets.recognition.AutoscalerStatus;
 import dev.holdfast.presets.recognition.EmptyStatefulSets;
 import dev.holdfast.presets.recognition.Recognised;
 import dev.holdfast.presets.recognition.Recognition;
@@ -83,18 +85,28 @@ public final class ReadSettings {
         for (PodState pod : all) {
             pods.computeIfAbsent(pod.namespace(), _ -> new ArrayList<>()).add(pod);
             Workload.deployment(this.resources, pod)
-                    .filter(object -> !Workload.ANNOTATION.text(object).isEmpty())
+                    .filter(object ->
+                            !(Workload.ANNOTATION.text(object) + Acceptance.ANNOTATION.text(object))
+                                    .isEmpty())
                     .ifPresent(object ->
                             places(object)
                                     .addAll(
                                             List.of(
                                                     Place.allOf(Workload.ANNOTATION),
+                                                    Place.allOf(Acceptance.ANNOTATION),
                                                     Place.allOf(WantedPods.REPLICAS))));
+        }
+        if (view.hasPods("kube-system")) {
+            AutoscalerStatus.in(resources).ifPresent(this::places);
         }
         List<Recognised> refused = new ArrayList<>();
         for (Recognised database :
                 Recognition.of(view, all, presets, this.resources, refused::add)) {
             note(database, database.preset().sources());
+            if (database.preset().resource().isPresent()) {
+                objects(new Settings(view, this.resources, database), Optional.empty())
+                        .forEach(object -> places(object).add(Place.allOf(Acceptance.ANNOTATION)));
+            }
             database.preset().pools().forEach(pool -> note(pool, database.namespace()));
         }
         // A preset must find again that these pods are not its own.

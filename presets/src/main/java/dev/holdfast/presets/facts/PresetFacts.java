@@ -65,7 +65,8 @@ public final class PresetFacts {
             String namespace,
             List<Recognised> databases,
             Resources resources,
-            Others others) {
+            Others others,
+            Consent consent) {
         PresetFacts facts = new PresetFacts(view, namespace, resources, others);
         databases.forEach(facts::add);
         facts.addStorage();
@@ -74,7 +75,8 @@ public final class PresetFacts {
                 new DatabaseFacts.Needs(
                         listed(facts.found), facts.notFound, facts.keepers, Map.of()),
                 listed(facts.unread),
-                Set.of());
+                Set.of(),
+                Acceptance.of(view, namespace, databases, resources, consent));
     }
 
     private static <T> Map<String, List<T>> listed(Map<String, Set<T>> sets) {

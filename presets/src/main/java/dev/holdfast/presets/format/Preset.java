@@ -1,5 +1,6 @@
 package dev.holdfast.presets.format;
 
+import dev.holdfast.eviction.BudgetCondition;
 import dev.holdfast.policy.Schema;
 import dev.holdfast.presets.expression.Expression;
 import java.util.List;
@@ -28,6 +29,7 @@ import java.util.stream.Stream;
  * @param needs other databases that it does not work without
  * @param report how a reporter asks it
  * @param pools where the operator is told how many pods to make, if no one StatefulSet says it
+ * @param budgets the PodDisruptionBudgets that its operator keeps
  * @param joins a condition on a pod: further pods of its StatefulSet join as copies, by themselves
  */
 public record Preset(
@@ -47,6 +49,7 @@ public record Preset(
         List<Need> needs,
         Optional<ReportSection> report,
         List<Pool> pools,
+        Optional<Budgets> budgets,
         Optional<Expression> joins) {
     public Preset {
         each = List.copyOf(each);
@@ -206,6 +209,38 @@ public record Preset(
         }
     }
 
+    /**
+     * What an operator does with its PodDisruptionBudgets.
+     *
+     * @param off for people: the setting that removes them
+     * @param lifts the first that fits a budget speaks for it
+     */
+    public record Budgets(Optional<String> off, List<Lift> lifts) {
+        public Budgets {
+            lifts = List.copyOf(lifts);
+        }
+    }
+
+    /**
+     * A budget that allows no eviction, and that the operator lifts.
+     *
+     * @param name a regular expression for its name
+     * @param label a regular expression for one key of its selector
+     * @param when a condition on the database
+     * @param needs all must hold
+     * @param wholeNode whether the other pods of a node may go once the first has gone
+     */
+    public record Lift(
+            Optional<Pattern> name,
+            Optional<Pattern> label,
+            Optional<Expression> when,
+            List<BudgetCondition> needs,
+            @Schema.Default("false") boolean wholeNode) {
+        public Lift {
+            needs = List.copyOf(needs);
+        }
+    }
+
     /** The same with further values, after its own. */
     public Preset withValues(List<Value> more) {
         return new Preset(
@@ -225,6 +260,7 @@ public record Preset(
                 needs,
                 report,
                 pools,
+                budgets,
                 joins);
     }
 

@@ -18,6 +18,9 @@ public final class DataAnnotations {
     /** For a workload whose data nobody would miss. */
     public static final String NONE = "none";
 
+    /** For one that works with any one member. */
+    public static final String ONE_COPY = "one-copy";
+
     /** By the keys of the pods that have it. */
     private final Map<String, String> words = new HashMap<>();
 

@@ -7,6 +7,7 @@ import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodNeeds;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
+import dev.holdfast.view.Software;
 import dev.holdfast.view.StatefulSetState;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -62,9 +63,16 @@ public record Workload(List<PodState> pods) {
     private static List<String> kin(PodState pod) {
         boolean labelled = pod.labels().containsKey(NAME) || pod.labels().containsKey("app");
         if (labelled && !isOfDeployment(pod)) {
+            // The label app alone often names a whole application, with several databases.
+            boolean onlyApp =
+                    KIN.stream()
+                            .noneMatch(key -> !key.equals("app") && pod.labels().containsKey(key));
             return Stream.concat(
-                            Stream.of(pod.namespace()),
-                            KIN.stream().map(key -> pod.labels().getOrDefault(key, "")))
+                            Stream.of(
+                                    pod.namespace(),
+                                    onlyApp ? image(pod) : "",
+                                    pod.labels().getOrDefault("deploymentconfig", "")),
+                            kinLabels(pod).stream())
                     .toList();
         }
         // The members of a control plane are static pods, each owned by its node.
@@ -74,6 +82,19 @@ public record Workload(List<PodState> pods) {
                         pod.namespace(),
                         pod.owner().map(PodState.Owner::kind).orElse(""),
                         name(pod));
+    }
+
+    static List<String> kinLabels(PodState pod) {
+        return KIN.stream().map(key -> pod.labels().getOrDefault(key, "")).toList();
+    }
+
+    /** The name of its first image, without registry and tag; empty if it was not read. */
+    static String image(PodState pod) {
+        return pod.software().containers().stream()
+                .findFirst()
+                .map(Software.Container::repository)
+                .map(name -> name.substring(name.lastIndexOf('/') + 1))
+                .orElse("");
     }
 
     /**

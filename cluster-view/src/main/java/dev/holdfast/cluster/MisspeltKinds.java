@@ -1,0 +1,43 @@
+package dev.holdfast.cluster;
+
+import dev.holdfast.cluster.object.ObjectId;
+import dev.holdfast.policy.document.Nearest;
+import java.util.Map;
+import java.util.Optional;
+
+/** Tells a kind that no rule reads from a mistake in the name of one that is read. */
+final class MisspeltKinds {
+    /** The kinds of Kubernetes that are read, with their API groups. */
+    private static final Map<String, String> READ =
+            Map.of(
+                    "Node",
+                    "",
+                    "Pod",
+                    "",
+                    "PersistentVolume",
+                    "",
+                    "PersistentVolumeClaim",
+                    "",
+                    "StatefulSet",
+                    "apps",
+                    "StorageClass",
+                    "storage.k8s.io",
+                    "PodDisruptionBudget",
+                    "policy");
+
+    private MisspeltKinds() {}
+
+    /**
+     * The type that an unread object was probably meant to have. Other groups may have any kind.
+     */
+    static Optional<String> meant(ObjectId id) {
+        return Nearest.to(id.kind(), READ.keySet())
+                // CSINode is no Node.
+                .filter(kind ->
+                        READ.containsValue(id.group())
+                                && Math.abs(kind.length() - id.kind().length()) <= 2)
+                .map(kind -> new ObjectId(READ.getOrDefault(kind, ""), kind, "", ""))
+                .filter(read -> !read.is(id.group(), id.kind()))
+                .map(ObjectId::type);
+    }
+}

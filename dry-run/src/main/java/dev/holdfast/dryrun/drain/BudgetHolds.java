@@ -1,0 +1,140 @@
+package dev.holdfast.dryrun.drain;
+
+import dev.holdfast.dryrun.drain.BudgetHold.Kind;
+import dev.holdfast.eviction.DisruptionBudget;
+import dev.holdfast.eviction.DisruptionBudget.Count;
+import dev.holdfast.eviction.DisruptionBudgets;
+import dev.holdfast.eviction.NodeDrain;
+import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PodState;
+import dev.holdfast.whatif.NodeRoom;
+import dev.holdfast.whatif.WhatIf;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Finds how PodDisruptionBudgets hold up evictions. The rules are those of Kubernetes'
+ * pkg/registry/core/pod/storage/eviction.go. For one thread.
+ */
+public final class BudgetHolds {
+    private final ClusterView view;
+    private final DisruptionBudgets budgets;
+    private final OperatorBudgets operators;
+
+    public BudgetHolds(Databases databases, DisruptionBudgets budgets) {
+        this.view = databases.view();
+        this.budgets = budgets;
+        this.operators = new OperatorBudgets(databases);
+    }
+
+    public OperatorBudgets operators() {
+        return operators;
+    }
+
+    /** What holds up a drain that meets these pods, the worst first. */
+    public List<BudgetHold> ofDrain(List<PodState> pods) {
+        return of(pods.stream().filter(pod -> !NodeDrain.leaves(pod)).toList());
+    }
+
+    /** What holds up the eviction of these pods, the worst first. */
+    List<BudgetHold> of(List<PodState> pods) {
+        Set<String> nodes = nodes(pods);
+        return of(
+                pods,
+                pod ->
+                        WhatIf.nodes(view).stream()
+                                .noneMatch(node ->
+                                        !nodes.contains(node.name())
+                                                && NodeRoom.admits(view, pod, node)));
+    }
+
+    /**
+     * The same, for whoever knows the room on the nodes.
+     *
+     * @param waits tests whether a pod stays down until its node is back
+     */
+    public List<BudgetHold> of(List<PodState> pods, Predicate<PodState> waits) {
+        Map<List<DisruptionBudget>, List<PodState>> selected = new LinkedHashMap<>();
+        pods.stream()
+                .filter(BudgetHolds::meetsBudgets)
+                .forEach(pod ->
+                        selected.computeIfAbsent(budgets.selecting(pod), _ -> new ArrayList<>())
+                                .add(pod));
+        selected.remove(List.<DisruptionBudget>of());
+        Set<String> nodes = nodes(pods);
+        return selected.entrySet().stream()
+                .flatMap(each -> hold(each.getKey(), each.getValue(), nodes, waits).stream())
+                .sorted(Comparator.comparing(BudgetHold::kind))
+                .toList();
+    }
+
+    private static Set<String> nodes(List<PodState> pods) {
+        return pods.stream().flatMap(pod -> pod.node().stream()).collect(Collectors.toSet());
+    }
+
+    private static boolean meetsBudgets(PodState pod) {
+        return pod.node().isPresent() && !pod.starting() && !pod.finished() && !pod.terminating();
+    }
+
+    /** Whether the eviction of one of its pods needs one of those that a budget allows. */
+    public static boolean spends(PodState pod, DisruptionBudget budget, Count count) {
+        return meetsBudgets(pod)
+                && (pod.ready()
+                        || !(budget.letsUnreadyGo()
+                                || (count.healthy() >= count.desired() && count.desired() > 0)));
+    }
+
+    private Optional<BudgetHold> hold(
+            List<DisruptionBudget> all,
+            List<PodState> pods,
+            Set<String> nodes,
+            Predicate<PodState> waits) {
+        DisruptionBudget budget = all.getFirst();
+        Count count = budget.count(view);
+        List<PodState> counted =
+                pods.stream().filter(pod -> all.size() > 1 || spends(pod, budget, count)).toList();
+        if (all.size() == 1 && counted.size() <= count.allowed()) {
+            return Optional.empty();
+        }
+        Kind kind = all.size() > 1 ? Kind.SEVERAL : kind(count, counted);
+        Optional<OperatorBudgets.Rule> rule =
+                operators.rule(counted.getFirst(), budget).filter(_ -> all.size() == 1);
+        if (kind == Kind.IN_TURN
+                && nodes(counted).size() == 1
+                && rule.filter(OperatorBudgets.Rule::wholeNode).isPresent()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new BudgetHold(
+                        kind,
+                        budget.namespace(),
+                        all.stream().map(DisruptionBudget::name).toList(),
+                        counted.stream().map(PodState::key).toList(),
+                        count,
+                        rule.filter(_ -> count.mayBeDown() == 0 && kind != Kind.IN_TURN)
+                                .map(it ->
+                                        operators.outlook(
+                                                it, counted.getFirst(), nodes::contains, waits)),
+                        kind == Kind.IN_TURN
+                                && counted.stream().filter(waits).count() >= count.allowed(),
+                        rule.isEmpty() && counted.stream().noneMatch(budget::isOfOperator)));
+    }
+
+    private static Kind kind(Count count, List<PodState> held) {
+        if (count.allowed() > 0) {
+            return Kind.IN_TURN;
+        }
+        if (held.stream().noneMatch(PodState::ready)) {
+            return Kind.UNREADY;
+        }
+        return count.mayBeDown() == 0 ? Kind.NEVER : Kind.SPENT;
+    }
+}

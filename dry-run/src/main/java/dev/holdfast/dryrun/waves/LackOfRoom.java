@@ -1,0 +1,111 @@
+package dev.holdfast.dryrun.waves;
+
+import dev.holdfast.dryrun.situation.Situation;
+import dev.holdfast.eviction.ControlPlane;
+import dev.holdfast.presets.facts.Acceptance;
+import dev.holdfast.presets.recognition.AutoscalerStatus;
+import dev.holdfast.replica.Nodes;
+import dev.holdfast.status.Wording;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.NodeState;
+import dev.holdfast.view.PodState;
+import dev.holdfast.whatif.WhatIf;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Which pods may go although no node has room for them: an autoscaler adds one, or their pause is
+ * accepted.
+ */
+final class LackOfRoom {
+    private static final List<String> KARPENTER =
+            List.of("karpenter.sh/nodepool", "karpenter.sh/provisioner-name");
+
+    private final Situation situation;
+    private final ClusterView view;
+    private final Shapes shapes;
+    private @Nullable Boolean clusterAutoscaler;
+
+    LackOfRoom(Situation situation, Shapes shapes) {
+        this.situation = situation;
+        this.view = shapes.view();
+        this.shapes = shapes;
+    }
+
+    /** Whether a node that goes alone may leave this pod without room. */
+    boolean isHarmless(PodState pod) {
+        return isAccepted(pod) || getsNewNode(pod);
+    }
+
+    boolean isAccepted(PodState pod) {
+        return view.policiesOf(pod).isEmpty()
+                ? situation.judging().consent().pause()
+                        || Acceptance.isAnnotated(view, situation.resources(), pod)
+                : view.facts(pod.namespace()).accepted().pause().contains(pod.name());
+    }
+
+    /** Whether a pod stays down until its node is back, even if that node goes alone. */
+    boolean waits(PodState pod) {
+        return !Room.isMadeElsewhere(pod)
+                || !(shapes.hasRoomBesides(shapes.of(pod), view.nodeId(pod.node().orElse("")))
+                        || getsNewNode(pod));
+    }
+
+    /**
+     * An autoscaler makes a node like the pod's own. cluster-autoscaler cannot make one for itself.
+     */
+    private boolean getsNewNode(PodState pod) {
+        @Nullable NodeState node = pod.node().map(view::node).orElse(null);
+        if (node == null
+                || isClusterAutoscaler(pod)
+                || !(KARPENTER.stream().anyMatch(node.labels()::containsKey)
+                        || (!ControlPlane.includes(node) && hasClusterAutoscaler()))) {
+            return false;
+        }
+        Map<String, String> labels = new HashMap<>(node.labels());
+        String host = labels.getOrDefault("kubernetes.io/hostname", node.name());
+        labels.values().removeIf(value -> value.equals(host) || value.equals(node.name()));
+        NodeState twin = NodeState.ready("", labels);
+        return pod.constraints().affinity().matches(twin)
+                && Nodes.volumeAffinities(view, pod).stream()
+                        .allMatch(affinity -> affinity.matches(twin));
+    }
+
+    /** A provider may run it outside the cluster. Then only its taints and its ConfigMap tell. */
+    private boolean hasClusterAutoscaler() {
+        if (clusterAutoscaler == null) {
+            List<PodState> own = new ArrayList<>();
+            view.forEachPod(pod -> {
+                if (pod.ready() && isClusterAutoscaler(pod)) {
+                    own.add(pod);
+                }
+            });
+            clusterAutoscaler =
+                    !own.isEmpty()
+                            || WhatIf.nodes(view).stream()
+                                    .flatMap(node -> node.taints().stream())
+                                    .anyMatch(taint -> taint.key().endsWith("ClusterAutoscaler"))
+                            || AutoscalerStatus.in(situation.resources()).isPresent();
+        }
+        return clusterAutoscaler;
+    }
+
+    private static boolean isClusterAutoscaler(PodState pod) {
+        return pod.name().contains("cluster-autoscaler") && !pod.name().contains("operator");
+    }
+
+    /** Sentences about those of a wave's waiting pods that an autoscaler helps. */
+    List<String> warnings(List<PodState> waiting) {
+        List<String> keys =
+                waiting.stream().filter(this::getsNewNode).map(PodState::key).sorted().toList();
+        return keys.isEmpty()
+                ? List.of()
+                : List.of(
+                        "no other node has room for "
+                                + Wording.names(keys)
+                                + " until the autoscaler adds one");
+    }
+}

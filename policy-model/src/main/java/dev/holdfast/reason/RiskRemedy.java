@@ -1,0 +1,63 @@
+package dev.holdfast.reason;
+
+import dev.holdfast.policy.WellKnown;
+import java.util.List;
+import java.util.Optional;
+
+/** How a person accepts what a refusal prevents. */
+public interface RiskRemedy extends Remedy {
+
+    /**
+     * A pod that cannot move may be down until its node is back.
+     *
+     * @param object the one to annotate, as kubectl names it
+     * @param guarded whether the guard decides, which sees no option of a drain
+     */
+    record AcceptPause(String namespace, String pod, String object, boolean guarded)
+            implements RiskRemedy {
+        @Override
+        public String action() {
+            return "if %s may be down until its node is back, %ssay so for good"
+                    .formatted(pod, guarded ? "" : "give holdfast drain --accept-pause, or ");
+        }
+
+        @Override
+        public Optional<String> command() {
+            return Optional.of(Kubectl.annotate(namespace, object, WellKnown.MAY_PAUSE + "=true"));
+        }
+    }
+
+    /**
+     * The only copy of some data goes with its pod. The fields are those of {@link AcceptPause}.
+     */
+    record AcceptLossWithPod(String namespace, String pod, String object, boolean guarded)
+            implements RiskRemedy {
+        @Override
+        public String action() {
+            return "if the data of %s may be lost, %ssay so for good"
+                    .formatted(
+                            pod,
+                            guarded
+                                    ? ""
+                                    : "give holdfast drain --accept-pause --delete-emptydir-data, or ");
+        }
+
+        @Override
+        public Optional<String> command() {
+            return Optional.of(Kubectl.annotate(namespace, object, WellKnown.DATA + "=none"));
+        }
+    }
+
+    /**
+     * The last copy of some data goes with a node that is replaced.
+     *
+     * @param pods {@code namespace/name}
+     */
+    record AcceptLossWithNode(List<String> pods) implements RiskRemedy {
+        @Override
+        public String action() {
+            return "if that data may be lost for good, give holdfast drain "
+                    + ShellCommand.of("--accept-data-loss", String.join(",", pods));
+        }
+    }
+}

@@ -1,0 +1,61 @@
+package dev.holdfast.presets.discovery;
+
+import dev.holdfast.eviction.DisruptionBudget;
+import dev.holdfast.presets.format.Preset;
+import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.recognition.Recognised;
+import dev.holdfast.presets.recognition.Settings;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PodState;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** What presets say about the PodDisruptionBudgets of the databases that they know. */
+public final class OperatorRules {
+    private final ClusterView view;
+    private final Resources resources;
+    private final Map<String, Recognised> byPod = new HashMap<>();
+
+    OperatorRules(ClusterView view, Resources resources, List<Recognised> databases) {
+        this.view = view;
+        this.resources = resources;
+        databases.stream()
+                .filter(database -> database.preset().budgets().isPresent())
+                .forEach(
+                        database -> database.pods().forEach(pod -> byPod.put(pod.key(), database)));
+    }
+
+    /** The database of a pod, if its operator keeps budgets. */
+    public Optional<Recognised> databaseOf(PodState pod) {
+        return Optional.ofNullable(byPod.get(pod.key()));
+    }
+
+    /** How the operator lifts a budget of this pod; empty if it is not known to. */
+    public Optional<Preset.Lift> lift(PodState pod, DisruptionBudget budget) {
+        return databaseOf(pod)
+                .flatMap(database ->
+                        database.preset().budgets().orElseThrow().lifts().stream()
+                                .filter(lift -> fits(lift, budget, database))
+                                .findFirst());
+    }
+
+    private boolean fits(Preset.Lift lift, DisruptionBudget budget, Recognised database) {
+        return lift.name().map(name -> name.matcher(budget.name()).matches()).orElse(true)
+                && lift.label()
+                        .map(key ->
+                                budget.selector().keys().stream().anyMatch(key.asMatchPredicate()))
+                        .orElse(true)
+                && lift.when()
+                        .map(when -> when.holds(new Settings(view, resources, database)))
+                        .orElse(true);
+    }
+
+    /** For people: the setting that removes the budgets of a pod's operator. */
+    public Optional<String> off(PodState pod) {
+        return databaseOf(pod)
+                .flatMap(database -> database.preset().budgets())
+                .flatMap(Preset.Budgets::off);
+    }
+}

@@ -1,0 +1,19 @@
+package dev.holdfast.presets.recognition;
+
+import dev.holdfast.presets.format.Resources;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The ConfigMap that cluster-autoscaler writes. It is the only sign of one that a provider runs.
+ */
+public final class AutoscalerStatus {
+    private AutoscalerStatus() {}
+
+    /** Empty if there is none, or it cannot be read. */
+    public static Optional<Map<?, ?>> in(Resources resources) {
+        return resources
+                .in(Resources.Kind.CONFIG_MAP, "kube-system")
+                .map(all -> all.get("cluster-autoscaler-status"));
+    }
+}

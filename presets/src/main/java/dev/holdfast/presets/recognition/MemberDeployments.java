@@ -1,0 +1,80 @@
+package dev.holdfast.presets.recognition;
+
+import dev.holdfast.view.PodState;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Finds the databases that have one Deployment for each member. Apart, each would pass for an
+ * application with one pod.
+ */
+public final class MemberDeployments {
+    private static final Pattern CLUSTER_LABEL =
+            Pattern.compile("(?i)(.*[-_./])?cluster([-_]?(name|id))?");
+    private static final Pattern NUMBERED = Pattern.compile("(.*?[a-z])(-?[0-9]{1,3}|-[a-f])");
+
+    private MemberDeployments() {}
+
+    /**
+     * These workloads, with those joined that run the same images and belong together by a label or
+     * their names.
+     */
+    public static List<Workload> joined(List<Workload> workloads, DataAnnotations annotations) {
+        Map<Object, List<PodState>> all = new LinkedHashMap<>();
+        for (Workload workload : workloads) {
+            PodState pod = workload.pods().getFirst();
+            Object key =
+                    Optional.of(workload)
+                            .filter(MemberDeployments::isOneMember)
+                            .flatMap(_ -> bond(pod, annotations))
+                            .<Object>map(
+                                    bond -> List.of(pod.namespace(), Workload.image(pod), bond))
+                            .orElse(pod.key());
+            all.computeIfAbsent(key, _ -> new ArrayList<>()).addAll(workload.pods());
+        }
+        return all.values().stream().map(Workload::new).toList();
+    }
+
+    /** During a rolling update it has two pods with the same claims. */
+    private static boolean isOneMember(Workload workload) {
+        List<PodState> pods = workload.pods();
+        return pods.stream()
+                        .allMatch(pod ->
+                                (Workload.isOfDeployment(pod)
+                                                || Workload.isOwnedBy(pod, "ReplicationController"))
+                                        && Workload.hasLastingDisk(pod))
+                && (pods.size() == 1
+                        || (!pods.getFirst().claims().isEmpty()
+                                && pods.stream().map(PodState::claims).distinct().count() == 1));
+    }
+
+    /**
+     * What it has in common with the other members. Short of a label for the cluster that is a
+     * guess, which {@code one-copy} overrules.
+     */
+    private static Optional<Object> bond(PodState pod, DataAnnotations annotations) {
+        Map<String, String> named = new TreeMap<>(pod.labels());
+        named.keySet().removeIf(key -> !CLUSTER_LABEL.matcher(key).matches());
+        if (!named.isEmpty()) {
+            return Optional.of(named);
+        }
+        if (annotations.of(List.of(pod)).contains(DataAnnotations.ONE_COPY)) {
+            return Optional.empty();
+        }
+        Matcher numbered =
+                NUMBERED.matcher(pod.labels().getOrDefault("deploymentconfig", Workload.name(pod)));
+        if (numbered.matches()) {
+            return Optional.of(numbered.group(1));
+        }
+        return Optional.<Object>of(Workload.kinLabels(pod))
+                .filter(_ ->
+                        pod.labels().containsKey("component")
+                                || pod.labels().containsKey("app.kubernetes.io/component"));
+    }
+}
