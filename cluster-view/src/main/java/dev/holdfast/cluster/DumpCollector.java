@@ -16,9 +16,9 @@ import dev.holdfast.cluster.storage.StorageReader;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.document.Problem;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PodState;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -54,11 +54,7 @@ final class DumpCollector implements ObjectSink {
     private final Map<String, Optional<String>> meant = new HashMap<>();
     private final Set<Gap> misspelt = new LinkedHashSet<>();
 
-    /** The namespaces of the pods in the document that is being read. */
-    private final Set<String> ofDocument = new HashSet<>();
-
-    /** Whether one list had pods of several namespaces. kubectl makes such a list only for all. */
-    private boolean listOfAll;
+    private final PodLists lists = new PodLists();
 
     DumpCollector(List<StorageProfile> profiles, Set<String> others, boolean copies) {
         this.copies = copies ? Optional.of(new ReadFields(profiles)) : Optional.empty();
@@ -103,8 +99,8 @@ final class DumpCollector implements ObjectSink {
             Optional<ObservedObject> fact =
                     reader.read(copies.isPresent() ? traced.object() : object);
             if (fact.isPresent()) {
-                if (fact.get() instanceof ObservedObject.OfPod) {
-                    ofDocument.add(id.namespace());
+                if (fact.get() instanceof ObservedObject.OfPod(PodState pod)) {
+                    lists.see(pod);
                 }
                 Map<String, Object> copy =
                         copies.map(it -> it.of(traced, fact.get())).orElse(Map.of());
@@ -142,8 +138,7 @@ final class DumpCollector implements ObjectSink {
 
     @Override
     public void documentEnded() {
-        listOfAll |= ofDocument.size() > 1;
-        ofDocument.clear();
+        lists.documentEnded();
     }
 
     @Override
@@ -209,7 +204,7 @@ final class DumpCollector implements ObjectSink {
                 view.hasEveryPod()
                         || files.hasCollected("kube-system")
                         || (infos.isEmpty()
-                                ? listOfAll && files.bundle().isEmpty()
+                                ? lists.hasOneOfAll() && files.bundle().isEmpty()
                                 : infos.stream().anyMatch(DumpInfo::everyPod));
         return new Dump(
                 view,

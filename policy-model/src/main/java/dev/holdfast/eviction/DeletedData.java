@@ -183,7 +183,11 @@ record DeletedData(GroupState state) {
                         .allMatch(each -> goesWithNode(each) && each.node().equals(pod.node()))
                 ? Optional.of(
                         new RiskRemedy.AcceptLossWithNode(
-                                deleted.stream().map(PodState::key).sorted().toList()))
+                                deleted.stream()
+                                        .map(Pauses::nameForLoss)
+                                        .distinct()
+                                        .sorted()
+                                        .toList()))
                 : Optional.empty();
     }
 

@@ -31,6 +31,8 @@ import java.util.stream.Stream;
 final class GroupEviction {
     private static final List<Operation> READ_AND_WRITE = List.of(Operation.Read, Operation.Write);
 
+    private static final String ACCEPTED = " again; that pause is accepted";
+
     private final GroupState state;
     private final RoleContext context;
     private final List<PodState> members;
@@ -154,10 +156,23 @@ final class GroupEviction {
                 gone.add(pod.name());
             }
         }
-        if (!gone.isEmpty()) {
-            judge(gone);
-            answer(gone);
+        if (gone.isEmpty()) {
+            return;
         }
+        // No other member could stand in for the only one, so it stops until the copy is back.
+        Optional<PodState> only =
+                Optional.of(members.getFirst())
+                        .filter(pod ->
+                                members.size() == 1
+                                        && context.role().replication().factor() == 1
+                                        && Pauses.endsWithReturn(state, pod));
+        if (only.filter(pod -> Pauses.isAccepted(state, pod)).isPresent()) {
+            findings.warn(outage(gone, ACCEPTED, List.of()));
+        } else {
+            judge(gone);
+            only.ifPresent(pod -> findings.suggest(Pauses.remedy(context.view(), pod)));
+        }
+        answer(gone);
     }
 
     private void judge(Set<String> gone) {
@@ -288,7 +303,7 @@ final class GroupEviction {
             GroupBounds alone = GroupBounds.of(context, builder -> builder.addMovable(pod));
             Result one = alone.restarts();
             if (one != Result.HOLD && mayPause() && Pauses.isAccepted(state, pod)) {
-                findings.warn(outage(Set.of(pod.name()), " again; that pause is accepted", others));
+                findings.warn(outage(Set.of(pod.name()), ACCEPTED, others));
                 continue;
             }
             going.add(pod);
@@ -300,7 +315,7 @@ final class GroupEviction {
             if (one != Result.HOLD
                     && mayPause()
                     && Pauses.endsWithReturn(state, pod)
-                    && !new DeletedData(state).goesWith(pod)) {
+                    && needsOwnConsent(pod)) {
                 pauses.add(Pauses.remedy(context.view(), pod));
             }
         }
@@ -347,6 +362,15 @@ final class GroupEviction {
                                             pauses.stream())
                                     .toList());
         }
+    }
+
+    /**
+     * The consent to a loss of data covers the pause, too. But the guard does not see a drain's
+     * options.
+     */
+    private boolean needsOwnConsent(PodState pod) {
+        return !new DeletedData(state).goesWith(pod)
+                || (state.replaced().isPresent() && context.policy().enforces(pod));
     }
 
     /**

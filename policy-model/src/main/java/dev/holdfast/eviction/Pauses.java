@@ -4,6 +4,7 @@ import dev.holdfast.reason.Remedy;
 import dev.holdfast.reason.RiskRemedy;
 import dev.holdfast.view.AcceptedRisks;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.NamedPlaces;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
@@ -23,7 +24,12 @@ public final class Pauses {
                 pod.claims().isEmpty()
                         && pod.needs().storesOnNode()
                         && view.matching(pod.constraints().affinity()).length > 1;
+        boolean losesItsNode =
+                state.replaced().isPresent()
+                        && NamedPlaces.of(pod.constraints().affinity()).kind()
+                                == NamedPlaces.Kind.Nodes;
         return !strays
+                && !losesItsNode
                 && state.storage()
                         .or(pod::node)
                         .map(view::node)
@@ -50,6 +56,16 @@ public final class Pauses {
                                 && its.all().values().stream()
                                         .map(PodState::name)
                                         .allMatch(accepted::contains));
+    }
+
+    /**
+     * The name by which a drain accepts the loss of a pod's data. The next pod of a Deployment has
+     * another name.
+     */
+    public static String nameForLoss(PodState pod) {
+        return pod.workload().startsWith("deployment/")
+                ? pod.workload().replaceFirst("deployment", pod.namespace())
+                : pod.key();
     }
 
     /**

@@ -6,6 +6,7 @@ import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.reason.Remedy;
+import dev.holdfast.reason.RiskRemedy;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.replica.RoleHealth;
 import dev.holdfast.status.Survival;
@@ -30,6 +31,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -156,7 +158,9 @@ public final class StorageDrain {
         }
         for (PodState pod : needed().on(node)) {
             Result writes =
-                    RoleHealth.isHealthy(view.at(now), pod) || evicted.contains(pod)
+                    RoleHealth.isHealthy(view.at(now), pod)
+                                    || evicted.contains(pod)
+                                    || mayPause(pod)
                             ? Result.HOLD
                             : writes(pod, now);
             if (writes != Result.HOLD) {
@@ -241,7 +245,22 @@ public final class StorageDrain {
                         Reason.of(
                                 reason.code(),
                                 "without %s, %s".formatted(what, reason.message()),
-                                copy));
+                                Stream.concat(
+                                                copy.stream(),
+                                                reason.remedies().stream()
+                                                        .filter(RiskRemedy.class::isInstance))
+                                        .toList()));
+    }
+
+    private boolean mayPause(PodState pod) {
+        return view.policiesOf(pod).stream()
+                .allMatch(policy ->
+                        policy.rolesOf(pod).stream()
+                                .allMatch(role ->
+                                        Pauses.areAccepted(
+                                                view,
+                                                policy,
+                                                policy.roles().get(role).role().name())));
     }
 
     /** Whether the databases of a pod can be written now. */
@@ -274,7 +293,7 @@ public final class StorageDrain {
                                 Optional.of(node),
                                 findings,
                                 group ->
-                                        new GroupEviction(group, Back.AFTER_EVICTION, findings)
+                                        new GroupEviction(group, Back.ELSEWHERE, findings)
                                                 .removeStorage());
                 for (PodState pod : members.ungrouped().values()) {
                     if (DataVolume.allOf(view, pod).stream().anyMatch(DataVolume::keptByStorage)) {

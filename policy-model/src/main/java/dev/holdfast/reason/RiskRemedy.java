@@ -51,7 +51,7 @@ public interface RiskRemedy extends Remedy {
     /**
      * The last copy of some data goes with a node that is replaced.
      *
-     * @param pods {@code namespace/name}
+     * @param pods or their Deployments, {@code namespace/name}
      */
     record AcceptLossWithNode(List<String> pods) implements RiskRemedy {
         @Override

@@ -134,7 +134,7 @@ final class MemberVolumes {
 
     private Need volume(Volume promise, DataVolume data, int home, boolean toAttach) {
         @Nullable String cause = data.unknownCause();
-        if (cause != null && data.isInUnknownZone() && context.view().allReady()) {
+        if (cause != null && data.isInUnknownZone() && !Nodes.isAZoneDown(context.view())) {
             unknown.add(cause);
             return assume == Assume.BEST ? Need.NOTHING : Need.of(sites.onNoNode());
         }

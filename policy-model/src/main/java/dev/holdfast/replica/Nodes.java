@@ -13,7 +13,9 @@ import dev.holdfast.view.Topology;
 import dev.holdfast.view.VolumeState;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
@@ -139,5 +141,26 @@ public final class Nodes {
         return !(volume.copies() instanceof VolumeState.Copies.Listed listed)
                 || listed.hasCurrent(state.name())
                 || (assume == Assume.BEST && listed.mayHaveCurrent(state.name()));
+    }
+
+    /** Whether some zone has nodes, and none of them is Ready. */
+    static boolean isAZoneDown(ClusterView view) {
+        return !view.allReady()
+                && view.shared(
+                        Boolean.class,
+                        "a zone is down",
+                        () -> {
+                            Map<String, Boolean> up = new HashMap<>();
+                            for (int id = 0; id < view.nodeBound(); id++) {
+                                @Nullable NodeState node = view.node(id);
+                                if (node != null) {
+                                    up.merge(
+                                            node.labels().getOrDefault(Domain.ZONE.key(), ""),
+                                            node.ready(),
+                                            Boolean::logicalOr);
+                                }
+                            }
+                            return up.containsValue(false);
+                        });
     }
 }

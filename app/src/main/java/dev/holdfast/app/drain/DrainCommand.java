@@ -114,10 +114,10 @@ public final class DrainCommand implements Callable<Integer> {
 
     @Option(
             names = "--accept-data-loss",
-            paramLabel = "NAMESPACE/POD",
+            paramLabel = "NAMESPACE/NAME",
             split = ",",
             description =
-                    "with --replace: these pods may lose the last copy of their data for good")
+                    "with --replace: these pods or Deployments may lose the last copy of their data for good")
     private Set<String> lossOf = new TreeSet<>();
 
     /** People type it for kubectl drain. */
@@ -211,7 +211,7 @@ public final class DrainCommand implements Callable<Integer> {
         refuseIf(!lossOf.isEmpty() && !replace, "--accept-data-loss needs --replace");
         refuseIf(
                 !lossOf.stream().allMatch(pod -> pod.matches("[^/]+/[^/]+")),
-                "--accept-data-loss names a pod as NAMESPACE/POD");
+                "--accept-data-loss names a pod or a Deployment as NAMESPACE/NAME");
         refuseIf(resume && startOver, "--resume and --start-over do not go together");
         refuseIf(inquiry.namespace().isPresent(), "a node has pods of any namespace; leave out -n");
         refuseIf(

@@ -1,9 +1,11 @@
 package dev.holdfast.app.drain;
 
+import dev.holdfast.app.drain.Progress.Event;
 import dev.holdfast.app.exit.CommandFailed;
 import dev.holdfast.app.exit.ExitCode;
 import dev.holdfast.dryrun.Questions;
 import dev.holdfast.eviction.Lag;
+import dev.holdfast.eviction.Pauses;
 import dev.holdfast.reason.HoldfastCommand;
 import dev.holdfast.reason.Kubectl;
 import dev.holdfast.replica.DataVolume;
@@ -15,10 +17,13 @@ import dev.holdfast.view.VolumeState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Waits until the members of a wave's databases are back and current, as the engine sees them. */
 final class Recovery {
@@ -28,6 +33,7 @@ final class Recovery {
     private final Cluster cluster;
     private final List<Baseline> before;
     private final Predicate<PodState> about;
+    private final Set<String> givenUp = new HashSet<>();
 
     /**
      * @param about the pods whose databases {@code --ask} asks
@@ -146,6 +152,9 @@ final class Recovery {
                 continue;
             }
             for (Lag lag : role.awaited(view)) {
+                if (isGivenUp(view, role, lag.member())) {
+                    continue;
+                }
                 Optional<String> stuck =
                         Optional.ofNullable(view.pod(role.namespace(), lag.member()))
                                 .filter(PodState::isPending)
@@ -154,6 +163,37 @@ final class Recovery {
             }
         }
         return awaited;
+    }
+
+    /**
+     * Whether its data went with its node, as the user has accepted. It does not start by itself.
+     */
+    private boolean isGivenUp(ClusterView view, Baseline role, String member) {
+        @Nullable PodState pod = view.pod(role.namespace(), member);
+        if (pod == null
+                || !pod.isPending()
+                || !context.options().lossOf().contains(Pauses.nameForLoss(pod))) {
+            return false;
+        }
+        if (givenUp.add(pod.key())) {
+            context.progress()
+                    .say(
+                            Event.note,
+                            List.of(),
+                            "Not waiting for %s, whose data is lost.".formatted(pod.key())
+                                    + DataVolume.allOf(view, pod).stream()
+                                            .filter(data -> data.hasLostItsNode(view))
+                                            .map(data ->
+                                                    " To start it empty, run: "
+                                                            + Kubectl.of(
+                                                                    pod.namespace(),
+                                                                    "delete",
+                                                                    "pvc/" + data.mount().claim(),
+                                                                    "pod/" + pod.name()))
+                                            .findFirst()
+                                            .orElse(""));
+        }
+        return true;
     }
 
     private static Optional<String> stuck(ClusterView view, PodState pod, Baseline role) {

@@ -79,6 +79,12 @@ final class SavedFilesTest {
                         drainCheck(nodes(), pods("shop.json", "shop"), pods("blog.json", "blog"))
                                 .exitCode())
                 .isEqualTo(2);
+        Path selected =
+                write(
+                        "selected.json",
+                        Files.readString(folder.resolve("all.json"))
+                                .replace("\"name\"", "\"labels\": {\"app\": \"web\"}, \"name\""));
+        assertThat(drainCheck(nodes(), selected).exitCode()).isEqualTo(2);
     }
 
     @Test

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -98,5 +99,23 @@ final class OrdinaryDrainsTest extends Drains {
 
         drain(List.of("a1"), Flag.REPLACE);
         assertThat(cluster.commands).containsExactly("a1");
+    }
+
+    @Test
+    void theDrainDoesNotWaitForAMemberWhoseLossIsAccepted() throws CommandFailed {
+        cluster = new FakeCluster(withSinglePod());
+        cluster.command =
+                node -> {
+                    cluster.delete(node);
+                    cluster.add("c2");
+                    return FakeCluster.ends(0);
+                };
+        assertThat(stopped(List.of("c1"), Flag.REPLACE, Flag.ACCEPT_PAUSE))
+                .contains("--accept-data-loss ns/db-0");
+
+        lossOf = Set.of("ns/db-0");
+        drain(List.of("c1"), Flag.REPLACE);
+
+        assertThat(out.toString()).contains("Not waiting for ns/db-0", "kubectl delete pvc/");
     }
 }

@@ -161,6 +161,16 @@ final class AcceptedRisksTest extends Asked {
                 .doesNotContain("may-pause");
         assertThat(ask(plain().run(onHostPath.pinned(), "a1"), DRAIN + " --accept-pause"))
                 .startsWith("0 ");
+        assertThat(
+                        ask(
+                                plain().run(
+                                                Workload.statefulSet("apps/wiki", "wiki")
+                                                        .labels("app: wiki")
+                                                        .claim()
+                                                        .pinned(),
+                                                "a1"),
+                                DRAIN + " --accept-pause --replace"))
+                .startsWith("1 ");
     }
 
     @Test
@@ -173,6 +183,9 @@ final class AcceptedRisksTest extends Asked {
                 .startsWith("1 ")
                 .contains("holdfast.dev/may-pause=true")
                 .doesNotContain("--accept-pause");
+        assertThat(ask(cluster, DRAIN + " --replace --accept-data-loss apps/wiki-0"))
+                .startsWith("1 ")
+                .contains("holdfast.dev/may-pause=true");
         assertThat(ask(accepted(cluster), DRAIN)).startsWith("0 ");
     }
 
@@ -187,5 +200,36 @@ final class AcceptedRisksTest extends Asked {
 
         assertThat(ask(cluster, "drain --dry-run a1 a2 --accept-pause"))
                 .startsWith("0 2 nodes may be drained in 2 waves");
+    }
+
+    @Test
+    void theLossOfADeploymentsDataIsAcceptedByItsOwnNameWhichItsNextPodHasToo() throws IOException {
+        Cluster cluster =
+                plain().run(
+                                Workload.deployment("apps/wiki", "wiki")
+                                        .labels("app: wiki")
+                                        .localClaim(),
+                                "a1");
+
+        assertThat(ask(cluster, DRAIN + " --replace")).contains("--accept-data-loss apps/wiki ");
+        assertThat(ask(cluster, DRAIN + " --replace --accept-data-loss apps/wiki"))
+                .startsWith("0 ");
+    }
+
+    @Test
+    void theNodeWithTheOnlyCopyOfASinglePodGoesOnceItsPauseIsAccepted() throws IOException {
+        Cluster cluster =
+                withDns(new Cluster(Cluster.Storage.LONGHORN).workers("a1 b1 c1"))
+                        .run(
+                                Workload.statefulSet("apps/wiki", "wiki")
+                                        .labels("app: wiki")
+                                        .claim(),
+                                "b1")
+                        .edit("kind: Replica", "nodeID: b1", "nodeID: a1")
+                        .edit("kind: Replica", "nodeID: c1", "nodeID: a1");
+
+        assertThat(ask(cluster, DRAIN)).startsWith("1 ").contains("--accept-pause");
+        assertThat(ask(cluster, DRAIN + " --accept-pause")).startsWith("0 ");
+        assertThat(ask(cluster, DRAIN + " --accept-pause --replace")).startsWith("1 ");
     }
 }

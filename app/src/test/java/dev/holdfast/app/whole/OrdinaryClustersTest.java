@@ -94,7 +94,7 @@ final class OrdinaryClustersTest extends Asked {
     @Test
     void theAnnotationSaysWhatNumberedDeploymentsAre() throws IOException {
         Cluster majority =
-                deployments("app: NAME", "zk1", "zk2", "zk3")
+                deployments("cluster: prod, app: NAME", "zk1", "zk2", "zk3")
                         .edit(
                                 "kind: Pod,",
                                 "annotations: {}",
@@ -112,7 +112,7 @@ final class OrdinaryClustersTest extends Asked {
             strings = {"efs.csi.aws.com", "file.csi.azure.com", "filestore.csi.storage.gke.io"})
     void aFileServiceOutlivesEveryNodeButPerhapsNotItsZone(String driver) throws IOException {
         Cluster cluster =
-                withDns(new Cluster(Cluster.Storage.ROOK).workers("a1 b1"))
+                withDns(new Cluster(Cluster.Storage.ROOK).workers("a1 b1 b2"))
                         .run(
                                 Workload.deployment("apps/wiki", "wiki")
                                         .labels("app: wiki")
@@ -124,14 +124,20 @@ final class OrdinaryClustersTest extends Asked {
                                 "hostname: a1",
                                 "hostname: a1, topology.kubernetes.io/zone: a")
                         .edit(
-                                "hostname: b1",
-                                "hostname: b1",
-                                "hostname: b1, topology.kubernetes.io/zone: b");
+                                "hostname: b",
+                                "labels: {",
+                                "labels: {topology.kubernetes.io/zone: b, ");
 
         assertThat(ask(cluster, "drain-check a1")).startsWith("0 ");
         assertThat(ask(cluster, "drain-check b1 --replace")).startsWith("0 ");
         assertThat(ask(cluster, "survive"))
                 .containsPattern("any 1 zone, after failover unknown")
                 .containsPattern("any 1 node, after failover yes");
+        assertThat(
+                        ask(
+                                cluster.edit(
+                                        "kind: Node, metadata: {name: b2,", "'True'", "Unknown"),
+                                "drain-check a1"))
+                .startsWith("0 ");
     }
 }

@@ -37,9 +37,6 @@ public final class Documents {
     private static final String GZIP_START = "\u001F\u008B";
     private static final String XZ_START = "\u00FD7zXZ\0";
 
-    /** Enough for {@code xz -9}. A header may ask for gigabytes. */
-    private static final int XZ_MEMORY_KIB = 80 << 10;
-
     private static final String BYTE_ORDER_MARKS = "\u00EF\u00BB\u00BF\u00FE\u00FF";
 
     /**
@@ -187,7 +184,7 @@ public final class Documents {
         String start = new String(in.readNBytes(XZ_START.length()), StandardCharsets.ISO_8859_1);
         in.reset();
         if (start.equals(XZ_START)) {
-            return new XZInputStream(in, XZ_MEMORY_KIB);
+            return Xz.unpacked(in);
         }
         return start.startsWith(GZIP_START) ? new GZIPInputStream(in, 1 << 16) : in;
     }
@@ -205,5 +202,18 @@ public final class Documents {
         }
         in.reset();
         return json;
+    }
+
+    /**
+     * A class of its own keeps the library out of the JVM's cache for a quick start, which cannot
+     * load its sealed package.
+     */
+    private static final class Xz {
+        /** Enough for {@code xz -9}. A header may ask for gigabytes. */
+        private static final int MEMORY_KIB = 80 << 10;
+
+        static InputStream unpacked(InputStream in) throws IOException {
+            return new XZInputStream(in, MEMORY_KIB);
+        }
     }
 }

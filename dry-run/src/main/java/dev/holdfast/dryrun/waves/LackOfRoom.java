@@ -35,9 +35,13 @@ final class LackOfRoom {
         this.shapes = shapes;
     }
 
-    /** Whether a node that goes alone may leave this pod without room. */
-    boolean isHarmless(PodState pod) {
-        return isAccepted(pod) || getsNewNode(pod);
+    /**
+     * Whether a wave of so many nodes may leave this pod without room. Karpenter itself takes a
+     * tenth of the nodes at a time.
+     */
+    boolean isHarmless(PodState pod, int nodes) {
+        return (nodes == 1 && isAccepted(pod))
+                || (nodes <= Math.max(1, view.nodeCount() / 10) && getsNewNode(pod));
     }
 
     boolean isAccepted(PodState pod) {

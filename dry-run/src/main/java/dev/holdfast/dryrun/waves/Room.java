@@ -115,7 +115,7 @@ final class Room {
             return true;
         }
         if (!mover.mayWait) {
-            return down.cardinality() == 1 && lacks.isHarmless(mover.pod);
+            return lacks.isHarmless(mover.pod, down.cardinality());
         }
         if (homeless.contains(shape) || Arrays.stream(shape.nodes).allMatch(down::get)) {
             homeless.add(shape);

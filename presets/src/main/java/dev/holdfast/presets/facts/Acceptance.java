@@ -1,6 +1,7 @@
 package dev.holdfast.presets.facts;
 
 import dev.holdfast.eviction.Eviction;
+import dev.holdfast.eviction.Pauses;
 import dev.holdfast.eviction.StorageDrain;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.policy.document.ValuePath;
@@ -68,7 +69,7 @@ public final class Acceptance {
         for (PolicyMembers policy : view.policies(namespace)) {
             for (PodState pod : StorageDrain.members(policy)) {
                 boolean unguarded = Eviction.enforcing(view, pod).isEmpty();
-                if (consent.lossOf().contains(pod.key())) {
+                if (consent.lossOf().contains(Pauses.nameForLoss(pod))) {
                     withNode.add(pod.name());
                 }
                 if (isAnnotated(view, resources, pod)

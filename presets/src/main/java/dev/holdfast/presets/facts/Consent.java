@@ -8,8 +8,8 @@ import java.util.Set;
  *
  * @param pause a pod that cannot move may be down until its node is back
  * @param emptyDirs a pod whose pause is accepted may lose the data that no claim keeps
- * @param lossOf the pods, {@code namespace/name}, whose last copy may go with a node that is
- *     replaced
+ * @param lossOf the pods or Deployments, {@code namespace/name}, whose last copy may go with a node
+ *     that is replaced
  */
 public record Consent(boolean pause, boolean emptyDirs, Set<String> lossOf) {
     /** Nothing. */

@@ -55,18 +55,19 @@ public final class MemberDeployments {
     }
 
     /**
-     * What it has in common with the other members. Short of a label for the cluster that is a
-     * guess, which {@code one-copy} overrules.
+     * What it has in common with the other members. That is a guess, so with {@code one-copy} no
+     * other stands in for it.
      */
     private static Optional<Object> bond(PodState pod, DataAnnotations annotations) {
+        if (annotations.of(List.of(pod)).contains(DataAnnotations.ONE_COPY)) {
+            return Optional.empty();
+        }
         Map<String, String> named = new TreeMap<>(pod.labels());
         named.keySet().removeIf(key -> !CLUSTER_LABEL.matcher(key).matches());
         if (!named.isEmpty()) {
             return Optional.of(named);
         }
-        if (annotations.of(List.of(pod)).contains(DataAnnotations.ONE_COPY)) {
-            return Optional.empty();
-        }
+
         Matcher numbered =
                 NUMBERED.matcher(pod.labels().getOrDefault("deploymentconfig", Workload.name(pod)));
         if (numbered.matches()) {
