@@ -73,6 +73,6 @@ public class EvictionBenchmark {
 
     @Benchmark
     public EvictionAnswer evict() {
-        return Eviction.of(view, pod, Instant.EPOCH);
+        return Eviction.ofDrain(view, pod, Instant.EPOCH);
     }
 }

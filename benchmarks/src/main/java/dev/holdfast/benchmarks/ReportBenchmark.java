@@ -122,6 +122,6 @@ public class ReportBenchmark {
 
     @Benchmark
     public EvictionAnswer evict() {
-        return Eviction.of(view, pod, NOW);
+        return Eviction.ofDrain(view, pod, NOW);
     }
 }

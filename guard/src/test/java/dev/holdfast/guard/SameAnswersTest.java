@@ -138,7 +138,7 @@ class SameAnswersTest {
             for (PodState pod : view.pods("ns")) {
                 assertSame(
                         new SharedState(view).evict(view, pod.name(), 0),
-                        Eviction.of(view, pod, NOW),
+                        Eviction.ofDrain(view, pod, NOW),
                         "seed " + seed + ", " + pod.name());
             }
         }
