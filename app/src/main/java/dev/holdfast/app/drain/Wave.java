@@ -1,23 +1,21 @@
 package dev.holdfast.app.drain;
 
+import static dev.holdfast.app.drain.Steps.names;
+
 import dev.holdfast.app.drain.Mark.Phase;
 import dev.holdfast.app.drain.Progress.Event;
 import dev.holdfast.app.drain.Step.Stage;
 import dev.holdfast.app.exit.CommandFailed;
-import dev.holdfast.app.exit.ExitCode;
 import dev.holdfast.dryrun.waves.Workloads;
 import dev.holdfast.status.Wording;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /**
  * Takes the nodes of one wave from their cordon to their uncordon. Each node goes on as soon as it
@@ -36,10 +34,8 @@ final class Wave {
     private final Marks marks;
     private final Progress progress;
     private final Permit permit;
-    private final LastPods lastPods;
-    private final List<Step> steps = new ArrayList<>();
-    private final List<String> failures = new ArrayList<>();
-    private int exitCode = ExitCode.NO;
+    private final Steps steps;
+    private final Evictions evictions;
 
     Wave(Context context, Permit permit, Workloads workloads) {
         this.context = context;
@@ -48,7 +44,8 @@ final class Wave {
         this.marks = context.marks();
         this.progress = context.progress();
         this.permit = permit;
-        this.lastPods = new LastPods(cluster, workloads);
+        this.steps = new Steps(context);
+        this.evictions = new Evictions(context, permit, workloads, steps);
     }
 
     /**
@@ -63,169 +60,40 @@ final class Wave {
     void run(NavigableMap<String, List<String>> members, List<Node> commanded)
             throws CommandFailed {
         AtOnce.each(members.entrySet(), each -> marks.begin(each.getKey(), each.getValue()))
-                .forEach(node -> node.map(it -> new Step(context, it)).ifPresent(steps::add));
+                .forEach(node -> node.ifPresent(steps::add));
         progress.about(
                 Event.cordoned,
-                names(steps.stream().filter(step -> step.node.hasOurCordon()).toList()),
+                names(steps.all().stream().filter(step -> step.node.hasOurCordon()).toList()),
                 "Cordoned %s");
-        for (Node node : commanded) {
-            steps.add(new Step(context, node));
-            steps.getLast().returns();
-        }
+        commanded.forEach(node -> steps.add(node).returns());
         while (true) {
-            evict();
+            evictions.advance();
             start();
             collect();
             watch();
             uncordon();
-            if (!failures.isEmpty()) {
+            if (steps.haveFailed()) {
                 putBack();
             }
-            if (in(Stage.OVER).size() == steps.size()) {
+            if (steps.areOver()) {
                 break;
             }
             cluster.pause(Context.TICK);
         }
-        if (!failures.isEmpty()) {
-            throw new CommandFailed(exitCode, summary());
-        }
-    }
-
-    private String summary() {
-        return String.join("; ", failures.stream().limit(3).toList())
-                + (failures.size() > 3 ? "; " + (failures.size() - 3) + " more nodes failed" : "");
-    }
-
-    private void evict() throws CommandFailed {
-        List<Occupant> due = new ArrayList<>();
-        List<Step> empty = new ArrayList<>();
-        List<Step> asking = new ArrayList<>();
-        List<Step> evicting = in(Stage.EVICTING);
-        Map<String, List<Occupant>> pods = leaving(evicting);
-        for (Step step : evicting) {
-            List<Occupant> left = pods.getOrDefault(step.name, List.of());
-            List<Occupant> staying =
-                    left.stream()
-                            .filter(pod -> !pod.terminating() && !step.evicted.contains(pod.uid()))
-                            .toList();
-            List<String> lacking = Occupant.lackingFlags(staying, options);
-            if (left.isEmpty() || (staying.isEmpty() && step.isDeadAndReplaced())) {
-                step.empties();
-                empty.add(step);
-            } else if (!lacking.isEmpty()) {
-                failures.add(lacking.getFirst());
-            } else if (staying.isEmpty()) {
-                step.obstacle = Optional.empty();
-                tell(
-                        step,
-                        "these pods are terminating: "
-                                + Wording.names(left.stream().map(Occupant::key).sorted().toList())
-                                + (cluster.nodes().getOrDefault(step.name, step.node).ready()
-                                        ? ""
-                                        : ". The node is not Ready, so no kubelet ends them. Repair it, leave it out, or give --replace"));
-            } else if (!cluster.now().isBefore(step.nextEviction)) {
-                due.addAll(staying);
-                asking.add(step);
-            }
-        }
-        progress.about(Event.evicted, names(empty), "Evicted the pods of %s");
-        if (!due.isEmpty() && failures.isEmpty()) {
-            evict(asking, due);
-        }
-    }
-
-    /** Only a list says that a node is empty: the watch may be behind. */
-    private Map<String, List<Occupant>> leaving(List<Step> some) throws CommandFailed {
-        Map<String, List<Occupant>> pods = new HashMap<>();
-        some.forEach(step -> pods.put(step.name, step.leaving(cluster.pods(step.name))));
-        List<Step> unsure =
-                some.stream()
-                        .filter(step -> pods.getOrDefault(step.name, List.of()).isEmpty())
-                        .toList();
-        AtOnce.each(unsure, step -> Map.entry(step.name, step.leaving(cluster.readPods(step.name))))
-                .forEach(each -> pods.put(each.getKey(), each.getValue()));
-        return pods;
-    }
-
-    private void evict(List<Step> asking, List<Occupant> all) throws CommandFailed {
-        List<Occupant> kept =
-                lastPods.among(
-                        all,
-                        steps.stream()
-                                .flatMap(step -> step.evicted.stream())
-                                .collect(Collectors.toSet()));
-        List<Occupant> due = all.stream().filter(pod -> !kept.contains(pod)).toList();
-        Optional<String> refusal =
-                due.isEmpty() ? Optional.empty() : permit.refusal(goingDown(), due);
-        Map<String, Step> byName = new HashMap<>();
-        for (Step step : asking) {
-            byName.put(step.name, step);
-            step.obstacle =
-                    refusal.or(() ->
-                            kept.stream()
-                                    .filter(pod -> pod.node().equals(step.name))
-                                    .findFirst()
-                                    .map(LastPods::why));
-        }
-        if (refusal.isEmpty()) {
-            List<Optional<String>> answers;
-            try {
-                answers = AtOnce.each(due, cluster::evict);
-            } catch (CommandFailed e) {
-                // The commands of other nodes must not be left behind half done.
-                failures.add(String.valueOf(e.getMessage()));
-                exitCode = e.exitCode();
-                return;
-            }
-            for (int i = 0; i < due.size(); i++) {
-                Occupant pod = due.get(i);
-                Step step = Objects.requireNonNull(byName.get(pod.node()));
-                if (answers.get(i).isEmpty()) {
-                    step.evicted.add(pod.uid());
-                } else if (step.obstacle.isEmpty()) {
-                    step.obstacle = answers.get(i).map(why -> pod.key() + " may not go: " + why);
-                }
-            }
-        }
-        for (Step step : asking) {
-            step.nextEviction = cluster.now().plus(context.retry(step.since));
-            step.obstacle.ifPresent(why -> tell(step, why));
-            if (step.obstacle.isPresent() && context.isOver(step.since, context.grace())) {
-                release(step);
-            }
-        }
-    }
-
-    /** The next pod may wait for a member that waits for this very node. */
-    private void release(Step step) throws CommandFailed {
-        if (!step.node.hold().members().isEmpty()) {
-            step.node = marks.hold(step.name, List.of()).orElse(step.node);
-        }
-    }
-
-    /** Says why a node is not empty, or gives up on it. */
-    private void tell(Step step, String why) {
-        if (context.isOver(step.since, options.timeout())) {
-            failures.add(
-                    "%s was not drained within %s: %s"
-                            .formatted(step.name, Progress.text(options.timeout()), why));
-        } else if (step.obstacle.isPresent() || context.isOver(step.since, QUIET)) {
-            progress.waiting(
-                    List.of(step.name),
-                    "Waiting for " + step.name + ": " + why,
-                    step.since.plus(options.timeout()));
+        if (steps.haveFailed()) {
+            throw steps.failure();
         }
     }
 
     private void start() throws CommandFailed {
         List<Step> next =
-                in(Stage.EMPTY).stream()
+                steps.in(Stage.EMPTY).stream()
                         .filter(Step::isDetached)
-                        .limit(options.parallel() - in(Stage.RUNNING).size())
+                        .limit(options.parallel() - steps.in(Stage.RUNNING).size())
                         .toList();
-        if (next.isEmpty() || !failures.isEmpty()) {
+        if (next.isEmpty() || steps.haveFailed()) {
             // The wait for a turn has no limit of its own.
-            in(Stage.EMPTY).forEach(step -> step.enter(Stage.EMPTY));
+            steps.in(Stage.EMPTY).forEach(step -> step.enter(Stage.EMPTY));
             return;
         }
         // Copies of volumes, members of DaemonSets and pods that came back go only now.
@@ -234,10 +102,10 @@ final class Wave {
                         .flatMap(step -> cluster.pods(step.name).stream())
                         .filter(pod -> !pod.stays() && !pod.terminating())
                         .toList();
-        Optional<String> refusal = permit.refusal(goingDown(), late);
+        Optional<String> refusal = permit.refusal(steps.goingDown(), late);
         if (refusal.isPresent()) {
-            in(Stage.EMPTY).forEach(step -> step.obstacle = refusal);
-            tell(next.getFirst(), refusal.get());
+            steps.in(Stage.EMPTY).forEach(step -> step.obstacle = refusal);
+            steps.tell(next.getFirst(), refusal.get());
             return;
         }
         progress.about(
@@ -255,7 +123,7 @@ final class Wave {
                         Event.note, List.of(step.name), "%s is gone, so its command is not run");
                 step.enter(Stage.OVER);
             } else if (!step.node.unschedulable() || step.node.mark().isEmpty()) {
-                failures.add(
+                steps.fail(
                         "somebody uncordoned "
                                 + step.name
                                 + " or removed its mark, so its command was not run");
@@ -278,7 +146,7 @@ final class Wave {
     private void collect() throws CommandFailed {
         List<String> ended = new ArrayList<>();
         List<Step> slow = new ArrayList<>();
-        for (Step step : in(Stage.RUNNING)) {
+        for (Step step : steps.in(Stage.RUNNING)) {
             Optional<Commands.Ending> ending =
                     step.command.isPresent()
                             ? step.command.get().ending()
@@ -286,7 +154,7 @@ final class Wave {
             if (ending.isEmpty()) {
                 if (context.isOver(step.since, options.timeout())) {
                     step.command.ifPresent(Commands.Started::kill);
-                    giveUp(
+                    steps.giveUp(
                             step,
                             "the command for %s did not end within %s, and was stopped"
                                     .formatted(step.name, Progress.text(options.timeout())));
@@ -295,7 +163,8 @@ final class Wave {
                     slow.add(step);
                 }
             } else if (ending.get().failure().isPresent()) {
-                giveUp(step, "the command for " + step.name + " " + ending.get().failure().get());
+                steps.giveUp(
+                        step, "the command for " + step.name + " " + ending.get().failure().get());
                 if (!ending.get().interrupted()) {
                     marks.enter(step.name, Phase.Evicting);
                 }
@@ -316,7 +185,7 @@ final class Wave {
 
     private void watch() throws CommandFailed {
         Map<Return.State, List<Step>> by = new TreeMap<>();
-        for (Step step : in(Stage.RETURNING)) {
+        for (Step step : steps.in(Stage.RETURNING)) {
             Return.State state = step.comeback.orElseThrow().state();
             Optional<String> lacks = Return.lacks(state);
             // A node that stays up gets all of --restart-wait, and the time to show its Lease.
@@ -327,7 +196,7 @@ final class Wave {
             if (lacks.isEmpty()) {
                 step.enter(Stage.BACK);
             } else if (context.isOver(step.since, limit)) {
-                giveUp(
+                steps.giveUp(
                         step,
                         "%s did not come back within %s: it %s"
                                 .formatted(
@@ -355,8 +224,8 @@ final class Wave {
 
     /** Together if they can: all members that wait for the zone would start on its first node. */
     private void uncordon() throws CommandFailed {
-        List<Step> back = in(Stage.BACK);
-        List<Step> others = in(Stage.EVICTING, Stage.EMPTY, Stage.RUNNING, Stage.RETURNING);
+        List<Step> back = steps.in(Stage.BACK);
+        List<Step> others = steps.in(Stage.EVICTING, Stage.EMPTY, Stage.RUNNING, Stage.RETURNING);
         if (back.isEmpty()
                 || (others.stream().anyMatch(step -> step.obstacle.isEmpty())
                         && back.stream()
@@ -380,7 +249,7 @@ final class Wave {
 
     /** After a failure no command starts. A node that never had one can serve again. */
     private void putBack() throws CommandFailed {
-        List<Step> waiting = in(Stage.EVICTING, Stage.EMPTY);
+        List<Step> waiting = steps.in(Stage.EVICTING, Stage.EMPTY);
         List<String> untouched =
                 names(
                         waiting.stream()
@@ -396,24 +265,5 @@ final class Wave {
                 Event.uncordoned,
                 after.stream().filter(node -> !node.unschedulable()).map(Node::name).toList(),
                 "Uncordoned without running the command: %s");
-    }
-
-    private void giveUp(Step step, String failure) {
-        failures.add(failure);
-        progress.say(Event.note, List.of(step.name), "No further command starts: " + failure);
-        step.enter(Stage.OVER);
-    }
-
-    private List<String> goingDown() {
-        return names(in(Stage.EVICTING, Stage.EMPTY, Stage.RUNNING, Stage.RETURNING));
-    }
-
-    private List<Step> in(Stage... stages) {
-        List<Stage> wanted = List.of(stages);
-        return steps.stream().filter(step -> wanted.contains(step.stage)).toList();
-    }
-
-    private static List<String> names(List<Step> some) {
-        return some.stream().map(step -> step.name).sorted().toList();
     }
 }
