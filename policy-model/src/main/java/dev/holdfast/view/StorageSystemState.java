@@ -1,6 +1,5 @@
 package dev.holdfast.view;
 
-import dev.holdfast.eviction.BudgetCondition;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

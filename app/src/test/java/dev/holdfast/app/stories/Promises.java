@@ -132,7 +132,7 @@ record Promises(World world) {
             List<Reason> guard =
                     verdict instanceof Verdict.Refused refused ? refused.reasons() : List.of();
             List<Reason> check =
-                    Eviction.of(
+                    Eviction.ofDrain(
                                     asked,
                                     requireNonNull(asked.pod(NAMESPACE, pod.name())),
                                     world.now())

@@ -2,9 +2,9 @@ package dev.holdfast.cluster.storage;
 
 import dev.holdfast.cluster.object.ApiResource;
 import dev.holdfast.cluster.object.PersistentVolume;
-import dev.holdfast.eviction.BudgetCondition;
 import dev.holdfast.policy.Schema;
 import dev.holdfast.policy.document.ValuePath;
+import dev.holdfast.view.BudgetCondition;
 import dev.holdfast.view.PodState;
 import java.util.List;
 import java.util.Optional;

@@ -13,6 +13,7 @@ import dev.holdfast.harness.CuttableProxy;
 import dev.holdfast.harness.LocalVolume;
 import dev.holdfast.harness.Scheduler;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.DatabaseFacts;
 import dev.holdfast.view.VolumeState;
 import dev.holdfast.view.VolumeState.Copy;
 import io.fabric8.kubernetes.client.ConfigBuilder;
@@ -26,8 +27,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -220,6 +223,81 @@ class LiveViewKT {
                                     && copies(live, namespace).size() == 1,
                     "the view as the cluster is");
             assertThat(live.view().pod(namespace, "db-0")).isNotNull();
+        }
+    }
+
+    @Test
+    void aNeededNamespaceThatMayNotBeListedOrIsPastTheLimitIsNamed() {
+        String namespace = cluster.namespace();
+        apply(policy(namespace));
+        List<String> needed =
+                Stream.generate(cluster::namespace)
+                        .limit(NeededNamespaces.MOST + 1)
+                        .sorted()
+                        .toList();
+        FactMaker maker =
+                (_, name, _, _) ->
+                        new FactMaker.Made(
+                                DatabaseFacts.NONE,
+                                name.equals(namespace) ? Set.copyOf(needed) : Set.of(),
+                                "",
+                                "");
+        String user = "--user=" + namespace;
+        cluster.kubectl(
+                        "create",
+                        "clusterrole",
+                        namespace,
+                        "--verb=list,watch",
+                        "--resource=nodes,namespaces,pv,storageclasses,dpp")
+                .orThrow();
+        cluster.kubectl(
+                        "create",
+                        "clusterrolebinding",
+                        namespace,
+                        "--clusterrole=" + namespace,
+                        user)
+                .orThrow();
+        cluster.kubectl(
+                        "create",
+                        "rolebinding",
+                        "own",
+                        "-n",
+                        namespace,
+                        "--clusterrole=cluster-admin",
+                        user)
+                .orThrow();
+        var config =
+                new ConfigBuilder(cluster.client().getConfiguration())
+                        .withImpersonateUsername(namespace);
+        try (var client = ClusterClient.of(config.build());
+                LiveView live =
+                        LiveView.start(client, LiveOptions.defaults(), maker, ViewListener.NONE)) {
+            Supplier<List<String>> unread =
+                    () ->
+                            live.view()
+                                    .facts(namespace)
+                                    .unread()
+                                    .getOrDefault(namespace + "/p", List.of());
+
+            cluster.await(() -> unread.get().size() == needed.size(), "a sentence about each");
+            assertThat(live.notReady()).isEmpty();
+            assertThat(unread.get())
+                    .filteredOn(why -> why.contains("the permission to list and watch"))
+                    .hasSize(NeededNamespaces.MOST);
+
+            cluster.kubectl(
+                            "create",
+                            "clusterrolebinding",
+                            namespace + "-all",
+                            "--clusterrole=cluster-admin",
+                            user)
+                    .orThrow();
+
+            cluster.await(() -> unread.get().size() == 1, "only the limit is left");
+            assertThat(unread.get().getFirst())
+                    .endsWith(
+                            "at most 8 other namespaces for needed databases, and not "
+                                    + needed.getLast());
         }
     }
 

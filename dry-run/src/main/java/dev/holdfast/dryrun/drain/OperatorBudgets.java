@@ -1,6 +1,5 @@
 package dev.holdfast.dryrun.drain;
 
-import dev.holdfast.eviction.BudgetCondition;
 import dev.holdfast.eviction.DisruptionBudget;
 import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.presets.recognition.Recognised;
@@ -8,6 +7,7 @@ import dev.holdfast.reason.BudgetRemedy;
 import dev.holdfast.reason.Remedy;
 import dev.holdfast.replica.RoleHealth;
 import dev.holdfast.status.Wording;
+import dev.holdfast.view.BudgetCondition;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;

@@ -106,7 +106,7 @@ class CloudNativePgKT {
 
         assertThat(drain.exitCode()).as(drain.out() + drain.err()).isEqualTo(1);
         assertThat(drain.out() + drain.err())
-                .contains(standbys.getFirst() + " is down, so it does not switch over");
+                .contains("HF4001", "Already down: " + standbys.getFirst());
         assertThat(cluster.client().nodes().list().getItems())
                 .noneMatch(node -> Boolean.TRUE.equals(node.getSpec().getUnschedulable()));
         holdfast.awaitStatus(NAMESPACE, "Not running: " + standbys.getFirst());

@@ -19,6 +19,7 @@ final class PostgresClient implements AutoCloseable {
     private static final int WRITE_LIMIT_SECONDS = 2;
     private static final int READ_LIMIT_SECONDS = 30;
 
+    private final Database database;
     private final String url;
     private final String password;
     private final Set<Integer> acknowledged = ConcurrentHashMap.newKeySet();
@@ -26,6 +27,7 @@ final class PostgresClient implements AutoCloseable {
     private int rows;
 
     PostgresClient(Database database) throws SQLException {
+        this.database = database;
         KubernetesClient client = database.cluster().client();
         String address =
                 client.services()
@@ -76,16 +78,39 @@ final class PostgresClient implements AutoCloseable {
     }
 
     /** The acknowledged rows that the primary lacks. */
-    Set<Integer> lost() throws SQLException {
+    Set<Integer> lost() {
         Set<Integer> missing = new HashSet<>(acknowledged);
+        database.cluster().await(() -> removeStored(missing), "the primary lists its rows");
+        return missing;
+    }
+
+    /**
+     * The writer keeps its connection, so steady writes do not show that the Service takes new
+     * ones.
+     */
+    private boolean removeStored(Set<Integer> ids) {
         try (Connection connection = connect(READ_LIMIT_SECONDS);
                 Statement statement = connection.createStatement();
                 ResultSet stored = statement.executeQuery("select id from writes")) {
+            Set<Integer> found = new HashSet<>();
             while (stored.next()) {
-                missing.remove(stored.getInt(1));
+                found.add(stored.getInt(1));
             }
+            ids.removeAll(found);
+            return true;
+        } catch (SQLException e) {
+            String state =
+                    database.cluster()
+                            .in(database.namespace())
+                            .kubectl(
+                                    "get",
+                                    "pods,endpointslices",
+                                    "-o=wide",
+                                    "-L=cnpg.io/instanceRole")
+                            .output();
+            System.out.printf("%s: no new connection: %s%n%s", database.namespace(), e, state);
+            return false;
         }
-        return missing;
     }
 
     @Override

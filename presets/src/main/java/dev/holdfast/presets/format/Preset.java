@@ -1,8 +1,8 @@
 package dev.holdfast.presets.format;
 
-import dev.holdfast.eviction.BudgetCondition;
 import dev.holdfast.policy.Schema;
 import dev.holdfast.presets.expression.Expression;
+import dev.holdfast.view.BudgetCondition;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

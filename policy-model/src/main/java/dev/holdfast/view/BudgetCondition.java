@@ -1,4 +1,4 @@
-package dev.holdfast.eviction;
+package dev.holdfast.view;
 
 /**
  * What an operator waits for before it lifts its PodDisruptionBudget from a pod on a cordoned node.
