@@ -280,7 +280,7 @@ class LiveViewKT {
                                     .getOrDefault(namespace + "/p", List.of());
 
             cluster.await(() -> unread.get().size() == needed.size(), "a sentence about each");
-            assertThat(live.notReady()).isEmpty();
+            cluster.await(() -> live.notReady().isEmpty(), "a complete view");
             assertThat(unread.get())
                     .filteredOn(why -> why.contains("the permission to list and watch"))
                     .hasSize(NeededNamespaces.MOST);
