@@ -130,7 +130,13 @@ record DeletedData(GroupState state) {
                         .formatted(
                                 names, deleted.size() == 1 ? "its " + with : "their " + with + "s");
         switch (after.result(state.now(Operation.Data))) {
-            case HOLD -> findings.lose(goes + ", and must be copied from other members again");
+            case HOLD -> {
+                if (endsTheQuorumForGood(deleted, after)) {
+                    judgeLostQuorum(deleted, goes, findings);
+                } else {
+                    findings.lose(goes + ", and must be copied from other members again");
+                }
+            }
             case FAIL -> {
                 findings.withoutEnd();
                 if (deleted.stream().allMatch(this::isLossAccepted)) {
@@ -151,6 +157,23 @@ record DeletedData(GroupState state) {
                                     .formatted(group, goes, String.join("; ", after.unknown())),
                             new GroupRemedies(state).makeKnown());
         }
+    }
+
+    /** Members that are down cost no quorum now. But their disks may be needed to get one back. */
+    private boolean endsTheQuorumForGood(List<PodState> deleted, GroupBounds after) {
+        return deleted.stream().allMatch(pod -> goesWithNode(pod) && !state.mayServe(pod))
+                && after.result(state.now(Operation.Write)) == Result.FAIL
+                && after.result(state.now(Operation.Acked)) == Result.FAIL;
+    }
+
+    private void judgeLostQuorum(List<PodState> deleted, String goes, Findings findings) {
+        String loss = "%s may lose acknowledged writes: %s, and the other members are no quorum".formatted(state.name(), goes);
+        if (deleted.stream().allMatch(this::isLossAccepted)) {
+            findings.lose(loss + "; that is accepted");
+            return;
+        }
+        Remedy repair = new Remedy.InWords("bring a node back with its disk, or restore the quorum as the database's manual says");
+        findings.refused(ReasonCode.LAST_COPY, loss + state.facts(), Stream.concat(Stream.of(repair), acceptance(deleted).stream()).toList());
     }
 
     private boolean isLossAccepted(PodState pod) {
@@ -179,8 +202,11 @@ record DeletedData(GroupState state) {
                                     state.context().policy().enforces(pod)))
                     .filter(_ -> state.context().policy().policy().generated());
         }
-        return deleted.stream()
-                        .allMatch(each -> goesWithNode(each) && each.node().equals(pod.node()))
+        // Then the quorum keeps the node, with the consent too.
+        if (deleted.stream().anyMatch(state::mayServe) && !othersDown(deleted).isEmpty()) {
+            return Optional.empty();
+        }
+        return deleted.stream().allMatch(each -> goesWithNode(each) && each.node().equals(pod.node()))
                 ? Optional.of(
                         new RiskRemedy.AcceptLossWithNode(
                                 deleted.stream()
@@ -195,18 +221,13 @@ record DeletedData(GroupState state) {
         if (deleted.size() > 1 && deleted.stream().allMatch(this::mayGoAlone)) {
             return new Remedy.OneAtATime(deleted.stream().map(PodState::name).sorted().toList());
         }
-        List<String> down =
-                state.members().stream()
-                        .filter(pod -> !isBack(pod) && !pod.isParked() && !has(deleted, pod))
-                        .map(PodState::name)
-                        .sorted()
-                        .toList();
+        List<String> down = othersDown(deleted);
         List<String> behind =
                 state.behind(deleted.stream().map(PodState::name).collect(Collectors.toSet()));
         if (down.isEmpty() && !behind.isEmpty()) {
             return new Remedy.WaitToCatchUp(behind);
         }
-        if (down.isEmpty() && !isInMemory() && deleted.stream().anyMatch(this::goesWithNode)) {
+        if (down.isEmpty() && deleted.stream().anyMatch(this::outlivesARestart)) {
             return new Remedy.InWords(
                     "copy the data to another node first, or restart the node and keep its disks");
         }
@@ -217,6 +238,14 @@ record DeletedData(GroupState state) {
         return down.isEmpty() || state.context().role().replication().factor() == 1
                 ? new Remedy.KeepDataOnClaim(deleted.getFirst().name())
                 : new Remedy.WaitForMembers(down);
+    }
+
+    private List<String> othersDown(List<PodState> deleted) {
+        return state.members().stream().filter(pod -> !isBack(pod) && !pod.isParked() && !has(deleted, pod)).map(PodState::name).sorted().toList();
+    }
+
+    private boolean outlivesARestart(PodState pod) {
+        return !new DeletedData(state.replacing(Optional.empty())).goesWith(pod);
     }
 
     private boolean isInMemory() {

@@ -1,5 +1,8 @@
 package dev.holdfast.app.drain;
 
+import dev.holdfast.policy.document.Printable;
+import dev.holdfast.eviction.Pauses;
+import java.util.TreeSet;
 import dev.holdfast.app.ask.Inquiry;
 import dev.holdfast.app.drain.Progress.Event;
 import dev.holdfast.app.exit.CommandFailed;
@@ -56,6 +59,7 @@ final class Session {
     int dryRun() throws CommandFailed, Unanswerable {
         DryRun dryRun = new DryRun(options, format, out, err);
         Questions read = inquiry.read(err);
+warnOfIdleConsent(read);
         if (!inquiry.isLive()) {
             List<String> chosen = choice.in(read.situation().view());
             return dryRun.print(
@@ -88,6 +92,7 @@ final class Session {
 
     void run() throws CommandFailed, Unanswerable {
         Questions read = read(_ -> false, false);
+warnOfIdleConsent(read);
 
         try (KubernetesClient client = inquiry.kubeconfig().client(0);
                 Watched watched = new Watched()) {
@@ -126,6 +131,16 @@ final class Session {
                 }
             }
         }
+    }
+
+    /** No error: after a stop, such a pod may be gone. */
+    private void warnOfIdleConsent(Questions read) {
+        Set<String> idle = new TreeSet<>(options.lossOf());
+        read.situation().view().forEachPod(pod -> idle.remove(Pauses.nameForLoss(pod)));
+        for (String name : idle) {
+            err.println("holdfast: warning: --accept-data-loss %s accepts nothing; name a pod of a StatefulSet or an operator, or a Deployment".formatted(Printable.escape(name)));
+        }
+        err.flush();
     }
 
     /** Nodes that a drain has replaced or relabelled are no mistake when it goes on. */
