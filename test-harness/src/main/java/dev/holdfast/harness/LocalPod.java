@@ -28,6 +28,7 @@ public final class LocalPod {
     private final PodTemplateSpec template;
     private final Function<Container, ComponentProcess> processes;
     private final Probe kubelet;
+    private final Recent<Boolean> readiness = new Recent<>();
     private volatile List<ComponentProcess> running = List.of();
 
     /**
@@ -105,11 +106,22 @@ public final class LocalPod {
 
     /** Whether all containers run and all their probes succeed now. */
     public boolean isReady() {
-        return !running.isEmpty()
-                && running.stream().allMatch(ComponentProcess::isRunning)
-                && template.getSpec().getContainers().stream()
-                        .flatMap(this::probes)
-                        .allMatch(kubelet::answersOk);
+        boolean ready =
+                isRunning()
+                        && template.getSpec().getContainers().stream()
+                                .flatMap(this::probes)
+                                .allMatch(kubelet::answersOk);
+        readiness.put(ready);
+        return ready;
+    }
+
+    /** Whether it was ready a moment ago. A kubelet does not probe for each connection either. */
+    boolean takesTraffic() {
+        return isRunning() && readiness.get(this::isReady);
+    }
+
+    private boolean isRunning() {
+        return !running.isEmpty() && running.stream().allMatch(ComponentProcess::isRunning);
     }
 
     /** What it answers at /metrics on a port of this name. */

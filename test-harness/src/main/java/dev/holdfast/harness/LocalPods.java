@@ -25,6 +25,7 @@ final class LocalPods implements AutoCloseable {
     private final Site site;
     private final Probe kubelet = Probe.ofKubelet();
     private final Collection<LocalPod> all = new CopyOnWriteArrayList<>();
+    private final Recent<List<Service>> services = new Recent<>();
 
     LocalPods(Site site) {
         this.site = site;
@@ -94,7 +95,9 @@ final class LocalPods implements AutoCloseable {
 
     /** A ready pod behind "CLUSTER-IP:PORT" of a Service; which one changes from call to call. */
     Optional<InetSocketAddress> route(String target) {
-        for (Service service : site.client().get().services().inAnyNamespace().list().getItems()) {
+        for (Service service :
+                services.get(
+                        () -> site.client().get().services().inAnyNamespace().list().getItems())) {
             for (ServicePort port : service.getSpec().getPorts()) {
                 if (target.equals(service.getSpec().getClusterIP() + ":" + port.getPort())) {
                     return readyPod(service)
@@ -115,7 +118,7 @@ final class LocalPods implements AutoCloseable {
                         pod.isSelectedBy(
                                 service.getMetadata().getNamespace(),
                                 service.getSpec().getSelector()))
-                .filter(LocalPod::isReady)
+                .filter(LocalPod::takesTraffic)
                 .findFirst();
     }
 

@@ -24,7 +24,7 @@ class HundredVolumesKT {
 
         new ClosedZone(
                         cluster,
-                        Installed.into(cluster, Installed.Variant.RACING_SCHEDULERS),
+                        Installed.optimizingInto(cluster, Installed.Variant.RACING_SCHEDULERS),
                         List.of(ClosedZone.Victim.values()))
                 .start(Integer.getInteger("holdfast.databases", 100), 6, 3);
     }
