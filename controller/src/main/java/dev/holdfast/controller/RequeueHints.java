@@ -35,10 +35,12 @@ final class RequeueHints {
         List<PodState> found = new ArrayList<>();
         for (String namespace : namespaces) {
             if (!now.policies(namespace).isEmpty() || !before.policies(namespace).isEmpty()) {
+                boolean all =
+                        storage || !policies(before, namespace).equals(policies(now, namespace));
                 now.pods(namespace)
                         .forEach(pod -> {
                             if (pod.isPending()
-                                    && (storage || changed(before, now, pod))
+                                    && (all || !volumes(before, pod).equals(volumes(now, pod)))
                                     && gains(before, now, pod, time)) {
                                 found.add(pod);
                             }
@@ -46,11 +48,6 @@ final class RequeueHints {
             }
         }
         return found;
-    }
-
-    private static boolean changed(ClusterView before, ClusterView now, PodState pod) {
-        return !policies(before, pod).equals(policies(now, pod))
-                || !volumes(before, pod).equals(volumes(now, pod));
     }
 
     /** The pods of a namespace that wait and that kube-scheduler was refused some node for. */
@@ -124,8 +121,8 @@ final class RequeueHints {
         return !decision.applies() || !decision.enforced() || decision.refusal(node).isEmpty();
     }
 
-    private static List<Object> policies(ClusterView view, PodState pod) {
-        return view.policies(pod.namespace()).stream().<Object>map(PolicyMembers::policy).toList();
+    private static List<Object> policies(ClusterView view, String namespace) {
+        return view.policies(namespace).stream().<Object>map(PolicyMembers::policy).toList();
     }
 
     private static List<Object> volumes(ClusterView view, PodState pod) {

@@ -73,7 +73,9 @@ public final class Guard {
         this.turn = new Turn(current, time);
         this.queues =
                 new Queues(
-                        calls -> turn.take(calls, newest.apply(calls.getLast().view())), threads);
+                        calls -> turn.take(calls, newest.apply(calls.getLast().view())),
+                        threads,
+                        time);
     }
 
     /**

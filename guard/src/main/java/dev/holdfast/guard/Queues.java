@@ -1,6 +1,8 @@
 package dev.holdfast.guard;
 
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -21,6 +23,13 @@ final class Queues {
     /** So many placements of a policy may wait, and as many evictions. More are refused at once. */
     static final int MOST_WAITING = 1024;
 
+    /**
+     * While a policy has waited for so long, placements are refused at once. They would outlast the
+     * API server's patience, and each timeout costs a new TLS connection, which slows the turns
+     * further.
+     */
+    static final Duration LONGEST_WAIT = Duration.ofSeconds(2);
+
     /** So many policies have their turn at a time. Turns mostly wait for the API server. */
     static final int WORKERS = 16;
 
@@ -29,6 +38,7 @@ final class Queues {
 
     private final Function<List<Call>, Turn.Rest> turns;
     private final Executor threads;
+    private final InstantSource time;
     private final Map<List<String>, Waiting> queues = new HashMap<>();
     private final Deque<Waiting> line = new ArrayDeque<>();
     private int workers;
@@ -39,6 +49,7 @@ final class Queues {
         final Deque<Call> placing = new ArrayDeque<>();
         final Deque<Call> leaving = new ArrayDeque<>();
         boolean placedLast;
+        Instant inLineSince = Instant.MIN;
 
         Waiting(List<String> key) {
             this.key = key;
@@ -66,8 +77,9 @@ final class Queues {
     /**
      * @param turns decides calls of one queue, of one kind; throws nothing
      */
-    Queues(Function<List<Call>, Turn.Rest> turns, Executor threads) {
+    Queues(Function<List<Call>, Turn.Rest> turns, Executor threads, InstantSource time) {
         this.turns = turns;
+        this.time = time;
         this.threads = threads;
     }
 
@@ -82,18 +94,26 @@ final class Queues {
     }
 
     private synchronized boolean enqueue(Call call) {
-        Waiting waiting =
-                queues.computeIfAbsent(
-                        call.key(),
-                        key -> {
-                            line.addLast(new Waiting(key));
-                            return line.getLast();
-                        });
+        if (call.isPlacing() && isBehind()) {
+            return false;
+        }
+        Waiting waiting = queues.computeIfAbsent(call.key(), key -> lineUp(new Waiting(key)));
         Deque<Call> calls = waiting.of(call);
         while (!calls.isEmpty() && calls.getFirst().verdict().isDone()) {
             calls.removeFirst();
         }
         return calls.size() < MOST_WAITING && calls.offerLast(call);
+    }
+
+    private boolean isBehind() {
+        return !line.isEmpty()
+                && line.getFirst().inLineSince.plus(LONGEST_WAIT).isBefore(time.instant());
+    }
+
+    private Waiting lineUp(Waiting waiting) {
+        waiting.inLineSince = time.instant();
+        line.addLast(waiting);
+        return waiting;
     }
 
     private void startWorker() {
@@ -144,12 +164,12 @@ final class Queues {
         if (waiting.placing.isEmpty() && waiting.leaving.isEmpty()) {
             queues.remove(waiting.key);
         } else {
-            line.addLast(waiting);
+            var _ = lineUp(waiting);
         }
     }
 
-    private void after(Duration time, Runnable task) {
-        CompletableFuture.delayedExecutor(time.toMillis(), TimeUnit.MILLISECONDS, threads)
+    private void after(Duration delay, Runnable task) {
+        CompletableFuture.delayedExecutor(delay.toMillis(), TimeUnit.MILLISECONDS, threads)
                 .execute(task);
     }
 }

@@ -15,7 +15,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 /** Many calls at once. Turns run when the test says so. */
@@ -109,6 +111,28 @@ class QueuesTest {
         assertThat(state.calls.indexOf("write q")).isLessThan(state.calls.indexOf("pod db-300"));
         assertThat(state.calls.indexOf("ledger p")).isLessThan(state.calls.indexOf("pod db-300"));
         assertThat(burst).allMatch(verdict -> verdict.join() instanceof Verdict.Allowed);
+    }
+
+    @Test
+    void whileTheTurnsAreFarBehindOnlyPlacementsAreRefusedAtOnce() throws IOException {
+        ClusterView view =
+                shards(1, false).pod("db-old", "a1", Map.of("app", "db", "shard", "old")).view();
+        var now = new AtomicReference<>(SharedState.NOW);
+        Guard guard =
+                new Guard(new SharedState(view), UnaryOperator.identity(), now::get, turns::add);
+        List<CompletableFuture<Verdict>> first = bind(guard, view, 1);
+
+        now.set(SharedState.NOW.plus(Queues.LONGEST_WAIT).plusMillis(1));
+
+        assertThat(guard.bind(view, "ns", "log-0", "log-0", "a1"))
+                .isCompletedWithValue(new Verdict.Busy());
+        CompletableFuture<Verdict> eviction = guard.evict(view, "ns", "db-old", "", false);
+        assertThat(eviction).isNotDone();
+        runUntil(List.of(first.getFirst(), eviction));
+        CompletableFuture<Verdict> again = guard.bind(view, "ns", "log-0", "log-0", "a1");
+        runUntil(List.of(again));
+        assertThat(List.of(first.getFirst().join(), again.join()))
+                .allMatch(Verdict.Allowed.class::isInstance);
     }
 
     @Test
