@@ -167,13 +167,20 @@ record DeletedData(GroupState state) {
     }
 
     private void judgeLostQuorum(List<PodState> deleted, String goes, Findings findings) {
-        String loss = "%s may lose acknowledged writes: %s, and the other members are no quorum".formatted(state.name(), goes);
+        String loss =
+                "%s may lose acknowledged writes: %s, and the other members are no quorum"
+                        .formatted(state.name(), goes);
         if (deleted.stream().allMatch(this::isLossAccepted)) {
             findings.lose(loss + "; that is accepted");
             return;
         }
-        Remedy repair = new Remedy.InWords("bring a node back with its disk, or restore the quorum as the database's manual says");
-        findings.refused(ReasonCode.LAST_COPY, loss + state.facts(), Stream.concat(Stream.of(repair), acceptance(deleted).stream()).toList());
+        Remedy repair =
+                new Remedy.InWords(
+                        "bring a node back with its disk, or restore the quorum as the database's manual says");
+        findings.refused(
+                ReasonCode.LAST_COPY,
+                loss + state.facts(),
+                Stream.concat(Stream.of(repair), acceptance(deleted).stream()).toList());
     }
 
     private boolean isLossAccepted(PodState pod) {
@@ -206,7 +213,8 @@ record DeletedData(GroupState state) {
         if (deleted.stream().anyMatch(state::mayServe) && !othersDown(deleted).isEmpty()) {
             return Optional.empty();
         }
-        return deleted.stream().allMatch(each -> goesWithNode(each) && each.node().equals(pod.node()))
+        return deleted.stream()
+                        .allMatch(each -> goesWithNode(each) && each.node().equals(pod.node()))
                 ? Optional.of(
                         new RiskRemedy.AcceptLossWithNode(
                                 deleted.stream()
@@ -241,7 +249,11 @@ record DeletedData(GroupState state) {
     }
 
     private List<String> othersDown(List<PodState> deleted) {
-        return state.members().stream().filter(pod -> !isBack(pod) && !pod.isParked() && !has(deleted, pod)).map(PodState::name).sorted().toList();
+        return state.members().stream()
+                .filter(pod -> !isBack(pod) && !pod.isParked() && !has(deleted, pod))
+                .map(PodState::name)
+                .sorted()
+                .toList();
     }
 
     private boolean outlivesARestart(PodState pod) {

@@ -1,8 +1,5 @@
 package dev.holdfast.app.drain;
 
-import dev.holdfast.policy.document.Printable;
-import dev.holdfast.eviction.Pauses;
-import java.util.TreeSet;
 import dev.holdfast.app.ask.Inquiry;
 import dev.holdfast.app.drain.Progress.Event;
 import dev.holdfast.app.exit.CommandFailed;
@@ -11,6 +8,8 @@ import dev.holdfast.dryrun.NodeChoice;
 import dev.holdfast.dryrun.Questions;
 import dev.holdfast.dryrun.Unanswerable;
 import dev.holdfast.eviction.NodeDrain;
+import dev.holdfast.eviction.Pauses;
+import dev.holdfast.policy.document.Printable;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -24,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
@@ -59,7 +59,7 @@ final class Session {
     int dryRun() throws CommandFailed, Unanswerable {
         DryRun dryRun = new DryRun(options, format, out, err);
         Questions read = inquiry.read(err);
-warnOfIdleConsent(read);
+        warnOfIdleConsent(read);
         if (!inquiry.isLive()) {
             List<String> chosen = choice.in(read.situation().view());
             return dryRun.print(
@@ -92,7 +92,7 @@ warnOfIdleConsent(read);
 
     void run() throws CommandFailed, Unanswerable {
         Questions read = read(_ -> false, false);
-warnOfIdleConsent(read);
+        warnOfIdleConsent(read);
 
         try (KubernetesClient client = inquiry.kubeconfig().client(0);
                 Watched watched = new Watched()) {
@@ -138,7 +138,9 @@ warnOfIdleConsent(read);
         Set<String> idle = new TreeSet<>(options.lossOf());
         read.situation().view().forEachPod(pod -> idle.remove(Pauses.nameForLoss(pod)));
         for (String name : idle) {
-            err.println("holdfast: warning: --accept-data-loss %s accepts nothing; name a pod of a StatefulSet or an operator, or a Deployment".formatted(Printable.escape(name)));
+            err.println(
+                    "holdfast: warning: --accept-data-loss %s accepts nothing; name a pod of a StatefulSet or an operator, or a Deployment"
+                            .formatted(Printable.escape(name)));
         }
         err.flush();
     }

@@ -134,14 +134,23 @@ final class AcceptedRisksTest extends Asked {
         assertThat(ask(cluster, replace))
                 .startsWith("1 ")
                 .contains("--accept-data-loss apps/wiki-0");
-        assertThat(ask(cluster, replace + " --accept-data-loss apps/wiki")).startsWith("1 ").contains("apps/wiki accepts nothing");
-        assertThat(ask(cluster, replace + " --accept-data-loss apps/wiki-0")).startsWith("0 ").doesNotContain("accepts nothing");
+        assertThat(ask(cluster, replace + " --accept-data-loss apps/wiki"))
+                .startsWith("1 ")
+                .contains("apps/wiki accepts nothing");
+        assertThat(ask(cluster, replace + " --accept-data-loss apps/wiki-0"))
+                .startsWith("0 ")
+                .doesNotContain("accepts nothing");
         assertThat(ask(cluster, DRAIN + " --accept-data-loss apps/wiki-0")).startsWith("64 ");
     }
 
     @Test
     void deadNodesKeepTheirDisksWhileTheOtherMembersAreNoQuorum() throws IOException {
-        Cluster cluster = plain().run(Workload.statefulSet("kv/etcd", "etcd").chart("etcd", "etcd").localClaim(), "a1 b1 c1");
+        Cluster cluster =
+                plain().run(
+                                Workload.statefulSet("kv/etcd", "etcd")
+                                        .chart("etcd", "etcd")
+                                        .localClaim(),
+                                "a1 b1 c1");
         cluster.unready("etcd-2").edit("kind: Node, metadata: {name: c1,", "'True'", "Unknown");
         assertThat(ask(cluster, "drain-check c1 --replace")).startsWith("0 ");
         cluster.unready("etcd-1");
@@ -149,17 +158,26 @@ final class AcceptedRisksTest extends Asked {
 
         cluster.edit("kind: Node, metadata: {name: b1,", "'True'", "Unknown");
 
-        assertThat(ask(cluster, "drain-check b1 c1 --replace")).startsWith("1 ").contains("may lose acknowledged writes");
-        assertThat(ask(cluster, "drain-check c1 --replace")).startsWith("1 ").contains("--accept-data-loss kv/etcd-2");
-        assertThat(ask(cluster, "drain --dry-run c1 --replace --accept-data-loss kv/etcd-2")).startsWith("0 ");
+        assertThat(ask(cluster, "drain-check b1 c1 --replace"))
+                .startsWith("1 ")
+                .contains("may lose acknowledged writes");
+        assertThat(ask(cluster, "drain-check c1 --replace"))
+                .startsWith("1 ")
+                .contains("--accept-data-loss kv/etcd-2");
+        assertThat(ask(cluster, "drain --dry-run c1 --replace --accept-data-loss kv/etcd-2"))
+                .startsWith("0 ");
         assertThat(ask(cluster, "drain-check b1 c1")).startsWith("0 ");
-        assertThat(ask(cluster, "drain-check a1 --replace")).startsWith("1 ").doesNotContain("--accept");
+        assertThat(ask(cluster, "drain-check a1 --replace"))
+                .startsWith("1 ")
+                .doesNotContain("--accept");
     }
 
     @Test
     void onlyDataThatOutlivesARestartIsToldToKeepItsNode() throws IOException {
         assertThat(ask(single(), DRAIN + " --replace")).contains("keep its disks");
-        assertThat(ask(prometheus("a1"), DRAIN + " --replace")).contains("move it to a claim").doesNotContain("keep its disks");
+        assertThat(ask(prometheus("a1"), DRAIN + " --replace"))
+                .contains("move it to a claim")
+                .doesNotContain("keep its disks");
     }
 
     @Test
