@@ -34,6 +34,8 @@ final class MetricsPageTest {
     private static final Pattern SERVICE = Pattern.compile("\\bString SERVICE = \"(\\w+)\"");
 
     private final String source = productSource();
+    private final List<String> services =
+            SERVICE.matcher(source).results().map(found -> found.group(1)).toList();
 
     @Test
     void thePageNamesEveryMetricWithItsTypeAndNoOther() throws IOException {
@@ -86,10 +88,8 @@ final class MetricsPageTest {
         assertThat(expression)
                 .as("a name that this test can read")
                 .matches("\"[a-z.]+\"( \\+ service \\+ \"[a-z.]+\")?");
-        return SERVICE.matcher(source)
-                .results()
-                .map(service ->
-                        expression.replace(" + service + ", service.group(1)).replace("\"", ""))
+        return services.stream()
+                .map(service -> expression.replace(" + service + ", service).replace("\"", ""))
                 .distinct()
                 .toList();
     }

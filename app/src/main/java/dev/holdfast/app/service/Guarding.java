@@ -14,6 +14,7 @@ import dev.holdfast.controller.ledger.ApiServerState;
 import dev.holdfast.controller.ledger.LedgerWatch;
 import dev.holdfast.controller.ledger.Ledgers;
 import dev.holdfast.controller.ledger.RefusedRestarts;
+import dev.holdfast.controller.metrics.RefusedEvictions;
 import dev.holdfast.guard.CurrentState;
 import dev.holdfast.guard.Guard;
 import dev.holdfast.guard.Owners;
@@ -71,7 +72,12 @@ final class Guarding implements AutoCloseable {
         this.watch = new LedgerWatch(client, ledgers, source.cluster()::restores, let::written);
         this.restarts = RefusedRestarts.start(states, client, guard);
         this.events =
-                new RefusalEvents(states, impatient, Instance.NAME, Clock.systemUTC(), registry);
+                new RefusalEvents(
+                        states,
+                        impatient,
+                        Instance.NAME,
+                        Clock.systemUTC(),
+                        new RefusedEvictions(registry, Clock.systemUTC())::note);
         Consumer<Refusal> refusals = restarts::note;
         GuardCalls calls = new GuardCalls(states, refusals.andThen(events::tell));
         this.hooks = new GuardHooks(calls, guard);

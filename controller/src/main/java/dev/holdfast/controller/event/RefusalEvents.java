@@ -1,6 +1,5 @@
 package dev.holdfast.controller.event;
 
-import dev.holdfast.controller.metrics.RefusedEvictions;
 import dev.holdfast.guard.Refusal;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.view.ClusterView;
@@ -8,13 +7,13 @@ import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.ViewState;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -29,7 +28,7 @@ public final class RefusalEvents implements AutoCloseable {
     private final Supplier<ViewState> views;
     private final PodEvents pods;
     private final PolicyEvents policies;
-    private final RefusedEvictions evictions;
+    private final Consumer<String> evictions;
     private final ExecutorService thread =
             new ThreadPoolExecutor(
                     1,
@@ -44,15 +43,16 @@ public final class RefusalEvents implements AutoCloseable {
      * The client stays the caller's.
      *
      * @param instance who we are, at most 128 characters
+     * @param evictions is told the key of each policy whose member was not evicted
      */
     public RefusalEvents(
             Supplier<ViewState> views,
             KubernetesClient client,
             String instance,
             Clock clock,
-            MeterRegistry registry) {
+            Consumer<String> evictions) {
         this.views = views;
-        this.evictions = new RefusedEvictions(registry, clock);
+        this.evictions = evictions;
         this.pods = new PodEvents(client, instance, clock);
         this.policies = new PolicyEvents(client, instance, clock);
     }
@@ -81,7 +81,7 @@ public final class RefusalEvents implements AutoCloseable {
         pods.warn(pod.get(), warning);
         for (PolicyMembers policy : view.policiesOf(pod.get())) {
             if (refusal.action() == Refusal.Action.EVICTION) {
-                evictions.note(policy.policy().key());
+                evictions.accept(policy.policy().key());
             }
             policies.warn(refusal.namespace(), policy.policy().name(), warning);
         }
