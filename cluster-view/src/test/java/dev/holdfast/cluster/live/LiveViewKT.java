@@ -228,6 +228,8 @@ class LiveViewKT {
 
     @Test
     void aNeededNamespaceThatMayNotBeListedOrIsPastTheLimitIsNamed() {
+        // The view would wait for the namespaces of other tests' policies.
+        cluster.kubectl("delete", "dpp", "--all", "-A").orThrow();
         String namespace = cluster.namespace();
         apply(policy(namespace));
         List<String> needed =
