@@ -169,7 +169,7 @@
       <dependency>
         <groupId>io.vertx</groupId>
         <artifactId>vertx-dependencies</artifactId>
-        <version>5.2.0</version>
+        <version>5.2.3</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>

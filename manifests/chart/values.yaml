@@ -17,7 +17,7 @@ failurePolicy: Fail
 # Warn or Enforce: Holdfast keeps a policy for each database that it knows, in all namespaces but Kubernetes' own and its own.
 # It then watches every pod: see `resources` in README.md. The label holdfast.dev/protect on a namespace wins, and also works with "Off".
 protect: "Off"
-# true: Holdfast may list the ConfigMaps of all namespaces. Some databases have their settings there, and some ConfigMaps hold passwords.
+# true: Holdfast may list the ConfigMaps of all namespaces, and the reporter may get them. Some databases have their settings there, and some ConfigMaps hold passwords.
 readConfigMaps: false
 
 # Service accounts of operators whose deletions of members are guarded, for all policies: [{namespace: elastic-system, name: elastic-operator}].

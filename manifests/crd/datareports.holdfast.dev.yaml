@@ -76,6 +76,11 @@ spec:
                 type: string
                 minLength: 1
                 maxLength: 512
+              databaseFailedAt:
+                description: "With `failure`: when the database itself was last the cause, because it has stopped answering or its replies cannot be judged. For 90 seconds from then, no answer is a yes. Leave it out for a fault of the login, of TLS or of other settings."
+                type: string
+                maxLength: 40
+                pattern: "^([0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.[0-9]{1,9})?(Z|[-+][0-9]{2}:[0-9]{2}))$"
               members:
                 description: "Every pod of the database, also one that is down or holds no data."
                 type: array
@@ -105,6 +110,9 @@ spec:
                       maxLength: 64
                     current:
                       description: "Whether it has caught up. If not, it is behind in all its groups: it holds no safe copy and acknowledges no write. It keeps its vote."
+                      type: boolean
+                    silent:
+                      description: "Whether it does not answer. It is then behind, and gives no vote either. Default `false`."
                       type: boolean
                     leader:
                       description: "Whether it takes the writes, or leads the election. Default `false`."

@@ -28,9 +28,14 @@ rules:
 # What they say.
 - {apiGroups: [holdfast.dev], resources: [datareports], verbs: [get, list, watch, create, update, delete]}
 # Where the presets find a database's port, and whether it uses TLS.
-- {apiGroups: [""], resources: [configmaps], verbs: [list]}
+{{- if .Values.readConfigMaps }}
+- {apiGroups: [""], resources: [configmaps], verbs: [get]}
+{{- else }}
+- {apiGroups: [""], resources: [configmaps], resourceNames: [kube-root-ca.crt], verbs: [get]}
+{{- end }}
 - {apiGroups: [acid.zalan.do], resources: [postgresqls], verbs: [list]}
 - {apiGroups: [elasticsearch.k8s.elastic.co], resources: [elasticsearches], verbs: [list]}
+- {apiGroups: [k8s.mariadb.com], resources: [mariadbs], verbs: [list]}
 - {apiGroups: [kafka.strimzi.io], resources: [kafkas, kafkatopics], verbs: [list]}
 - {apiGroups: [minio.min.io], resources: [tenants], verbs: [list]}
 - {apiGroups: [opensearch.opster.io], resources: [opensearchclusters], verbs: [list]}

@@ -167,7 +167,7 @@ public final class GuardCalls {
                     HookAnswer.denied(
                             review,
                             code,
-                            "other members of this policy are moving at the same time; try again");
+                            "Holdfast is busy with other members, of this policy or of others; try again");
         };
     }
 

@@ -318,4 +318,13 @@ final class ReportedAnswersTest {
                 .contains("$(id)%s")
                 .doesNotContain("\u001b");
     }
+
+    @Test
+    void aYesThatRestsOnTheAssumptionSaysFirstThatTheReportFailed() throws Unanswerable {
+        withPolicy();
+        report(1, "current: true", "failure: the login is refused");
+
+        assertThat(questions().drain("a1").lines().text().replaceAll("\\s+", " "))
+                .matches("Report db/r .*the login is refused.* a1 may be drained.*");
+    }
 }

@@ -131,10 +131,11 @@ record DeletedData(GroupState state) {
                                 names, deleted.size() == 1 ? "its " + with : "their " + with + "s");
         switch (after.result(state.now(Operation.Data))) {
             case HOLD -> {
-                if (endsTheQuorumForGood(deleted, after)) {
-                    judgeLostQuorum(deleted, goes, findings);
-                } else {
-                    findings.lose(goes + ", and must be copied from other members again");
+                switch (quorumLeft(deleted, after)) {
+                    case HOLD ->
+                            findings.lose(goes + ", and must be copied from other members again");
+                    case FAIL -> judgeLostQuorum(deleted, goes, findings);
+                    case UNKNOWN -> unknown(goes, after, findings);
                 }
             }
             case FAIL -> {
@@ -151,19 +152,30 @@ record DeletedData(GroupState state) {
                                     .toList());
                 }
             }
-            case UNKNOWN ->
-                    findings.unknown(
-                            "whether %s keeps its data is unknown: %s; %s"
-                                    .formatted(group, goes, String.join("; ", after.unknown())),
-                            new GroupRemedies(state).makeKnown());
+            case UNKNOWN -> unknown(goes, after, findings);
         }
     }
 
+    private void unknown(String goes, GroupBounds after, Findings findings) {
+        findings.unknown(
+                "whether %s keeps its data is unknown: %s; %s"
+                        .formatted(state.name(), goes, String.join("; ", after.unknown())),
+                new GroupRemedies(state).makeKnown());
+    }
+
     /** Members that are down cost no quorum now. But their disks may be needed to get one back. */
-    private boolean endsTheQuorumForGood(List<PodState> deleted, GroupBounds after) {
-        return deleted.stream().allMatch(pod -> goesWithNode(pod) && !state.mayServe(pod))
-                && after.result(state.now(Operation.Write)) == Result.FAIL
-                && after.result(state.now(Operation.Acked)) == Result.FAIL;
+    private Result quorumLeft(List<PodState> deleted, GroupBounds after) {
+        if (!deleted.stream().allMatch(pod -> goesWithNode(pod) && !state.mayServe(pod))) {
+            return Result.HOLD;
+        }
+        List<Result> ways =
+                List.of(
+                        after.result(state.now(Operation.Write)),
+                        after.result(state.now(Operation.Acked)));
+        if (ways.contains(Result.HOLD)) {
+            return Result.HOLD;
+        }
+        return ways.contains(Result.UNKNOWN) ? Result.UNKNOWN : Result.FAIL;
     }
 
     private void judgeLostQuorum(List<PodState> deleted, String goes, Findings findings) {
@@ -238,6 +250,11 @@ record DeletedData(GroupState state) {
         if (down.isEmpty() && deleted.stream().anyMatch(this::outlivesARestart)) {
             return new Remedy.InWords(
                     "copy the data to another node first, or restart the node and keep its disks");
+        }
+        if (isInMemory()
+                && state.reported().filter(it -> !it.group().countsForGoals()).isPresent()) {
+            return new Remedy.InWords(
+                    "fail over to another member first, or store the data on disk");
         }
         if (down.isEmpty() && isInMemory()) {
             return new Remedy.InWords(

@@ -118,13 +118,13 @@ final class GroupEviction {
      * @param gone the members that serve, and stop to
      */
     private void answer(Set<String> gone) {
-        addFindings();
+        addFindings(gone);
         if (!gone.isEmpty() && back != Back.NEVER) {
             NeededDatabases.judge(context, gone, answer);
         }
     }
 
-    private void addFindings() {
+    private void addFindings(Set<String> gone) {
         if (state.reported().isPresent()) {
             remedies.ofStaleReport().ifPresent(findings::suggest);
             answer.addReported(findings);
@@ -135,9 +135,7 @@ final class GroupEviction {
                         findings.unknown(
                                 "whether %s keeps working is unknown: %s"
                                         .formatted(state.name(), lack.because()),
-                                List.of(
-                                        new Remedy.RenewReport(
-                                                context.policy().policy().namespace()))));
+                                remedies.ofLack(gone)));
         answer.add(findings, context, state.name());
     }
 

@@ -1,14 +1,19 @@
 package dev.holdfast.eviction;
 
+import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.Goal.Operation;
 import dev.holdfast.policy.PolicyStatus.Result;
+import dev.holdfast.policy.Role;
 import dev.holdfast.quorum.QuorumNeeds;
 import dev.holdfast.quorum.ReplicaGroup.Question;
 import dev.holdfast.reason.Remedy;
 import dev.holdfast.replica.GroupBounds;
+import dev.holdfast.replica.RoleReports;
 import dev.holdfast.report.DataReport;
 import dev.holdfast.view.PodState;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -63,13 +68,28 @@ record GroupRemedies(GroupState state) {
 
     /** The noes of a report that nobody renews stay, whatever the database does. */
     Optional<Remedy> ofStaleReport() {
+        Instant now = state.context().view().time();
         return state.reported()
-                .filter(group -> !group.report().isFresh(state.context().view().time()))
+                .filter(group -> !group.report().isFresh(now) && !group.report().isFailing(now))
                 .map(group -> {
                     DataReport report = group.report().report();
                     return new Remedy.WaitForReport(
                             report.namespace(), report.name(), List.of(group.group().name()));
                 });
+    }
+
+    /** For a {@link GroupState#lack}. */
+    List<Remedy> ofLack(Set<String> gone) {
+        DataPlacementPolicy policy = state.context().policy().policy();
+        if (new RoleReports(state.context()).failing(state.members()).isEmpty()) {
+            return List.of(new Remedy.RenewReport(policy.namespace()));
+        }
+        Remedy wait = new Remedy.WaitForHealth(List.of(policy.key()));
+        if (state.context().role().reportsMode() == Role.Reports.Required) {
+            return List.of(wait);
+        }
+        String pod = gone.isEmpty() ? state.members().getFirst().name() : Collections.min(gone);
+        return List.of(wait, new Remedy.StopReport(policy.namespace(), pod));
     }
 
     /** For a group that has more members than its factor. */

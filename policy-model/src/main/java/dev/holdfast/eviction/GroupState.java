@@ -29,7 +29,7 @@ import java.util.function.Predicate;
  * @param missing the members that are expected and have no pod
  * @param storage the node whose copies of volumes go, if any
  * @param reported what a report says of it; empty for a group that the policy declares
- * @param lack why no member may go: a report is required, and there is no fresh one
+ * @param lack why no member may go: the database is failing, or a required report is not fresh
  * @param replaced tests the names of the nodes whose disks are lost, if any are
  */
 record GroupState(

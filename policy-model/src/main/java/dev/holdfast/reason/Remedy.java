@@ -92,6 +92,26 @@ public interface Remedy {
         }
     }
 
+    /**
+     * A database may work although its replies cannot be judged. The annotation goes with the pod.
+     */
+    record StopReport(String namespace, String pod) implements Remedy {
+        @Override
+        public String action() {
+            return "if you know that the database works, stop its report and wait 90 seconds";
+        }
+
+        @Override
+        public Optional<String> command() {
+            return Optional.of(
+                    Kubectl.of(namespace, "annotate", "pod", pod)
+                            + " --overwrite "
+                            + WellKnown.REPORTER
+                            + "="
+                            + WellKnown.NO_REPORTER);
+        }
+    }
+
     /** A policy requires a report, and there is no fresh one. */
     record RenewReport(String namespace) implements Remedy {
         @Override

@@ -194,7 +194,8 @@ public final class ReportedGroup {
                 return gone(name);
             }
             // One that was current may have been among the few that have the last writes.
-            weight = new Weight(weight.votes(), unconfirmed ? weight.data() : 0, 0, 0);
+            int votes = member(name).isSilent() ? 0 : weight.votes();
+            weight = new Weight(votes, unconfirmed ? weight.data() : 0, 0, 0);
             living = Need.never();
         }
         return weight.unit(rack(name), declared.runsAt(), mayRunAt, declared.serving(), living);

@@ -158,8 +158,24 @@ public final class RoleReports {
                 .filter(Group::countsForGoals);
     }
 
-    /** Why nothing may be a yes for these members: the role requires a report that it lacks. */
+    /** A report about these members that says that their database is failing. */
+    public Optional<ReportState> failing(Collection<PodState> members) {
+        return view.hasReports(context.policy().policy().namespace())
+                ? about(members).stream()
+                        .filter(report -> report.isFailing(view.time()))
+                        .findFirst()
+                : Optional.empty();
+    }
+
+    /**
+     * Why nothing may be a yes for these members: their database is failing, or the role requires a
+     * report that it lacks.
+     */
     public Optional<Uncertainty> lack(Collection<PodState> members) {
+        Optional<String> failing = failing(members).flatMap(report -> report.fault(view.time()));
+        if (failing.isPresent()) {
+            return Optional.of(new Uncertainty(Uncertainty.As.BestCase, failing.get()));
+        }
         if (context.role().reportsMode() != Role.Reports.Required || covers(members)) {
             return Optional.empty();
         }

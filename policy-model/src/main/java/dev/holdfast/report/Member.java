@@ -22,6 +22,9 @@ public record Member(
                                 + " and acknowledges no write. It keeps its vote.")
                 @Schema.Required
                 boolean current,
+        @Doc(
+                        "Whether it does not answer. It is then behind, and gives no vote either. Default `false`.")
+                Optional<Boolean> silent,
         @Doc("Whether it takes the writes, or leads the election. Default `false`.")
                 Optional<Boolean> leader,
         @Doc("Its votes. With 0 it also serves no read or write of a group. Default 1.")
@@ -43,6 +46,42 @@ public record Member(
 
     public Member {
         because = because.map(Printable::escape);
+        current = current && !silent.orElse(false);
+    }
+
+    /** {@link #silent} with its default. */
+    public boolean isSilent() {
+        return silent.orElse(false);
+    }
+
+    /** The same member once it has caught up. */
+    public Member caughtUp() {
+        return new Member(
+                pod,
+                uid,
+                true,
+                Optional.empty(),
+                leader,
+                votes,
+                electable,
+                witness,
+                group,
+                because);
+    }
+
+    /** The same member after it has stopped answering. */
+    public Member silenced(String why) {
+        return new Member(
+                pod,
+                uid,
+                false,
+                Optional.of(true),
+                leader,
+                votes,
+                electable,
+                witness,
+                group,
+                Optional.of(why));
     }
 
     /** {@link #leader} with its default. */

@@ -26,6 +26,10 @@ public final class ReportCheck {
         if (report.observed().isEmpty()) {
             errors.add(new Problem("spec.observedAt", "is no time that exists"));
         }
+        if (report.databaseFailedAt().isPresent() && report.databaseFailed().isEmpty()) {
+            errors.add(
+                    new Problem("spec.databaseFailedAt", "needs failure, and a time that exists"));
+        }
         if (report.groups().isEmpty() && report.failure().isEmpty()) {
             errors.add(new Problem("spec.groups", "is needed, unless failure says why not"));
         }

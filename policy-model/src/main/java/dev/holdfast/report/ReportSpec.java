@@ -30,6 +30,11 @@ public record ReportSpec(
                                 + " were. The report then gives no yes, and keeps its noes.")
                 @Schema.Size(min = 1, max = LONGEST_TEXT)
                 Optional<String> failure,
+        @Doc(
+                        "With `failure`: when the database itself was last the cause, because it has stopped answering or its replies cannot be judged. For 90 seconds from then, no answer is a yes. Leave it out for a fault of the login, of TLS or of other settings.")
+                @Schema.Size(max = 40)
+                @Schema.Matches(ReportSpec.TIME)
+                Optional<String> databaseFailedAt,
         @Doc("Every pod of the database, also one that is down or holds no data.")
                 @Schema.Required
                 @Schema.Size(min = 1, max = MOST_MEMBERS)
@@ -69,8 +74,17 @@ public record ReportSpec(
 
     /** {@link #observedAt}; empty when there is no such time. */
     public Optional<Instant> observed() {
+        return time(observedAt);
+    }
+
+    /** {@link #databaseFailedAt}; empty also without a {@link #failure}. */
+    public Optional<Instant> databaseFailed() {
+        return databaseFailedAt.filter(_ -> failure.isPresent()).flatMap(ReportSpec::time);
+    }
+
+    private static Optional<Instant> time(String text) {
         try {
-            return Optional.of(OffsetDateTime.parse(observedAt).toInstant());
+            return Optional.of(OffsetDateTime.parse(text).toInstant());
         } catch (DateTimeParseException _) {
             return Optional.empty();
         }

@@ -37,7 +37,9 @@ public final class ReportFacts {
         // Among several groups, a fact about a member does not tell which one fails.
         boolean unnamed =
                 reported.report().groups().size() > 1 && group.behind().isEmpty() && lacks == 0;
-        if (said.isEmpty() || unnamed) {
+        // The copies of a group without data are weights, and its cause says what they mean.
+        boolean weighted = group.data().orElse(1) == 0 && !group.copies().isEmpty();
+        if (said.isEmpty() || (unnamed && !weighted)) {
             said.add(shape(reported));
         }
         reported.report().fault(now).ifPresent(said::add);

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class ReportState {
     private final DataReport report;
     private final Instant observed;
+    private final Optional<Instant> failingUntil;
     private final Optional<Problem> error;
     private final List<Group> groups;
     private final Map<String, Member> members = new HashMap<>();
@@ -26,6 +27,7 @@ public final class ReportState {
         ReportCheck check = new ReportCheck(report.spec());
         this.report = report;
         this.observed = report.spec().observed().orElse(Instant.EPOCH);
+        this.failingUntil = report.spec().databaseFailed().map(time -> time.plus(DataReport.FRESH));
         this.error = check.errors().stream().findFirst();
         this.groups =
                 error.isEmpty()
@@ -112,8 +114,19 @@ public final class ReportState {
         return error.isEmpty() && report.spec().failure().isEmpty() && !isOld(now) && !isAhead(now);
     }
 
-    /** When {@link #isFresh} next changes by time alone; empty if it never does. */
+    /**
+     * Whether the database is too sick to be judged. That ends by itself once the writer is dead,
+     * so that the writer is never the outage.
+     */
+    public boolean isFailing(Instant now) {
+        return failingUntil.filter(end -> !now.isAfter(end)).isPresent();
+    }
+
+    /** When {@link #isFresh} or {@link #isFailing} next changes by time alone; empty if never. */
     public Optional<Instant> changesAfter(Instant now) {
+        if (isFailing(now)) {
+            return failingUntil.map(end -> end.plusMillis(1));
+        }
         if (error.isPresent() || report.spec().failure().isPresent() || isOld(now)) {
             return Optional.empty();
         }
@@ -140,9 +153,13 @@ public final class ReportState {
         if (error.isPresent()) {
             return " has an error: " + error.get();
         }
+        String says =
+                isFailing(now)
+                        ? " says that the database is failing: "
+                        : " says that the database could not be asked: ";
         return report.spec()
                 .failure()
-                .map(failure -> " says that the database could not be asked: " + failure)
+                .map(says::concat)
                 .orElse(
                         (isOld(now) ? " is stale: it is of " : " is dated in the future: ")
                                 + observed);

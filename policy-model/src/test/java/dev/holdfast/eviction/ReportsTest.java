@@ -12,6 +12,7 @@ import dev.holdfast.status.Survival;
 import dev.holdfast.testkit.Answers;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Change;
+import dev.holdfast.view.PodState;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -406,5 +407,81 @@ final class ReportsTest extends SixNodes {
 
         assertThat(Answers.allowed(cluster.report("r", spec(NOW, without)), "db-2"))
                 .containsExactly("c1", "c2");
+    }
+
+    private static String failing(Instant time) {
+        return spec(NOW.minusSeconds(600), IN_SYNC)
+                .replace(
+                        "{observedAt",
+                        "{failure: two lead, databaseFailedAt: '%s', observedAt".formatted(time));
+    }
+
+    @Test
+    void aFailingDatabaseGetsNoYesAndItsRefusalNamesTheWayOut() {
+        SmallCluster cluster = spread("").report("r", failing(NOW.minusSeconds(90)));
+
+        assertThat(goal(cluster).result()).isEqualTo(Result.UNKNOWN);
+        assertThat(evict(cluster, "db-0").result()).isEqualTo(EvictionResult.UNKNOWN);
+        assertThat(refusal(cluster, "db-0")).contains("the database is failing: two lead");
+        assertThat(remedies(evict(cluster, "db-0"))).contains(new Remedy.StopReport("ns", "db-0"));
+        assertThat(evict(cluster.change("db-2", pod -> pod.ready = false), "db-2").allowed())
+                .as("a member that is down")
+                .isTrue();
+    }
+
+    @Test
+    void aDatabaseIsNoLongerTakenToBeFailingOnceItsReporterIsDead() {
+        assertThat(evict(spread("").report("r", failing(NOW.minusSeconds(91))), "db-0").allowed())
+                .isTrue();
+    }
+
+    @Test
+    void aSilentMemberGivesNoVoteAndOneThatIsBehindDoes() {
+        String report =
+                spec(NOW, "{name: all, members: [db-0, db-1, db-2], read: 1, write: 1, quorum: 2}");
+
+        assertThat(
+                        evict(
+                                        spread("")
+                                                .report(
+                                                        "r",
+                                                        with(report, "db-2", "current: false")),
+                                        "db-0")
+                                .allowed())
+                .isTrue();
+        SmallCluster silent =
+                spread("").report("r", with(report, "db-2", "current: false, silent: true"));
+        assertThat(evict(silent, "db-0").result()).isEqualTo(EvictionResult.REFUSED);
+        assertThat(evict(silent, "db-2").allowed()).isTrue();
+    }
+
+    @Test
+    void aDeadNodeKeepsItsDiskWhileItIsUnknownWhetherTheOthersAreAQuorum() {
+        String all = "{name: all, members: [db-0, db-1, db-2], read: 1, write: 2, quorum: 2}";
+        String report = spec(NOW, all);
+        SmallCluster cluster =
+                spread("")
+                        .change("db-2", pod -> pod.ready = false)
+                        .change(node -> node.notReady(600), "c1");
+
+        assertThat(replace(cluster.report("r", report), "db-2").allowed()).isTrue();
+        assertThat(
+                        replace(
+                                        cluster.report(
+                                                "r", report.replace("uid: db-1", "uid: earlier")),
+                                        "db-2")
+                                .result())
+                .isEqualTo(EvictionResult.UNKNOWN);
+    }
+
+    private static EvictionAnswer replace(SmallCluster cluster, String member) {
+        PodState pod = cluster.pod(member);
+        return NodeDrain.together(
+                cluster.view(),
+                StorageDrain::ofEverything,
+                List.of(pod.node().orElseThrow()),
+                List.of(pod),
+                NOW,
+                true);
     }
 }

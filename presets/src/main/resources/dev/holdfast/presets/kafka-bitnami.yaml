@@ -105,10 +105,13 @@ needs:
 report:
   reporter: kafka
   values:
+  - {name: users, from: [{env: KAFKA_CLIENT_USERS}]}
+  - {name: keystore, from: [{env: KAFKA_TLS_TYPE}]}
   - name: protocol
     from:
     - {env: KAFKA_CFG_LISTENER_SECURITY_PROTOCOL_MAP, find: &protocol '\bCLIENT:(\w+)'}
     - {file: *file, find: *protocol}
+    - {when: users is known and keystore is unknown, value: "'SASL_PLAINTEXT'"} # no listener has TLS
   tls: {when: protocol matches 'SSL'}
   user: [{env: KAFKA_CLIENT_USERS, find: &first '^([^,]+)'}]
   password: [{env: KAFKA_CLIENT_PASSWORDS, find: *first}, {envFile: KAFKA_CLIENT_PASSWORDS_FILE, find: *first}]

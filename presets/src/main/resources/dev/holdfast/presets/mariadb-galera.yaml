@@ -11,3 +11,8 @@ roles:
     name: galera
     replication: {factor: <members>}
     survive: [{lose: {zone: 1}, after: &after <if factor above 2 then 'Now' else 'Failover'>}, {lose: {node: 1}, after: *after}]
+report:
+  reporter: mysql
+  port: mysql
+  user: [{env: MARIADB_ROOT_USER}, {text: root}]
+  password: [{env: MARIADB_ROOT_PASSWORD}, {envFile: MARIADB_ROOT_PASSWORD_FILE}]

@@ -42,3 +42,12 @@ roles:
       says: replication
       assumed: The operator runs, and autoFailover is on. If it is off, set factor to 1.
       role: *one
+report:
+  reporter: mysql
+  when: galera is 'true'
+  values:
+  - {name: galera, from: [{path: spec.galera.enabled}, {env: MARIADB_GALERA_CLUSTER}]}
+  - {name: port, from: [{env: MYSQL_TCP_PORT}]}
+  port: <port>
+  user: [{text: root}]
+  password: [{env: MARIADB_ROOT_PASSWORD}]

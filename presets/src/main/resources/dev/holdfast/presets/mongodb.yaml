@@ -48,11 +48,12 @@ report:
   members: component matches '^(mongod|cfg|arbiter|hidden|nonVoting|nv)$'
   values:
   - {name: tlsMode, from: [{argument: '--tlsMode[= ](\w+)'}]}
+  - {name: ownSsl, from: [{path: spec.secrets.ssl}]}
   tls:
     when: tlsMode is 'requireTLS'
-    authority: [{secret: &ssl <app.kubernetes.io/instance>-ssl, key: ca.crt}]
-    certificate: [{secret: *ssl, key: tls.crt}]
-    key: [{secret: *ssl, key: tls.key}]
+    authority: [{secret: <ownSsl>, key: ca.crt}, {when: ownSsl is unknown, secret: &ssl <app.kubernetes.io/instance>-ssl, key: ca.crt}]
+    certificate: [{secret: <ownSsl>, key: tls.crt}, {secret: *ssl, key: tls.crt}]
+    key: [{secret: <ownSsl>, key: tls.key}, {secret: *ssl, key: tls.key}]
   user: [{secret: &users internal-<app.kubernetes.io/instance>-users, key: MONGODB_CLUSTER_MONITOR_USER}]
   password: [{secret: *users, key: MONGODB_CLUSTER_MONITOR_PASSWORD}]
 roles:

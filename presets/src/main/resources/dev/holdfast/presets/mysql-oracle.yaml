@@ -20,3 +20,10 @@ roles:
     quorum: {read: One, write: One}
     survive: [{lose: {zone: 1}}, {lose: {node: 1}}]
   read: [{from: [{when: 'true', says: "read replicas, which have no vote"}]}]
+report:
+  reporter: mysql
+  members: (type otherwise 'group-member') is not 'read-replica'
+  values:
+  - {name: type, from: [{label: mysql.oracle.com/instance-type}]}
+  user: [{secret: &admin <mysql.oracle.com/cluster>-privsecrets, key: clusterAdminUsername}]
+  password: [{secret: *admin, key: clusterAdminPassword}]

@@ -26,3 +26,10 @@ roles:
     replication: {factor: <members>}
     quorum: {read: One, write: One}
     survive: [{lose: {zone: 1}}, {lose: {node: 1}}]
+report:
+  reporter: mysql
+  members: component is 'pxc'
+  values:
+  - {name: component, from: [{label: app.kubernetes.io/component}]}
+  user: [{text: monitor}]
+  password: [{secret: internal-<app.kubernetes.io/instance>, key: monitor}]

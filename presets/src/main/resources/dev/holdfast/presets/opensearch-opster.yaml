@@ -47,7 +47,8 @@ report:
   reporter: elasticsearch
   values:
   - {name: port, from: [{path: spec.general.httpPort}]}
-  - {name: secure, from: [{path: spec.security.tls.http.enabled}]}
+  - {name: section, from: [{path: spec.security.tls.http, take: Count}]}
+  - {name: secure, from: [{path: spec.security.tls.http.enabled}, {when: section is 0, value: "'false'"}]}
   - {name: open, from: [{env: DISABLE_SECURITY_PLUGIN}]}
   port: <port>
   tls:

@@ -42,6 +42,8 @@ report:
   - {name: ownCertificate, from: [{path: spec.customTLSSecret.name}]}
   port: <apiPort>
   tls:
+    # The full name in the certificates ends with a dot, which Java refuses.
+    serverName: $(POD).<postgres-operator.crunchydata.com/cluster>-pods
     # The operator's own authority signs Patroni's certificates, also where PostgreSQL has another.
     authority:
     - {when: ownCertificate is known, file: /etc/patroni/~postgres-operator/patroni.ca-roots}

@@ -34,6 +34,7 @@ doubts:
 - {when: paused above 0 and members above 1, because: 'Patroni is paused, so no standby takes over by itself'}
 report:
   reporter: patroni
+  port: "8009" # 8008 is Envoy's, which is off by default
 roles:
 - role:
     name: postgres

@@ -21,6 +21,7 @@ report:
   values:
   - {name: statusTls, from: [{argument: '(--status-port-tls)'}]}
   - {name: authority, from: [{path: spec.certificates.serverCASecret}]}
+  - {name: ownCertificate, from: [{path: spec.certificates.serverTLSSecret}]}
   - {name: legacy, from: [{path: spec.maxSyncReplicas}]}
   - name: durability
     from:
@@ -29,7 +30,12 @@ report:
   tls:
     when: statusTls is known
     serverName: <cnpg.io/cluster>-rw
-    authority: [{secret: <authority>, key: ca.crt}, {secret: <cnpg.io/cluster>-ca, key: ca.crt}]
+    # CLUSTER-ca has the key that signs client certificates. So the server's own certificate is trusted instead.
+    authority:
+    - {when: ownCertificate is known, secret: <authority>, key: ca.crt}
+    - {secret: <cnpg.io/cluster>-server, key: tls.crt}
+    - {secret: <authority>, key: ca.crt}
+    - {secret: <cnpg.io/cluster>-ca, key: ca.crt}
   options: {dataDurability: <durability>}
 budgets:
   off: set spec.enablePDB of the Cluster to false

@@ -8,11 +8,15 @@ report:
   reporter: rabbitmq
   values:
   - {name: prefix, from: [{file: '.*\.conf', find: '(?m)^[ \t]*management\.path_prefix[ \t]*=[ \t]*(/\S*[^/\s])'}]}
-  - {name: securePort, from: [{file: '.*\.conf', find: '(?m)^[ \t]*management\.ssl\.port[ \t]*=[ \t]*(\d+)'}]}
-  port: <securePort>
+  - {name: plainPort, from: [{file: '.*\.conf', find: '(?m)^[ \t]*management\.tcp\.port[ \t]*=[ \t]*(\d+)'}]}
+  - {name: authority, from: [{file: '.*\.conf', find: '(?m)^[ \t]*management\.ssl\.cacertfile[ \t]*=[ \t]*(\S+)'}]}
+  # Without caSecretName the pods have no authority. The plain port then serves, if it is open.
+  - name: securePort
+    from: [{when: authority is known or plainPort is unknown, file: '.*\.conf', find: '(?m)^[ \t]*management\.ssl\.port[ \t]*=[ \t]*(\d+)'}]
+  port: <securePort otherwise plainPort>
   tls:
     when: securePort is known
-    authority: [{file: /etc/rabbitmq-tls/ca.crt}]
+    authority: [{file: /etc/rabbitmq-tls/ca.crt}, {file: /etc/rabbitmq-tls/tls.crt}]
   user:
   - {file: &login /etc/rabbitmq/conf.d/11-default_user.conf, find: '(?m)^[ \t]*default_user[ \t]*=[ \t]*(\S+)'}
   - {secret: <app.kubernetes.io/name>-default-user, key: username}

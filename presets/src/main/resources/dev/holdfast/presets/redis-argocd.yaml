@@ -30,4 +30,4 @@ report:
     certificate: [{when: mutual is 'yes', file: <certificate>}]
     key: [{when: mutual is 'yes', file: <key>}]
   password: [{env: AUTH}]
-  options: {sentinelPort: <sentinelPort>}
+  options: {sentinelPort: <sentinelPort>, persistence: ignored} # it is a cache

@@ -9,3 +9,4 @@ roles:
     name: servers
     replication: {factor: <members>}
     survive: [{lose: {zone: 1}, after: &after <if factor above 2 then 'Now' else 'Failover'>}, {lose: {node: 1}, after: *after}]
+report: {reporter: zookeeper, port: client}

@@ -17,3 +17,8 @@ roles:
       is: .+
       says: observers
       role: {uncertain: {as: Guess, because: "some servers are observers, which have no vote"}}
+report:
+  reporter: zookeeper
+  values:
+  - {name: port, from: [{env: ZOO_PORT_NUMBER}]}
+  port: <port>

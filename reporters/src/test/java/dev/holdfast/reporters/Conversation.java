@@ -172,7 +172,7 @@ public final class Conversation {
                         });
     }
 
-    private static Socket answering(Function<ByteBuffer, byte[]> server) {
+    static Socket answering(Function<ByteBuffer, byte[]> server) {
         return new Socket() {
             private InputStream reply = InputStream.nullInputStream();
 

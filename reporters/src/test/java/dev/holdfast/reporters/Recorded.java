@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
@@ -43,6 +45,7 @@ public final class Recorded implements Database {
     private final List<Pod> pods;
     private final Map<List<String>, HttpReply> replies = new HashMap<>();
     private final Map<String, byte[]> streams = new HashMap<>();
+    private final Map<String, Function<ByteBuffer, byte[]>> servers = new HashMap<>();
     private final Map<String, String> options = new HashMap<>();
     private final List<Request> requests = new CopyOnWriteArrayList<>();
     private Optional<Login> login = Optional.empty();
@@ -95,6 +98,12 @@ public final class Recorded implements Database {
      */
     public Recorded stream(String pod, byte[] bytes) {
         streams.put(pod, bytes);
+        return this;
+    }
+
+    /** A member that gives a reply to each request on a socket. {@code POD:PORT} is one port. */
+    public Recorded server(String pod, Function<ByteBuffer, byte[]> server) {
+        servers.put(pod, server);
         return this;
     }
 
@@ -187,6 +196,10 @@ public final class Recorded implements Database {
 
     @Override
     public Socket connect(Pod pod, int port, Optional<String> name) throws IOException {
+        Function<ByteBuffer, byte[]> server = servers.get(pod.name() + ":" + port);
+        if (server != null) {
+            return Conversation.answering(server);
+        }
         byte[] anyPort = streams.getOrDefault(pod.name(), streams.get(ALL));
         byte[] bytes = streams.getOrDefault(pod.name() + ":" + port, anyPort);
         if (bytes == null) {
@@ -209,6 +222,11 @@ public final class Recorded implements Database {
                 return true;
             }
         };
+    }
+
+    @Override
+    public Tunnel tunnel(Pod pod, int port) throws IOException {
+        throw refused(pod);
     }
 
     @Override

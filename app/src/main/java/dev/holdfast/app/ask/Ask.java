@@ -39,6 +39,13 @@ final class Ask {
             description = "with --ask: the domain of the cluster's DNS (default: cluster.local)")
     private Optional<String> domain = Optional.empty();
 
+    @Option(
+            names = "--ask-secret",
+            paramLabel = "NAMESPACE/NAME",
+            description =
+                    "with --ask: a Secret that may be sent to pods that do not mount it; may be repeated")
+    private List<String> secrets = new ArrayList<>();
+
     /**
      * Checks that the other options allow it.
      *
@@ -49,8 +56,12 @@ final class Ask {
             refuseIf(
                     hostNetwork || domain.isPresent(),
                     "--allow-host-network and --cluster-domain need --ask");
+            refuseIf(!secrets.isEmpty(), "--ask-secret needs --ask");
             return;
         }
+        refuseIf(
+                !secrets.stream().allMatch(key -> key.matches("[^/]+/[^/]+")),
+                "--ask-secret must be NAMESPACE/NAME");
         refuseIf(
                 server.isAsked(),
                 "--ask does not go with --server, which judges by the reports in its cluster; leave"
@@ -81,7 +92,11 @@ final class Ask {
             return cluster;
         }
         Situation asked =
-                new Asking(source.kubeconfig().orElseThrow(), hostNetwork, domain)
+                new Asking(
+                                source.kubeconfig().orElseThrow(),
+                                hostNetwork,
+                                domain,
+                                Set.copyOf(secrets))
                         .into(cluster.situation(), concerned(cluster.databases(), about), err);
         return new Questions(asked, System::nanoTime);
     }

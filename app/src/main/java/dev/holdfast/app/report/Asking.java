@@ -35,8 +35,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param hostNetwork whether pods on the host's network may be asked
  * @param domain of the cluster's DNS; empty: the usual one
+ * @param secrets those that pods may get without mounting them, as {@code namespace/name}
  */
-public record Asking(Kubeconfig cluster, boolean hostNetwork, Optional<String> domain) {
+public record Asking(
+        Kubeconfig cluster, boolean hostNetwork, Optional<String> domain, Set<String> secrets) {
     /** No round begins later, so that the first report is fresh when the last round ends. */
     private static final Duration LAST_START = Duration.ofSeconds(50);
 
@@ -78,7 +80,7 @@ public record Asking(Kubeconfig cluster, boolean hostNetwork, Optional<String> d
         return situation.with(changes).at(Instant.now());
     }
 
-    private static List<Target> targets(
+    private List<Target> targets(
             KubernetesClient client,
             Situation situation,
             Collection<PodState> concerned,
@@ -88,7 +90,11 @@ public record Asking(Kubeconfig cluster, boolean hostNetwork, Optional<String> d
         boolean complete = true;
         for (String namespace : namespaces(concerned)) {
             try {
-                all.addAll(Once.targets(client, namespace, situation.presets()));
+                all.addAll(
+                        Once.targets(
+                                client,
+                                namespace,
+                                new Inventory(situation.presets(), Optional.of(secrets))));
             } catch (KubernetesClientException e) {
                 complete = false;
                 warn(err, "no database in " + namespace + " could be asked: " + Causes.of(e));

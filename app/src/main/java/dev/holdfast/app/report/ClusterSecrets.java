@@ -23,7 +23,7 @@ record ClusterSecrets(KubernetesClient client, String who) implements Secrets {
 
     @Override
     public Map<String, byte[]> read(String namespace, String name) throws IOException {
-        if (!NAME.matcher(name).matches()) {
+        if (!isName(name)) {
             throw new IOException("the settings name a Secret whose name is not valid");
         }
         @Nullable Secret secret = get(namespace, name);
@@ -33,6 +33,11 @@ record ClusterSecrets(KubernetesClient client, String who) implements Secrets {
         Map<String, byte[]> data = new HashMap<>();
         secret.getData().forEach((key, text) -> data.put(key, Base64.getDecoder().decode(text)));
         return data;
+    }
+
+    /** Whether a Secret or a ConfigMap can have this name. */
+    static boolean isName(String name) {
+        return NAME.matcher(name).matches();
     }
 
     /** The client's exception may quote the Secret, so it is not passed on. */

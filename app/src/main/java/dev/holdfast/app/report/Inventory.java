@@ -9,6 +9,7 @@ import dev.holdfast.cluster.storage.StorageReader;
 import dev.holdfast.policy.document.ValuePath;
 import dev.holdfast.presets.format.Preset;
 import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.report.Askable;
 import dev.holdfast.presets.report.Askables;
 import dev.holdfast.presets.report.PodSetup;
 import dev.holdfast.presets.report.ReportAnnotations;
@@ -23,6 +24,7 @@ import dev.holdfast.view.Software;
 import dev.holdfast.view.StatefulSetState;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -46,6 +48,7 @@ final class Inventory {
     private final ObjectReader whole = new ObjectReader(new StorageReader(List.of()), true);
 
     private final List<Preset> presets;
+    private final Optional<Set<String>> trusted;
     private final Predicate<PodState> known;
     private final Map<String, Namespace> namespaces = new HashMap<>();
     private final Set<String> changed = new TreeSet<>();
@@ -84,8 +87,18 @@ final class Inventory {
         }
     }
 
+    /** For a reporter that may read only the Secrets that were granted to it. */
     Inventory(List<Preset> presets) {
+        this(presets, Optional.empty());
+    }
+
+    /**
+     * @param trusted for a person who may read any Secret: those that any pod may get, as {@code
+     *     namespace/name}
+     */
+    Inventory(List<Preset> presets, Optional<Set<String>> trusted) {
         this.presets = presets;
+        this.trusted = trusted;
         this.known =
                 ReportedPods.known(
                         presets.stream().filter(preset -> preset.report().isPresent()).toList());
@@ -130,7 +143,8 @@ final class Inventory {
         } else if (!annotations.isEmpty()
                 // A StatefulSet may get its annotation later than its pods were seen.
                 || pod.owner().filter(it -> it.kind().equals(STATEFUL_SET)).isPresent()) {
-            kept = new KeptPod(pod, Targets.pod(pod, tree), PodSetup.NONE, annotations, false);
+            PodSetup setup = trusted.isPresent() ? Shared.of(PodSetup.of(tree)) : PodSetup.NONE;
+            kept = new KeptPod(pod, Targets.pod(pod, tree), setup, annotations, false);
         } else {
             remove(ObjectId.of(tree));
             return;
@@ -204,8 +218,27 @@ final class Inventory {
         ClusterView view = ClusterView.of(changes);
         return new Askables(view, presets, resources, pod -> its.kept(pod).setup, its::annotations)
                 .in(namespace).stream()
-                        .map(database -> Targets.of(database, pod -> its.kept(pod).pod))
+                        .map(database ->
+                                Targets.of(
+                                        database,
+                                        pod -> its.kept(pod).pod,
+                                        trusted.map(named -> secrets(database, its, named))))
                         .toList();
+    }
+
+    /**
+     * Whoever may patch a pod can change its labels, annotations and image, and not what it mounts.
+     */
+    private static Set<String> secrets(Askable database, Namespace in, Set<String> trusted) {
+        PodState first = database.pods().getFirst();
+        Set<String> names = new HashSet<>(in.kept(first).setup.secrets());
+        database.pods().forEach(pod -> names.retainAll(in.kept(pod).setup.secrets()));
+        names.addAll(database.presetSecrets());
+        String prefix = first.namespace() + "/";
+        trusted.stream()
+                .filter(key -> key.startsWith(prefix))
+                .forEach(key -> names.add(key.substring(prefix.length())));
+        return names;
     }
 
     private synchronized Namespace copy(String namespace) {

@@ -3,19 +3,28 @@ package dev.holdfast.app.report;
 import dev.holdfast.cluster.live.Listing;
 import dev.holdfast.cluster.object.ApiResource;
 import dev.holdfast.presets.format.Resources;
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Lists what presets read when they first ask for it. It lives for one look at one namespace, since
+ * Gets what presets read when they first ask for it. It lives for one look at one namespace, since
  * ConfigMaps are too large to keep. For one thread.
  */
 final class ListedResources implements Resources {
+    /** Counted for each ConfigMap, so that their number has a limit, too. */
+    private static final int LEAST_SIZE = 16 << 10;
+
     private final KubernetesClient client;
     private final Map<List<Object>, Optional<Map<String, Map<?, ?>>>> listed = new HashMap<>();
+
+    /** The characters of ConfigMaps that may still be read. */
+    private long room = 8 << 20;
 
     ListedResources(KubernetesClient client) {
         this.client = client;
@@ -24,6 +33,33 @@ final class ListedResources implements Resources {
     @Override
     public Optional<Map<String, Map<?, ?>>> in(Kind kind, String namespace) {
         return listed.computeIfAbsent(List.of(kind, namespace), _ -> list(kind, namespace));
+    }
+
+    @Override
+    public Optional<Map<String, Map<?, ?>>> including(Kind kind, String namespace, String name) {
+        return kind.equals(Kind.CONFIG_MAP)
+                ? listed.computeIfAbsent(
+                        List.of(kind, namespace, name), _ -> configMap(namespace, name))
+                : in(kind, namespace);
+    }
+
+    /** By name, because a namespace may have more ConfigMaps than fit into memory. */
+    private Optional<Map<String, Map<?, ?>>> configMap(String namespace, String name) {
+        if (room <= 0 || !ClusterSecrets.isName(name)) {
+            return Optional.empty();
+        }
+        room -= LEAST_SIZE;
+        try {
+            @Nullable ConfigMap found =
+                    client.configMaps().inNamespace(namespace).withName(name).get();
+            if (found == null) {
+                return Optional.of(Map.of());
+            }
+            found.getData().values().forEach(text -> room -= text.length());
+            return Optional.of(Map.of(name, Map.of("data", found.getData())));
+        } catch (KubernetesClientException _) {
+            return Optional.empty();
+        }
     }
 
     private Optional<Map<String, Map<?, ?>>> list(Kind kind, String namespace) {

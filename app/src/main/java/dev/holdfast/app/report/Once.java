@@ -2,7 +2,6 @@ package dev.holdfast.app.report;
 
 import dev.holdfast.cluster.live.Kinds;
 import dev.holdfast.cluster.live.Listing;
-import dev.holdfast.presets.format.Preset;
 import dev.holdfast.report.DataReport;
 import dev.holdfast.reporters.target.Target;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -23,10 +22,10 @@ final class Once {
      * The databases of a namespace, sorted by namespace and name.
      *
      * @param namespace empty: all
+     * @param inventory a new one
      * @throws KubernetesClientException when pods or StatefulSets cannot be listed
      */
-    static List<Target> targets(KubernetesClient client, String namespace, List<Preset> presets) {
-        Inventory inventory = new Inventory(presets);
+    static List<Target> targets(KubernetesClient client, String namespace, Inventory inventory) {
         Listing.pages(client, Kinds.POD, namespace, inventory::put);
         Listing.pages(client, Kinds.STATEFUL_SET, namespace, inventory::put);
         return inventory.changed().stream()

@@ -45,7 +45,7 @@ record ReportOnce(Scope scope, PrintWriter out, PrintWriter err) {
                             InstantSource.system());
             reports =
                     Once.ask(
-                            Once.targets(client, scope.namespace(), scope.presets()),
+                            Once.targets(client, scope.namespace(), new Inventory(scope.presets())),
                             target -> {
                                 DataReport report =
                                         round.ask(

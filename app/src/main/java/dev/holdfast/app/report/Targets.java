@@ -1,6 +1,7 @@
 package dev.holdfast.app.report;
 
 import dev.holdfast.policy.document.ValuePath;
+import dev.holdfast.presets.format.Resources;
 import dev.holdfast.presets.report.Askable;
 import dev.holdfast.reporters.target.Access;
 import dev.holdfast.reporters.target.Pod;
@@ -10,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -65,7 +67,8 @@ final class Targets {
         return HOST_NETWORK.text(tree).equals("true");
     }
 
-    static Target of(Askable database, Function<PodState, Pod> pods) {
+    static Target of(
+            Askable database, Function<PodState, Pod> pods, Optional<Set<String>> onlySecrets) {
         return new Target(
                 database.pods().getFirst().namespace(),
                 database.name(),
@@ -79,9 +82,20 @@ final class Targets {
                         database.password().map(Targets::text),
                         database.options()),
                 database.mistake(),
-                Optional.of(String.join(" and ", database.unlisted()))
-                        .filter(resources -> !resources.isEmpty())
-                        .map("settings may be missing, because %s could not be listed"::formatted));
+                hint(database.unlisted()),
+                onlySecrets);
+    }
+
+    private static Optional<String> hint(List<String> unread) {
+        String permission =
+                unread.contains(Resources.Kind.CONFIG_MAP.resource())
+                        ? " (the chart's value readConfigMaps allows that)"
+                        : "";
+        return unread.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "settings may be missing, because %s could not be read%s"
+                                .formatted(String.join(" and ", unread), permission));
     }
 
     private static Access.Tls tls(Askable.Tls tls) {
@@ -95,8 +109,13 @@ final class Targets {
     private static Access.Text text(Askable.Text text) {
         return switch (text) {
             case Askable.Literal(String value) -> new Access.Literal(value);
-            case Askable.InSecret(String name, String key, Optional<String> find) ->
-                    new Access.InSecret(name, key, find);
+            case Askable.InSecret secret -> secret(secret);
+            case Askable.FirstOf(List<Askable.InSecret> secrets) ->
+                    new Access.FirstOf(secrets.stream().map(Targets::secret).toList());
         };
+    }
+
+    private static Access.InSecret secret(Askable.InSecret secret) {
+        return new Access.InSecret(secret.name(), secret.key(), secret.find());
     }
 }

@@ -37,7 +37,16 @@ final class AskingTest {
                     InstantSource.system());
 
     private static Target target(Optional<String> mistake, Optional<String> hint) {
-        return new Target("db", "store", "etcd", "etcd", List.of(POD), Access.PLAIN, mistake, hint);
+        return new Target(
+                "db",
+                "store",
+                "etcd",
+                "etcd",
+                List.of(POD),
+                Access.PLAIN,
+                mistake,
+                hint,
+                Optional.empty());
     }
 
     private static ClusterView withReportOf(String pod) {

@@ -10,6 +10,8 @@ import dev.holdfast.reporters.target.Pod;
 import dev.holdfast.reporters.target.Target;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
@@ -148,5 +150,31 @@ final class InventoryTest {
 
         inventory.remove(new ObjectId("", "Pod", "other", "web"));
         assertThat(inventory.has("db", first)).isTrue();
+    }
+
+    @Test
+    void aPersonSendsOnlyTheSecretsThatAllMembersMountOrThatAreNamed() {
+        Inventory asking =
+                new Inventory(Presets.builtIn(), Optional.of(Set.of("db/named", "other/foreign")));
+        for (int i = 0; i < 2; i++) {
+            asking.put(
+                    new YAMLMapper()
+                            .readValue(
+                                    """
+                                    apiVersion: v1
+                                    kind: Pod
+                                    metadata:
+                                      name: store-%d
+                                      namespace: db
+                                      annotations: {holdfast.dev/report-password-secret: stolen/word}
+                                      %s
+                                    spec: {containers: [{image: server, envFrom: [{secretRef: {name: both}}, {secretRef: {name: only-%1$d}}]}]}
+                                    """
+                                            .formatted(i, ETCD),
+                                    Map.class));
+        }
+
+        assertThat(asking.targets("db", Resources.NONE).getFirst().onlySecrets())
+                .contains(Set.of("both", "named"));
     }
 }

@@ -42,7 +42,7 @@ final class QueuesAndSearchPresetsTest {
         return targets(labels, container, volumes, config).getFirst().access();
     }
 
-    private static Access.Text secret(String name, String key) {
+    private static Access.InSecret secret(String name, String key) {
         return new Access.InSecret(name, key, Optional.empty());
     }
 
@@ -62,8 +62,20 @@ final class QueuesAndSearchPresetsTest {
 
         Access access = access(labels, mounts, volumes, secure);
         assertThat(access.port()).contains("15671");
-        assertThat(access.tls().orElseThrow().authority()).contains(secret("certs", "ca.crt"));
+        assertThat(access.tls().orElseThrow().authority())
+                .contains(
+                        new Access.FirstOf(
+                                List.of(secret("certs", "ca.crt"), secret("certs", "tls.crt"))));
         assertThat(access.options()).isEqualTo(Map.of("pathPrefix", "/mq"));
+
+        Access withoutAuthority =
+                access(
+                        labels,
+                        mounts,
+                        volumes,
+                        secure.replace("''", "'management.tcp.port = 15672'"));
+        assertThat(withoutAuthority.port()).contains("15672");
+        assertThat(withoutAuthority.tls()).isEmpty();
     }
 
     @Test

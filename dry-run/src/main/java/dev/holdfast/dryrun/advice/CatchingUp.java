@@ -4,7 +4,6 @@ import dev.holdfast.dryrun.advice.Trial.Option;
 import dev.holdfast.replica.RoleHealth;
 import dev.holdfast.report.DataReport;
 import dev.holdfast.report.Group;
-import dev.holdfast.report.Member;
 import dev.holdfast.report.ReportSpec;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.Change;
@@ -103,24 +102,12 @@ final class CatchingUp {
                         spec.observedAt(),
                         spec.database(),
                         spec.failure(),
+                        spec.databaseFailedAt(),
                         spec.members().stream()
-                                .map(it -> pods.contains(it.pod()) ? current(it) : it)
+                                .map(it -> pods.contains(it.pod()) ? it.caughtUp() : it)
                                 .toList(),
                         spec.groups().stream().map(it -> current(it, pods)).toList(),
                         spec.unseen()));
-    }
-
-    private static Member current(Member it) {
-        return new Member(
-                it.pod(),
-                it.uid(),
-                true,
-                it.leader(),
-                it.votes(),
-                it.electable(),
-                it.witness(),
-                it.group(),
-                it.because());
     }
 
     private static Group current(Group it, Set<String> pods) {

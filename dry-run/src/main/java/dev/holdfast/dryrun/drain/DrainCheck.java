@@ -297,7 +297,13 @@ public record DrainCheck(
                     case FAIL -> name + " must not be " + verb + ":";
                     case UNKNOWN -> "Whether " + name + " may be " + verb + " is unknown:";
                 };
-        Lines lines = new Lines().verdict(sentence, verdict());
+        Lines lines = new Lines();
+        // A yes then rests on less than the reader expects. Any other answer names its own causes.
+        boolean yes = verdict() == PolicyStatus.Result.HOLD;
+        if (yes) {
+            ReportUse.texts(reports, false).forEach(text -> lines.add("", text));
+        }
+        lines.verdict(sentence, verdict());
         for (Reason reason : answer.reasons()) {
             lines.add("  ", reason.toString());
         }
@@ -317,7 +323,9 @@ public record DrainCheck(
         }
         unasked.ifPresent(note -> lines.add("", note));
         evidence.ifPresent(weakest -> lines.add("", weakest.text()));
-        reports.forEach(report -> lines.add("", report.text()));
+        reports.stream()
+                .filter(report -> report.fresh() || !yes)
+                .forEach(report -> lines.add("", report.text()));
         return lines;
     }
 

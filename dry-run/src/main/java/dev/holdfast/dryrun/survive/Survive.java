@@ -135,14 +135,15 @@ public record Survive(
 
         /** What the answers rest on, in sentences. */
         public List<String> basis() {
-            return Stream.concat(
+            return Stream.of(
+                            ReportUse.texts(reports, false),
                             preset.stream()
                                     .map(it ->
                                             (it.database() + ", no policy. " + it.basis().text())
                                                     .strip()),
-                            Stream.concat(
-                                    Stream.of(needed() + evidence.text()),
-                                    reports.stream().map(ReportUse::text)))
+                            Stream.of(needed() + evidence.text()),
+                            ReportUse.texts(reports, true))
+                    .flatMap(sentences -> sentences)
                     .toList();
         }
 

@@ -7,6 +7,7 @@ import dev.holdfast.dryrun.survive.Survive.Detail;
 import dev.holdfast.dryrun.survive.Survive.OfRole;
 import dev.holdfast.dryrun.text.Lines;
 import dev.holdfast.policy.PolicyStatus.Result;
+import dev.holdfast.presets.discovery.ReportUse;
 import dev.holdfast.status.Condition;
 import dev.holdfast.status.Exposure;
 import dev.holdfast.status.HeldMembers;
@@ -33,6 +34,7 @@ public final class SurviveText {
         Set<List<String>> said = new HashSet<>();
         Summary summary = answer.summary();
         if (summary.databases().size() > 1) {
+            withoutReports(answer, lines);
             summary.addTo(lines);
         }
         if (answer.zoneless()) {
@@ -93,6 +95,22 @@ public final class SurviveText {
         }
         answer.unasked().ifPresent(note -> lines.gap().add("", note));
         return lines;
+    }
+
+    private static void withoutReports(Survive answer, Lines lines) {
+        List<String> names =
+                ReportUse.merged(answer.roles().stream().flatMap(role -> role.reports().stream()))
+                        .stream()
+                        .filter(report -> !report.fresh())
+                        .map(ReportUse::name)
+                        .toList();
+        if (!names.isEmpty()) {
+            lines.add(
+                    "",
+                    "These reports have failed or are stale, so their databases may be worse off than the table says: "
+                            + Wording.names(names)
+                            + ".");
+        }
     }
 
     private static void withoutZones(Survive answer, Lines lines) {

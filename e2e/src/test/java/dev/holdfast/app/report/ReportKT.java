@@ -6,10 +6,14 @@ import static org.junit.jupiter.api.Assumptions.assumingThat;
 import dev.holdfast.app.Main;
 import dev.holdfast.app.Run;
 import dev.holdfast.app.exit.ExitCode;
+import dev.holdfast.cluster.live.ClusterClient;
 import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.ControlPlane;
 import dev.holdfast.harness.Scheduler;
 import dev.holdfast.policy.WellKnown;
+import dev.holdfast.presets.format.Resources.Kind;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -17,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -229,6 +234,29 @@ final class ReportKT {
         assertThat(port.find()).isTrue();
         try (var in = URI.create("http://127.0.0.1:" + port.group(1) + path).toURL().openStream()) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    @Test
+    void aConfigMapIsReadByItsNameAndNeedsNoPermissionToList() {
+        kubectl("create configmap mounted --from-literal=port=1");
+        kubectl("create configmap other --from-literal=password=hunter2");
+        grant("role", "mounted", "--verb=get --resource=configmaps --resource-name=mounted");
+
+        try (KubernetesClient client =
+                ClusterClient.of(Config.fromKubeconfig(cluster.kubeconfigFor(user).toFile()))) {
+            // The API server needs a moment for a new role.
+            cluster.await(
+                    () ->
+                            new ListedResources(client)
+                                    .including(Kind.CONFIG_MAP, namespace, "mounted")
+                                    .isPresent(),
+                    "the role counts");
+            ListedResources resources = new ListedResources(client);
+            assertThat(resources.including(Kind.CONFIG_MAP, namespace, "mounted"))
+                    .contains(Map.of("mounted", Map.of("data", Map.of("port", "1"))));
+            assertThat(resources.including(Kind.CONFIG_MAP, namespace, "other")).isEmpty();
+            assertThat(resources.isComplete()).isFalse();
         }
     }
 }

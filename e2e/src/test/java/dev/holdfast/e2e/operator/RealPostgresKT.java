@@ -129,7 +129,7 @@ class RealPostgresKT {
                         "reporter",
                         "--verb=get",
                         "--resource=secrets",
-                        "--resource-name=pay-ca")
+                        "--resource-name=pay-server")
                 .orThrow();
         here.kubectl(
                         "create",

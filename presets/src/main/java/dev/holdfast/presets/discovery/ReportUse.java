@@ -52,19 +52,21 @@ public record ReportUse(
                 state.observed().toString(),
                 Math.clamp(age.toSeconds(), Integer.MIN_VALUE, Integer.MAX_VALUE),
                 fresh,
-                fresh ? partial : Optional.of(fault(state.report().spec(), age)),
+                fresh ? partial : Optional.of(fault(state, now, age)),
                 state.report().spec().unseen());
     }
 
-    private static String fault(ReportSpec spec, Duration age) {
+    private static String fault(ReportState state, Instant now, Duration age) {
+        ReportSpec spec = state.report().spec();
+        String failed =
+                state.isFailing(now)
+                        ? "the database is failing: "
+                        : "the database could not be asked: ";
         return new ReportCheck(spec)
                 .errors().stream()
                         .findFirst()
                         .map(error -> "it has an error: " + error)
-                        .or(() ->
-                                spec.failure()
-                                        .map(failure ->
-                                                "the database could not be asked: " + failure))
+                        .or(() -> spec.failure().map(failed::concat))
                         .orElse(
                                 age.isNegative()
                                         ? "the clock of its writer may be wrong"
@@ -77,6 +79,11 @@ public record ReportUse(
         uses.forEach(use ->
                 all.merge(use.name, use, (one, other) -> one.limit.isPresent() ? one : other));
         return List.copyOf(all.values());
+    }
+
+    /** The texts of the reports that are fresh, or of the others. Answers begin with the others. */
+    public static Stream<String> texts(List<ReportUse> uses, boolean fresh) {
+        return uses.stream().filter(use -> use.fresh == fresh).map(ReportUse::text);
     }
 
     /** For people, in whole sentences. */

@@ -21,6 +21,11 @@ public interface Resources {
      */
     Optional<Map<String, Map<?, ?>>> in(Kind kind, String namespace);
 
+    /** The same where only the object of this name is needed. Others may be left out. */
+    default Optional<Map<String, Map<?, ?>>> including(Kind kind, String namespace, String name) {
+        return in(kind, namespace);
+    }
+
     /** Why {@link #in} is empty for a kind: the beginning of a sentence that ends in the kind. */
     default String whyUnlisted(Kind kind, String namespace) {
         return "You could not list " + kind.resource();

@@ -118,7 +118,7 @@ record PodSettings(PodState pod, Resources resources) {
     private Seen entries(String name, Predicate<String> wanted) {
         String origin = "ConfigMap " + pod.namespace() + "/" + name;
         Optional<Map<String, Map<?, ?>>> all =
-                resources.in(Resources.Kind.CONFIG_MAP, pod.namespace());
+                resources.including(Resources.Kind.CONFIG_MAP, pod.namespace(), name);
         if (all.isEmpty()) {
             return Seen.unlisted(resources, Resources.Kind.CONFIG_MAP, pod.namespace());
         }

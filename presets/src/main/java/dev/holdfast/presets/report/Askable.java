@@ -4,6 +4,7 @@ import dev.holdfast.view.PodState;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A database that gets one report. Its Secrets are those of the pods' namespace.
@@ -13,7 +14,9 @@ import java.util.Optional;
  * @param pods its members, sorted by name; at least one
  * @param port a number or the name of a container's port; empty: the software's usual one
  * @param mistake why it must not be asked, as a clause
- * @param unlisted resources that may have other settings, and could not be listed
+ * @param unlisted resources that may have other settings, and could not be read
+ * @param presetSecrets the Secrets of the login that the preset has by their names, and not from
+ *     the pods
  */
 public record Askable(
         String name,
@@ -26,7 +29,8 @@ public record Askable(
         Optional<Text> password,
         Map<String, String> options,
         Optional<String> mistake,
-        List<String> unlisted) {
+        List<String> unlisted,
+        Set<String> presetSecrets) {
 
     /** Where a text comes from. */
     public sealed interface Text {}
@@ -45,6 +49,9 @@ public record Askable(
      * @param find a regular expression whose first group is the text
      */
     public record InSecret(String name, String key, Optional<String> find) implements Text {}
+
+    /** The first of these keys that may be read. */
+    public record FirstOf(List<InSecret> secrets) implements Text {}
 
     /** TLS, with the client's certificate and key if it needs them. */
     public record Tls(

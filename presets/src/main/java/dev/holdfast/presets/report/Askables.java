@@ -10,6 +10,7 @@ import dev.holdfast.presets.format.Resources;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
+import dev.holdfast.whatif.Obstacle.Kind;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -54,13 +55,25 @@ public final class Askables {
         this.setups = setups;
         this.annotations = annotations;
         this.resources =
-                (kind, namespace) -> {
-                    var found = resources.in(kind, namespace);
-                    if (found.isEmpty()) {
-                        unlisted.add(kind.resource());
+                new Resources() {
+                    @Override
+                    public Optional<Map<String, Map<?, ?>>> in(Kind kind, String namespace) {
+                        return noted(kind, resources.in(kind, namespace));
                     }
-                    return found;
+
+                    @Override
+                    public Optional<Map<String, Map<?, ?>>> including(
+                            Kind kind, String namespace, String name) {
+                        return noted(kind, resources.including(kind, namespace, name));
+                    }
                 };
+    }
+
+    private <T> Optional<T> noted(Resources.Kind kind, Optional<T> found) {
+        if (found.isEmpty()) {
+            unlisted.add(kind.resource());
+        }
+        return found;
     }
 
     /** The members of one report, and what their preset says. */
@@ -156,7 +169,8 @@ public final class Askables {
                 Optional.empty(),
                 Map.of(),
                 Optional.empty(),
-                List.of());
+                List.of(),
+                Set.of());
     }
 
     private Askable byPreset(
@@ -202,7 +216,8 @@ public final class Askables {
                 password,
                 options,
                 mistake,
-                List.copyOf(unlisted));
+                List.copyOf(unlisted),
+                places.secrets(section));
     }
 
     private Places places(List<PodState> pods, ReportedPods known) {

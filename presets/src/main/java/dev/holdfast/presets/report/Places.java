@@ -15,9 +15,12 @@ import dev.holdfast.presets.report.PodSetup.Origin;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds the texts that the section {@code report} of a preset names, for one database. It reads no
@@ -37,15 +40,39 @@ record Places(String namespace, List<Container> containers, Names names, Resourc
 
     /** The text in the first place that is there. */
     Optional<Text> first(List<Place> places) {
+        return all(places).findFirst();
+    }
+
+    private Stream<Text> all(List<Place> places) {
         return places.stream()
                 .filter(place -> place.when().map(when -> when.holds(names)).orElse(true))
-                .flatMap(place -> origin(place).flatMap(it -> text(it, place.find())).stream())
-                .findFirst();
+                .flatMap(place -> origin(place).flatMap(it -> text(it, place.find())).stream());
+    }
+
+    /**
+     * An authority is sent to nobody, so a further Secret may stand in for one that is not granted.
+     */
+    private Optional<Text> authority(List<Place> places) {
+        List<Askable.InSecret> secrets =
+                all(places)
+                        .takeWhile(Askable.InSecret.class::isInstance)
+                        .map(Askable.InSecret.class::cast)
+                        .distinct()
+                        .toList();
+        return secrets.size() > 1 ? Optional.of(new Askable.FirstOf(secrets)) : first(places);
+    }
+
+    /** The Secrets of the login that a section has by their names. */
+    Set<String> secrets(ReportSection section) {
+        return Stream.of(section.user(), section.password())
+                .flatMap(List::stream)
+                .flatMap(place -> place.secret().flatMap(this::filled).stream())
+                .collect(Collectors.toSet());
     }
 
     Askable.Tls tls(ReportSection.Tls tls) {
         return new Askable.Tls(
-                first(tls.authority()),
+                authority(tls.authority()),
                 tls.serverName().flatMap(this::filled),
                 first(tls.certificate()),
                 first(tls.key()));
@@ -144,7 +171,7 @@ record Places(String namespace, List<Container> containers, Names names, Resourc
                                 new ValuePath.Step.Name("data"),
                                 new ValuePath.Step.Name(entry.key())));
         return resources
-                .in(Resources.Kind.CONFIG_MAP, namespace)
+                .including(Resources.Kind.CONFIG_MAP, namespace, entry.name())
                 .map(maps -> path.text(maps.get(entry.name())))
                 .filter(text -> !text.isEmpty());
     }

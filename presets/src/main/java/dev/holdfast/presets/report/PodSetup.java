@@ -3,9 +3,11 @@ package dev.holdfast.presets.report;
 import dev.holdfast.policy.document.ValuePath;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -57,6 +59,21 @@ public record PodSetup(List<Container> containers) {
                     .filter(key -> !key.isEmpty() && !key.contains("/"))
                     .map(key -> new Entry(secret, name, key));
         }
+    }
+
+    /** The names of the Secrets of which the pod has a file or a variable. */
+    public Set<String> secrets() {
+        Set<String> names = new HashSet<>();
+        for (Container container : containers) {
+            container.mounts.stream().filter(Mount::secret).forEach(it -> names.add(it.name));
+            container.envFrom.stream().filter(Entries::secret).forEach(it -> names.add(it.name));
+            for (Origin origin : container.env.values()) {
+                if (origin instanceof Entry entry && entry.secret) {
+                    names.add(entry.name);
+                }
+            }
+        }
+        return names;
     }
 
     /** Reads the plain tree of a pod. */

@@ -96,7 +96,8 @@ public final class ReportAnnotations {
                 password.or(given::password),
                 options,
                 mistakes.stream().findFirst().or(given::mistake),
-                given.unlisted());
+                given.unlisted(),
+                given.presetSecrets());
     }
 
     Optional<String> value(String key) {

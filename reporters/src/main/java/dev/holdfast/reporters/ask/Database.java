@@ -1,7 +1,10 @@
 package dev.holdfast.reporters.ask;
 
 import dev.holdfast.reporters.target.Pod;
+import io.vertx.core.Vertx;
+import io.vertx.core.net.ClientSSLOptions;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.List;
 import java.util.Map;
@@ -56,6 +59,9 @@ public interface Database {
      */
     Socket connect(Pod pod, int port, Optional<String> name) throws IOException;
 
+    /** One connection for a client of Vert.x, which takes no sockets and begins TLS by itself. */
+    Tunnel tunnel(Pod pod, int port) throws IOException;
+
     /**
      * One HTTP request. A redirect is a reply like any other, and is not followed.
      *
@@ -72,6 +78,14 @@ public interface Database {
 
     /** Asks one member after the other until one answers, the Ready ones first. */
     <T> T any(Question<T> question) throws IOException;
+
+    /**
+     * The near end of one connection to a member.
+     *
+     * @param address on loopback, with the name that the member's certificate must have
+     * @param tls empty for a plain connection
+     */
+    record Tunnel(Vertx vertx, InetSocketAddress address, Optional<ClientSSLOptions> tls) {}
 
     /** Something that one member is asked. */
     @FunctionalInterface

@@ -70,6 +70,7 @@ public final class Reporting {
                         time(observedAt),
                         texts.fit(target.database(), LONGEST_NAME),
                         Optional.empty(),
+                        Optional.empty(),
                         members(seen),
                         groups,
                         seen.unseen.stream()
@@ -89,9 +90,30 @@ public final class Reporting {
                 kept.map(ReportSpec::observedAt).orElse(time(now)),
                 texts.fit(target.database(), LONGEST_NAME),
                 failure,
+                Optional.empty(),
                 kept.map(ReportSpec::members).orElse(unknown),
                 kept.map(ReportSpec::groups).orElse(List.of()),
                 kept.map(ReportSpec::unseen).orElse(List.of()));
+    }
+
+    /**
+     * The same where the database is the cause. No answer is a yes then.
+     *
+     * @param silent the names of the members that hang while others answer
+     */
+    public ReportSpec failing(
+            Unanswered why, Optional<ReportSpec> earlier, Instant now, Set<String> silent) {
+        ReportSpec report = failed(why, earlier, now);
+        return new ReportSpec(
+                report.observedAt(),
+                report.database(),
+                report.failure(),
+                Optional.of(time(now)),
+                report.members().stream()
+                        .map(it -> silent.contains(it.pod()) ? it.silenced(SeenMember.SILENT) : it)
+                        .toList(),
+                report.groups(),
+                report.unseen());
     }
 
     private static String time(Instant time) {
@@ -120,11 +142,12 @@ public final class Reporting {
     }
 
     private Member member(Pod pod, @Nullable SeenMember told) {
-        SeenMember seen = told == null ? new SeenMember().behind("does not answer") : told;
+        SeenMember seen = told == null ? new SeenMember().silent() : told;
         return new Member(
                 pod.name(),
                 pod.uid(),
                 seen.current,
+                unless(seen.silent, false),
                 unless(seen.leader, false),
                 unless(seen.votes, 1),
                 unless(seen.electable, true),

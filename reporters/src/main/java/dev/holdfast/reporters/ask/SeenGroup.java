@@ -3,6 +3,7 @@ package dev.holdfast.reporters.ask;
 import dev.holdfast.report.Group;
 import dev.holdfast.reporters.target.Pod;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -62,6 +63,12 @@ public final class SeenGroup {
     /** Adds a member, or one more copy of a member. */
     public SeenGroup member(Pod pod) {
         members.add(pod.name());
+        return this;
+    }
+
+    /** Adds so many copies of a member. */
+    public SeenGroup member(Pod pod, int copies) {
+        members.addAll(Collections.nCopies(copies, pod.name()));
         return this;
     }
 

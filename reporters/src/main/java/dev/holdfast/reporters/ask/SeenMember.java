@@ -5,7 +5,10 @@ import org.jspecify.annotations.Nullable;
 
 /** A {@link Member} while a reporter fills it in. Each fact means what it means there. */
 public final class SeenMember {
+    static final String SILENT = "does not answer";
+
     boolean current;
+    boolean silent;
     boolean leader;
     int votes = 1;
     boolean electable = true;
@@ -17,7 +20,9 @@ public final class SeenMember {
 
     /** It has caught up. */
     public SeenMember current() {
+        because = electable ? null : because;
         current = true;
+        silent = false;
         return this;
     }
 
@@ -30,6 +35,17 @@ public final class SeenMember {
         current = false;
         because = why;
         return this;
+    }
+
+    /** It does not answer, so it is behind and gives no vote. */
+    public SeenMember silent() {
+        return silent(SILENT);
+    }
+
+    /** The same with another cause, as for {@link #behind}. */
+    public SeenMember silent(String why) {
+        silent = true;
+        return behind(why);
     }
 
     public SeenMember leader() {

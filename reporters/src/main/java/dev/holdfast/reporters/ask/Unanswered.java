@@ -23,10 +23,26 @@ public final class Unanswered extends IOException {
     }
 
     private final Kind kind;
+    private final boolean ownError;
 
     public Unanswered(Kind kind, String message) {
+        this(kind, message, false);
+    }
+
+    private Unanswered(Kind kind, String message, boolean ownError) {
         super(message);
         this.kind = kind;
+        this.ownError = ownError;
+    }
+
+    /** The database has said, in its own protocol, that it cannot answer. */
+    public static Unanswered ownError(String message) {
+        return new Unanswered(Kind.NONSENSE, message, true);
+    }
+
+    /** Whether it is an {@link #ownError}, which no setting of the reporter causes. */
+    public boolean isOwnError() {
+        return ownError;
     }
 
     /** What went wrong. */

@@ -11,7 +11,10 @@ import dev.holdfast.reporters.target.Access;
 import dev.holdfast.reporters.target.Target;
 import java.net.URLEncoder;
 import java.util.Base64;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -23,19 +26,26 @@ final class Credentials {
     private final String namespace;
     private final Access access;
     private final Keyring keyring;
+    private final Optional<Set<String>> onlySecrets;
     private final Set<String> secretsRead = ConcurrentHashMap.newKeySet();
     private final CopyOnWriteArrayList<String> hidden = new CopyOnWriteArrayList<>();
-    private @Nullable Unanswered failed;
+    private final Map<String, Unanswered> failed = new HashMap<>();
 
     Credentials(Target target, Keyring keyring) {
         this.namespace = target.namespace();
         this.access = target.access();
         this.keyring = keyring;
+        this.onlySecrets = target.onlySecrets();
     }
 
     Optional<Login> login() throws Unanswered {
         if (access.user().isEmpty() && access.password().isEmpty()) {
             return Optional.empty();
+        }
+        for (Optional<Access.Text> part : List.of(access.user(), access.password())) {
+            if (part.orElse(null) instanceof Access.InSecret secret) {
+                requireSendable(secret.name());
+            }
         }
         Login login = new Login(text(access.user()).orElse(""), text(access.password()).orElse(""));
         hidden.addAllAbsent(
@@ -57,9 +67,20 @@ final class Credentials {
                     Unanswered.Kind.SETTINGS, "the option " + option + " must be SECRET/KEY");
         }
         String[] parts = place.split("/", 2);
+        requireSendable(parts[0]);
         String password = read(new Access.InSecret(parts[0], parts[1], Optional.empty()));
         hidden.addIfAbsent(password);
         return Optional.of(password);
+    }
+
+    /** A login goes to the pod as it is. TLS sends no key, so its Secrets need no such check. */
+    private void requireSendable(String secret) throws Unanswered {
+        if (onlySecrets.filter(names -> !names.contains(secret)).isPresent()) {
+            throw new Unanswered(
+                    Unanswered.Kind.SETTINGS,
+                    "Secret %s is not mounted by all members, and no preset has its login from it. If you trust these pods with it, add --ask-secret %s/%1$s"
+                            .formatted(secret, namespace));
+        }
     }
 
     /** A login as basic authentication sends it. */
@@ -97,20 +118,38 @@ final class Credentials {
                 switch (source.get()) {
                     case Access.Literal literal -> literal.text();
                     case Access.InSecret secret -> read(secret);
+                    case Access.FirstOf several -> first(several.secrets());
                 });
+    }
+
+    /** One that is at hand comes first, so that a refusal is not asked for in each round. */
+    private String first(List<Access.InSecret> secrets) throws Unanswered {
+        for (Access.InSecret secret :
+                secrets.stream()
+                        .sorted(Comparator.comparing(it -> !keyring.has(namespace, it.name())))
+                        .toList()) {
+            try {
+                return read(secret);
+            } catch (Unanswered _) {
+                // The next one may be there.
+            }
+        }
+        return read(secrets.getFirst());
     }
 
     /** One at a time: a hundred members cause one request for a Secret, also if it fails. */
     private synchronized String read(Access.InSecret secret) throws Unanswered {
-        if (failed != null) {
-            throw failed;
+
+        @Nullable Unanswered before = failed.get(secret.name());
+        if (before != null) {
+            throw before;
         }
         secretsRead.add(secret.name());
         byte @Nullable [] value;
         try {
             value = keyring.secret(namespace, secret.name()).get(secret.key());
         } catch (Unanswered e) {
-            failed = e;
+            failed.put(secret.name(), e);
             throw e;
         }
         if (value == null) {

@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Exchange implements Closeable {
     /** Its threads do not keep the process alive, and it writes no file. */
-    private static final Vertx VERTX =
+    static final Vertx VERTX =
             Vertx.vertx(
                     new VertxOptions()
                             .setEventLoopPoolSize(2)
@@ -98,16 +98,19 @@ final class Exchange implements Closeable {
                         .setPort(port)
                         .setConnectTimeout(limits.connect().toMillis())
                         .setSsl(tls.isPresent());
-        tls.map(Managers::new)
-                .ifPresent(managers ->
-                        options.setSslOptions(
-                                new ClientSSLOptions()
-                                        .setTrustOptions(managers)
-                                        .setKeyCertOptions(managers)
-                                        .setHostnameVerificationAlgorithm(Tls.NAME_CHECK)
-                                        .setSslHandshakeTimeout(limits.member().toMillis())
-                                        .setSslHandshakeTimeoutUnit(TimeUnit.MILLISECONDS)));
+        tls.ifPresent(it -> options.setSslOptions(options(it, limits)));
         return options;
+    }
+
+    /** TLS for a client of Vert.x. */
+    static ClientSSLOptions options(Tls tls, Limits limits) {
+        Managers managers = new Managers(tls);
+        return new ClientSSLOptions()
+                .setTrustOptions(managers)
+                .setKeyCertOptions(managers)
+                .setHostnameVerificationAlgorithm(Tls.NAME_CHECK)
+                .setSslHandshakeTimeout(limits.member().toMillis())
+                .setSslHandshakeTimeoutUnit(TimeUnit.MILLISECONDS);
     }
 
     /** Starts the request. If the result is a failure, the connection is closed. */

@@ -1,11 +1,14 @@
 package dev.holdfast.reporters.link;
 
+import dev.holdfast.policy.WellKnown;
 import dev.holdfast.reporters.ask.Unanswered;
 import dev.holdfast.reporters.ask.Unanswered.Kind;
 import java.io.EOFException;
 import java.io.InterruptedIOException;
 import java.net.SocketException;
 import java.nio.channels.ClosedChannelException;
+import java.security.cert.CertPathBuilderException;
+import java.security.cert.CertPathValidatorException;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateExpiredException;
 import java.time.Duration;
@@ -30,6 +33,11 @@ public final class Failures {
      * @param who was asked: the name of a pod, or {@code the database}
      */
     public static Unanswered of(Throwable thrown, String who) {
+        return of(thrown, who, "the server name");
+    }
+
+    /** The same for a connection that was verified against this name. */
+    static Unanswered of(Throwable thrown, String who, String name) {
         List<Throwable> causes =
                 Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
                         .limit(MOST_CAUSES)
@@ -47,7 +55,7 @@ public final class Failures {
             return unreachable(who);
         }
         if (has(causes, SSLException.class)) {
-            return new Unanswered(Kind.TLS, "TLS with " + who + " failed: " + whyTls(causes));
+            return new Unanswered(Kind.TLS, "TLS with " + who + " failed: " + whyTls(causes, name));
         }
         return new Unanswered(
                 Kind.NONSENSE,
@@ -55,13 +63,20 @@ public final class Failures {
                         .formatted(who, thrown.getClass().getSimpleName()));
     }
 
-    private static String whyTls(List<Throwable> causes) {
+    private static String whyTls(List<Throwable> causes, String name) {
         if (has(causes, CertificateExpiredException.class)) {
             return "its certificate has expired";
         }
-        return has(causes, CertificateException.class)
-                ? "its certificate is not signed by the authority, or not for the server name"
-                : "check that the port speaks TLS, and that it accepts the client's certificate";
+        if (has(causes, CertPathBuilderException.class, CertPathValidatorException.class)) {
+            return "its certificate is not signed by the authority; name the right one with the annotation "
+                    + WellKnown.REPORT_AUTHORITY;
+        }
+        if (has(causes, CertificateException.class)) {
+            return "its certificate is not for %s; set a name that it has with the annotation %s"
+                    .formatted(name, WellKnown.REPORT_SERVER_NAME);
+        }
+        return "the port does not speak TLS, or has no version or cipher of it in common with the reporter; see the annotation "
+                + WellKnown.REPORT_TLS;
     }
 
     private static boolean has(List<Throwable> causes, Class<?>... types) {

@@ -57,6 +57,11 @@ public final class Keyring {
         return tls;
     }
 
+    boolean has(String namespace, String name) {
+        @Nullable Kept<Map<String, byte[]>> kept = secrets.get(new Name(namespace, name));
+        return kept != null && !kept.isOld(clock.instant());
+    }
+
     void forget(String namespace, String name) {
         secrets.remove(new Name(namespace, name));
     }

@@ -33,6 +33,10 @@ public final class Link implements Database, AutoCloseable {
     private final Credentials credentials;
     private final Allowance allowance;
     private final Connections connections = new Connections();
+    private final Contact contact = new Contact();
+
+    /** Whether a client begins TLS within its protocol, so that a plain handshake tells nothing. */
+    private volatile boolean tunnelled;
 
     public Link(Target target, Routes routes, Keyring keyring, Limits limits) {
         this.target = target;
@@ -94,6 +98,15 @@ public final class Link implements Database, AutoCloseable {
     public Socket connect(Pod pod, int port, Optional<String> name) throws Unanswered {
         String serverName = serverName(pod, name);
         Optional<Tls> tls = credentials.tls();
+        Socket socket = plain(pod, port);
+        try {
+            return tls.isPresent() ? tls.get().over(socket, serverName) : socket;
+        } catch (IOException e) {
+            throw failure(pod, e);
+        }
+    }
+
+    private Socket plain(Pod pod, int port) throws Unanswered {
         InetSocketAddress address = route(pod, port);
         Socket socket = new CountedSocket(allowance);
         connections.add(pod, socket);
@@ -101,7 +114,7 @@ public final class Link implements Database, AutoCloseable {
             socket.setTcpNoDelay(true);
             socket.setSoTimeout((int) limits.member().toMillis());
             socket.connect(address, (int) limits.connect().toMillis());
-            return tls.isPresent() ? tls.get().over(socket, serverName) : socket;
+            return socket;
         } catch (IOException e) {
             throw failure(pod, e);
         }
@@ -128,6 +141,18 @@ public final class Link implements Database, AutoCloseable {
         }
     }
 
+    @Override
+    public Tunnel tunnel(Pod pod, int port) throws IOException {
+        Optional<Tls> tls = credentials.tls();
+        tunnelled = true;
+        Relay relay = new Relay(plain(pod, port));
+        connections.add(pod, relay);
+        return new Tunnel(
+                Exchange.VERTX,
+                relay.address(usualName(pod)),
+                tls.map(it -> Exchange.options(it, limits)));
+    }
+
     private String serverName(Pod pod, Optional<String> told) throws Unanswered {
         if (told.isPresent() && !podAt(told.get()).equals(Optional.of(pod))) {
             throw new Unanswered(
@@ -135,12 +160,19 @@ public final class Link implements Database, AutoCloseable {
                     "the database knows %s by a name that this pod does not have"
                             .formatted(pod.name()));
         }
-        return target.access()
-                .tls()
-                .flatMap(Access.Tls::serverName)
+        return told.filter(_ -> givenName().isEmpty())
+                .map(Names::host)
+                .orElseGet(() -> usualName(pod));
+    }
+
+    private String usualName(Pod pod) {
+        return givenName()
                 .map(name -> name.replace("$(POD)", pod.name()))
-                .or(() -> told.map(Names::host))
                 .orElseGet(() -> names.of(pod));
+    }
+
+    private Optional<String> givenName() {
+        return target.access().tls().flatMap(Access.Tls::serverName);
     }
 
     private InetSocketAddress route(Pod pod, int port) throws Unanswered {
@@ -156,6 +188,7 @@ public final class Link implements Database, AutoCloseable {
         if (address.isUnresolved()) {
             throw new Unanswered(Kind.UNREACHABLE, pod.name() + " has no address");
         }
+        contact.tried(pod, address);
         return address;
     }
 
@@ -168,12 +201,18 @@ public final class Link implements Database, AutoCloseable {
         started().forEach(pod -> asked.put(pod, start(pod, question)));
         Map<Pod, T> answers = new LinkedHashMap<>();
         List<Unanswered> failures = new ArrayList<>();
+        boolean first = !contact.wasAnswered();
+        Optional<Unanswered> refusal = Optional.empty();
         try {
             for (Map.Entry<Pod, Future<T>> one : asked.entrySet()) {
                 try {
                     answers.put(one.getKey(), await(one.getKey(), one.getValue(), deadline));
+                    contact.answered();
                 } catch (Unanswered e) {
-                    if (endsRound(e) || e.kind() == Kind.TLS) {
+                    contact.failed(one.getKey(), e);
+                    if (e.kind() == Kind.LOGIN || e.kind() == Kind.TLS) {
+                        refusal = refusal.or(() -> Optional.of(e));
+                    } else if (endsRound(e)) {
                         throw e;
                     }
                     failures.add(e);
@@ -181,6 +220,13 @@ public final class Link implements Database, AutoCloseable {
             }
         } finally {
             asked.values().forEach(answer -> answer.cancel(true));
+        }
+        if (refusal.isPresent()) {
+            // Later questions may be for some members only, and the others then seem to accept.
+            if (first && !answers.isEmpty()) {
+                contact.refusedBySome();
+            }
+            throw refusal.get();
         }
         if (answers.isEmpty()) {
             throw mostTelling(failures);
@@ -197,7 +243,9 @@ public final class Link implements Database, AutoCloseable {
             long deadline = deadline();
             Thread watch = Thread.startVirtualThread(() -> giveUpAt(pod, deadline));
             try {
-                return question.ask(pod);
+                T answer = question.ask(pod);
+                contact.answered();
+                return answer;
             } catch (IOException | RuntimeException e) {
                 Unanswered failure = failure(pod, e);
                 if (endsRound(failure)) {
@@ -254,7 +302,9 @@ public final class Link implements Database, AutoCloseable {
     }
 
     private Unanswered failure(Pod pod, Throwable thrown) {
-        return connections.whyGivenUp(pod).orElseGet(() -> Failures.of(thrown, pod.name()));
+        return connections
+                .whyGivenUp(pod)
+                .orElseGet(() -> Failures.of(thrown, pod.name(), "the name " + usualName(pod)));
     }
 
     /** Another try with a wrong login may lock the account. */
@@ -274,6 +324,28 @@ public final class Link implements Database, AutoCloseable {
     }
 
     // --- the end of the round
+
+    /** How far the round has come. */
+    public Contact contact() {
+        return contact;
+    }
+
+    /** The same failure, or the mistake in the settings of TLS that is behind it. */
+    public Unanswered explained(Unanswered why) {
+        boolean mayBeTls =
+                why.kind() == Kind.TLS
+                        || (!contact.wasAnswered()
+                                && (why.kind() == Kind.UNREACHABLE || why.kind() == Kind.NONSENSE));
+        if (!mayBeTls || tunnelled) {
+            return why;
+        }
+        try {
+            TlsProbe probe = new TlsProbe(credentials.tls(), limits.connect());
+            return probe.mistake(contact.addresses(), this::usualName).orElse(why);
+        } catch (Unanswered _) {
+            return why;
+        }
+    }
 
     /** Throws if replies were too large, whatever the reporter has made of that. */
     public void checkSize() throws Unanswered {

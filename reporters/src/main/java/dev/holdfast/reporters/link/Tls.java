@@ -18,6 +18,9 @@ final class Tls {
     /** The rules by which a certificate is for a name. */
     static final String NAME_CHECK = "HTTPS";
 
+    /** Of the client's key in its store. */
+    static final String ALIAS = "client";
+
     /** The key store never leaves the memory. */
     private static final char[] NO_PASSWORD = {};
 
@@ -69,7 +72,7 @@ final class Tls {
         if (material.certificate().isPresent() || material.key().isPresent()) {
             String chain = material.certificate().or(material::key).orElseThrow();
             store.setKeyEntry(
-                    "client",
+                    ALIAS,
                     Pem.key(material.key().orElse(chain)),
                     NO_PASSWORD,
                     Pem.certificates(chain, "the client's certificate")
@@ -97,6 +100,11 @@ final class Tls {
 
     /** The connection after the handshake. */
     Socket over(Socket plain, String name) throws IOException {
+        return over(context, plain, name);
+    }
+
+    /** The same with another context. */
+    static Socket over(SSLContext context, Socket plain, String name) throws IOException {
         SSLSocket socket =
                 (SSLSocket)
                         context.getSocketFactory().createSocket(plain, name, plain.getPort(), true);

@@ -7,12 +7,14 @@ import dev.holdfast.reporters.databases.etcd.Etcd;
 import dev.holdfast.reporters.databases.kafka.KafkaReporter;
 import dev.holdfast.reporters.databases.minio.MinIo;
 import dev.holdfast.reporters.databases.mongodb.MongoDb;
+import dev.holdfast.reporters.databases.mysql.MySql;
 import dev.holdfast.reporters.databases.nats.Nats;
 import dev.holdfast.reporters.databases.postgres.CloudNativePg;
 import dev.holdfast.reporters.databases.postgres.Patroni;
 import dev.holdfast.reporters.databases.rabbitmq.RabbitMq;
 import dev.holdfast.reporters.databases.redis.RedisCluster;
 import dev.holdfast.reporters.databases.redis.RedisSentinel;
+import dev.holdfast.reporters.databases.zookeeper.ZooKeeper;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -43,6 +45,12 @@ public final class Reporters {
 
         // MongoDB
         all.put("mongodb", () -> new MongoDb());
+
+        // MySQL and Galera
+        all.put("mysql", () -> new MySql());
+
+        // ZooKeeper
+        all.put("zookeeper", () -> new ZooKeeper());
 
         // MinIO
         all.put("minio", () -> new MinIo());

@@ -7,6 +7,7 @@ import dev.holdfast.reporters.ask.Reporter;
 import dev.holdfast.reporters.ask.Reporting;
 import dev.holdfast.reporters.ask.Unanswered;
 import dev.holdfast.reporters.ask.Unanswered.Kind;
+import dev.holdfast.reporters.link.Contact;
 import dev.holdfast.reporters.link.Failures;
 import dev.holdfast.reporters.link.Keyring;
 import dev.holdfast.reporters.link.Limits;
@@ -89,18 +90,41 @@ public final class Round {
             Thread.startVirtualThread(asking);
             try {
                 return outcome(target, await(asking, link), Optional.empty());
-            } catch (Unanswered why) {
+            } catch (Unanswered thrown) {
+                Unanswered why = link.explained(thrown);
                 if (why.kind() == Kind.LOGIN || why.kind() == Kind.TLS) {
                     link.forgetSecrets();
                 }
+                Reporting reporting = new Reporting(target, link.hidden());
+                Optional<ReportSpec> before = earlier.map(DataReport::spec);
                 ReportSpec failed =
-                        new Reporting(target, link.hidden())
-                                .failed(why, earlier.map(DataReport::spec), began);
+                        isOfDatabase(why, target, link.contact(), before)
+                                ? reporting.failing(
+                                        why, before, clock.instant(), link.contact().hanging())
+                                : reporting.failed(why, before, began);
                 return outcome(target, failed, Optional.of(why.kind()));
             } finally {
                 asking.cancel(true);
             }
         }
+    }
+
+    /** A database that was never reached may only have another port, or a NetworkPolicy. */
+    private static boolean isOfDatabase(
+            Unanswered why, Target target, Contact contact, Optional<ReportSpec> earlier) {
+        boolean answeredBefore =
+                earlier.filter(it -> !it.groups().isEmpty() || it.databaseFailedAt().isPresent())
+                        .isPresent();
+        // The port may be among the settings that could not be read.
+        boolean mayBeWrongPort = why.kind() == Kind.UNREACHABLE && target.hint().isPresent();
+        return switch (why.kind()) {
+            case UNREACHABLE, TIMEOUT, NONSENSE ->
+                    why.isOwnError()
+                            || contact.wasAnswered()
+                            || (answeredBefore && contact.wasTried() && !mayBeWrongPort);
+            case LOGIN, TLS -> answeredBefore && contact.wasRefusedBySome();
+            case SETTINGS, TOO_LARGE -> false;
+        };
     }
 
     private static ReportSpec observe(Target target, Reporter reporter, Link link, Instant began)

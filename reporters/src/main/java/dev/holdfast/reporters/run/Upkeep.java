@@ -175,17 +175,23 @@ final class Upkeep {
         failure = outcome.failure();
         latest = Optional.of(outcome.report());
         asked = Optional.of(target);
-        Duration longest = failure.map(Upkeep::longestPause).orElse(Duration.ZERO);
+        boolean failing = outcome.report().spec().databaseFailedAt().isPresent();
+        Duration longest = failure.map(kind -> longestPause(kind, failing)).orElse(Duration.ZERO);
         // A timeout between two refused logins does not start the count again.
         refusals = failure.isEmpty() ? 0 : refusals + (longest.isZero() ? 0 : 1);
         Duration doubled = INTERVAL.multipliedBy(1L << Math.min(refusals, 10));
         backOff = new Pause(now, doubled.compareTo(longest) < 0 ? doubled : longest);
     }
 
-    /** Wrong logins lock accounts. The others cost the API server or the reporter much. */
-    private static Duration longestPause(Kind kind) {
+    /**
+     * Wrong logins lock accounts. The others cost the API server or the reporter much.
+     *
+     * @param failing whether the database is the cause, which the report must say again before it
+     *     lapses
+     */
+    private static Duration longestPause(Kind kind, boolean failing) {
         return switch (kind) {
-            case LOGIN -> Duration.ofMinutes(5);
+            case LOGIN -> failing ? Duration.ofSeconds(20) : Duration.ofMinutes(5);
             case SETTINGS, TOO_LARGE -> Duration.ofSeconds(30);
             case UNREACHABLE, TIMEOUT, TLS, NONSENSE -> Duration.ZERO;
         };

@@ -26,12 +26,15 @@ record Written(ReportSpec report, List<Pod> pods, Instant at) {
     private static final Set<String> WORDS = Set.of("because", "name", "count");
 
     boolean isOutdatedBy(Written next) {
-        if (report.failure().isPresent() != next.report.failure().isPresent()) {
+        boolean failing = report.databaseFailedAt().isPresent();
+        if (report.failure().isPresent() != next.report.failure().isPresent()
+                || failing != next.report.databaseFailedAt().isPresent()) {
             return true;
         }
         boolean due = Duration.between(at, next.at).abs().compareTo(RENEWAL) >= 0;
         if (report.failure().isPresent()) {
-            return (due && !report.failure().equals(next.report.failure())) || differs(next);
+            return (due && (failing || !report.failure().equals(next.report.failure())))
+                    || differs(next);
         }
         return due
                 || !samePods(pods, next.pods)

@@ -1,5 +1,6 @@
 package dev.holdfast.reporters.target;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -47,6 +48,9 @@ public record Access(
      * @param find a regular expression whose first group is the text, where the key holds a file
      */
     public record InSecret(String name, String key, Optional<String> find) implements Text {}
+
+    /** The first of these keys that may be read. A failure names the first. */
+    public record FirstOf(List<InSecret> secrets) implements Text {}
 
     /**
      * TLS, with all certificates and keys as PEM.

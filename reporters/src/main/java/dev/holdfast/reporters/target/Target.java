@@ -2,6 +2,7 @@ package dev.holdfast.reporters.target;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * One database, which gets one report.
@@ -12,6 +13,8 @@ import java.util.Optional;
  * @param pods all its members in the namespace, sorted by name; at least one
  * @param mistake why it must not be asked; its report then has this failure
  * @param hint what is added to any failure, such as settings that could not be read
+ * @param onlySecrets the names of the Secrets that a login may come from; empty: all that the
+ *     reporter may read
  */
 public record Target(
         String namespace,
@@ -21,7 +24,8 @@ public record Target(
         List<Pod> pods,
         Access access,
         Optional<String> mistake,
-        Optional<String> hint) {
+        Optional<String> hint,
+        Optional<Set<String>> onlySecrets) {
 
     public Target {
         pods = List.copyOf(pods);
@@ -35,7 +39,16 @@ public record Target(
             String reporter,
             List<Pod> pods,
             Access access) {
-        this(namespace, name, database, reporter, pods, access, Optional.empty(), Optional.empty());
+        this(
+                namespace,
+                name,
+                database,
+                reporter,
+                pods,
+                access,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
     }
 
     /** {@code namespace/name}, unique in a cluster. */

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import dev.holdfast.harness.Watchdog;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -14,6 +15,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -124,6 +126,29 @@ public final class Processes implements AutoCloseable {
         running.computeIfAbsent(name, _ -> new ArrayList<>()).add(process);
         watchdog.add(process.pid());
         watchdog.add(-process.pid());
+    }
+
+    /** The server that has a socket open, by the socket's inode. */
+    synchronized Optional<String> ownerOf(String inode) {
+        Path socket = Path.of("socket:[" + inode + "]");
+        return running.keySet().stream()
+                .filter(name -> hasOpen(requireNonNull(running.get(name)).getFirst(), socket))
+                .findFirst();
+    }
+
+    private static boolean hasOpen(ProcessHandle process, Path target) {
+        for (File descriptor :
+                Objects.requireNonNullElse(
+                        new File("/proc/" + process.pid() + "/fd").listFiles(), new File[0])) {
+            try {
+                if (Files.readSymbolicLink(descriptor.toPath()).equals(target)) {
+                    return true;
+                }
+            } catch (IOException _) {
+                // It was closed meanwhile.
+            }
+        }
+        return false;
     }
 
     /** Whether the server's own process lives. */

@@ -84,6 +84,26 @@ public final class Score {
         assertThat(drain).as("the drain of %s", told).isNotEqualTo(Optional.of(Grade.FALSE_YES));
     }
 
+    /**
+     * Records a scenario that stops writes, in a state that the database does not reveal. The
+     * answer must say so.
+     */
+    public void recordUnrevealed(String state, Answer answer, Truth truth, String sentence) {
+        write(
+                String.join("\t", database, state, answer.loss()),
+                String.join(
+                        "\t",
+                        word(answer.reads()),
+                        word(truth.reads()),
+                        word(answer.writes()),
+                        word(truth.writes()),
+                        "not revealed",
+                        "-",
+                        "-"));
+        assertThat(truth.writes()).as("writes when %s", state).isFalse();
+        assertThat(answer.report()).contains(sentence);
+    }
+
     /** A file for each scenario, so that a second run replaces its row. */
     private void write(String scenario, String outcome) {
         try {

@@ -14,10 +14,12 @@ public abstract class Servers implements AutoCloseable {
     private static final Duration STOPPED = Duration.ofSeconds(8);
 
     protected final Processes processes;
+    protected final Wires wires;
     protected Layout layout;
 
     protected Servers(String name, Layout layout) {
         this.processes = new Processes(name);
+        this.wires = new Wires(processes);
         this.layout = layout;
     }
 
@@ -46,6 +48,53 @@ public abstract class Servers implements AutoCloseable {
     /** Stops a member, whose pod stays Ready. */
     public void freeze(String pod) {
         processes.freeze(pod);
+    }
+
+    /**
+     * Of three members, takes the leader to be in the zone {@code a}. Returns the others, in {@code
+     * b} and {@code c}.
+     */
+    public List<String> placeAroundLeader() {
+        AtomicReference<List<String>> followers = new AtomicReference<>();
+        Wait.until(
+                "there is a leader",
+                () -> {
+                    Asked asked = ask();
+                    followers.set(
+                            layout.pods().stream()
+                                    .filter(pod -> !asked.member(pod).leads())
+                                    .toList());
+                    return followers.get().size() == 2;
+                });
+        String leader =
+                layout.pods().stream()
+                        .filter(pod -> !followers.get().contains(pod))
+                        .findAny()
+                        .orElseThrow();
+        layout =
+                layout.with(
+                        leader + "@a1",
+                        followers.get().getFirst() + "@b1",
+                        followers.get().getLast() + "@c1");
+        return followers.get();
+    }
+
+    /** Cuts the link between the two followers, for servers that use {@link #wires}. */
+    public void cutFollowers() throws IOException {
+        List<String> followers = placeAroundLeader();
+        wires.cut(followers.getFirst(), followers.getLast());
+    }
+
+    /** Loses a zone in a state that stops everything, and that the database does not reveal. */
+    public void loseUnrevealed(Score score, String state, String zone, String sentence) {
+        Answer answer = ask().without(zone);
+        processes.kill(layout.in(zone));
+        layout = layout.down(layout.in(zone));
+        score.recordUnrevealed(
+                state,
+                answer,
+                Truth.expecting(Truth.STOPS, STOPPED, this::reads, this::writes),
+                sentence);
     }
 
     /** The processes of a pod. */
@@ -99,6 +148,8 @@ public abstract class Servers implements AutoCloseable {
 
     @Override
     public void close() {
-        processes.close();
+        try (wires) {
+            processes.close();
+        }
     }
 }

@@ -38,6 +38,11 @@ public final class TlsFiles {
      */
     public record Issued(Path certificate, Path key, Path both, Path store) {}
 
+    /** Those of an authority that the servers do not know. */
+    TlsFiles ofAnotherAuthority() {
+        return new TlsFiles(processes);
+    }
+
     /** The authority's certificate as PEM. */
     public Path authority() {
         return processes.write("tls/ca.crt", authority.authority().certificatePem());

@@ -34,6 +34,7 @@ final class LoopTest implements Store {
     private List<Target> targets = List.of(target("db", "uid", 0));
     private Optional<Kind> failure = Optional.empty();
     private boolean behind;
+    private boolean answersFirst;
     private boolean storeIsDown;
     private int rounds;
     private int writes;
@@ -47,7 +48,7 @@ final class LoopTest implements Store {
                         uid,
                         true,
                         readySince,
-                        List.of(),
+                        List.of("127.0.0.1"),
                         false,
                         "",
                         "",
@@ -62,8 +63,11 @@ final class LoopTest implements Store {
     }
 
     /** Words and counts differ in each round. */
-    private void ask(Database database, Observation seen) throws Unanswered {
+    private void ask(Database database, Observation seen) throws IOException {
         rounds++;
+        if (answersFirst) {
+            database.any(Pod::name);
+        }
         if (failure.isPresent()) {
             throw new Unanswered(failure.get(), "it fails");
         }
@@ -171,6 +175,21 @@ final class LoopTest implements Store {
     }
 
     @Test
+    void aFailureOfTheDatabaseIsRenewedBeforeItLapses() {
+        answersFirst = true;
+        failure = Optional.of(Kind.NONSENSE);
+        for (int i = 0; i < 60; i++) {
+            pass(5);
+            assertThat(report().databaseFailed().orElseThrow()).isAfter(now.minusSeconds(70));
+        }
+        assertThat(writes).isLessThan(12);
+
+        failure = Optional.of(Kind.LOGIN);
+        pass(35);
+        assertThat(report().databaseFailedAt()).isEmpty();
+    }
+
+    @Test
     void aRefusedLoginIsTriedLessAndLessOften() {
         failure = Optional.of(Kind.LOGIN);
         pass(900);
@@ -193,6 +212,7 @@ final class LoopTest implements Store {
                                 pods,
                                 Access.PLAIN,
                                 mistake,
+                                Optional.empty(),
                                 Optional.empty()));
     }
 

@@ -15,6 +15,7 @@ import dev.holdfast.reporters.Recorded;
 import dev.holdfast.reporters.ask.Database;
 import dev.holdfast.reporters.ask.Database.Request;
 import dev.holdfast.reporters.ask.Reporter;
+import dev.holdfast.reporters.ask.Unanswered;
 import dev.holdfast.reporters.ask.Unanswered.Kind;
 import dev.holdfast.reporters.link.Limits;
 import dev.holdfast.reporters.target.Access;
@@ -32,6 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import javax.net.ssl.KeyManagerFactory;
@@ -88,7 +90,11 @@ final class RoundTest {
                 (_, pod, _) -> servers.get(Integer.parseInt(pod.name().substring(3))).address(),
                 (namespace, name) -> {
                     secretsRead.add(namespace + "/" + name);
-                    return Map.of("file", ("password=" + PASSWORD + "\n").getBytes(UTF_8));
+                    return Map.of(
+                            "file",
+                            ("password=" + PASSWORD + "\n").getBytes(UTF_8),
+                            "ca.crt",
+                            AUTHORITY.authority().certificatePem().getBytes(UTF_8));
                 },
                 () -> now,
                 new Limits(LONG, member, all, 1 << 20));
@@ -324,6 +330,131 @@ final class RoundTest {
     }
 
     @Test
+    void aDatabaseThatHasAnsweredAndNowIsSilentIsFailing() throws IOException {
+        Server server = serve(GOOD);
+        Reporter reporter = Way.HTTP.reporter();
+        DataReport healthy = round.ask(target(), reporter, Optional.empty());
+        server.close();
+        now = now.plusSeconds(5);
+
+        DataReport first = round.ask(target(), reporter, Optional.of(healthy));
+        assertThat(first.spec().databaseFailedAt()).contains(now.toString());
+        now = now.plusSeconds(500);
+        assertThat(round.ask(target(), reporter, Optional.of(first)).spec().databaseFailedAt())
+                .contains(now.toString());
+    }
+
+    @Test
+    void aDatabaseThatAnswersNonsenseIsFailingFromTheFirstRound() throws IOException {
+        serve(GOOD);
+        Reporter reporter =
+                (database, _) -> {
+                    database.any(pod -> Way.HTTP.ask(database, pod));
+                    throw new Unanswered(Kind.NONSENSE, "two members lead");
+                };
+
+        assertThat(report(reporter).databaseFailedAt()).contains(now.toString());
+    }
+
+    @Test
+    void anErrorInTheDatabasesOwnProtocolIsFailingWithoutAnEarlierReport() throws IOException {
+        serve(GOOD);
+        Reporter reporter =
+                (database, _) ->
+                        database.each(_ -> {
+                            throw Unanswered.ownError("too many connections");
+                        });
+
+        assertThat(report(reporter).databaseFailedAt()).isPresent();
+    }
+
+    @Test
+    void aLoginThatOnlySomeMembersRefuseIsTheDatabasesFault() throws IOException {
+        serve(GOOD);
+        serve(GOOD);
+        DataReport healthy = round.ask(target(), Way.HTTP.reporter(), Optional.empty());
+        Reporter wiped =
+                (database, _) ->
+                        database.each(pod -> {
+                            if (pod.name().equals("db-0")) {
+                                throw new Unanswered(Kind.LOGIN, "it refuses the login");
+                            }
+                            return true;
+                        });
+
+        assertThat(round.ask(target(), wiped, Optional.of(healthy)).spec().databaseFailedAt())
+                .isPresent();
+        assertThat(report(wiped).databaseFailedAt()).as("it has never worked").isEmpty();
+    }
+
+    @Test
+    void aClosedPortIsAFaultOfTheSetUpWhileSettingsCannotBeRead() throws IOException {
+        serve(GOOD);
+        Target known = target();
+        DataReport healthy = round.ask(known, Way.HTTP.reporter(), Optional.empty());
+        Target unread =
+                new Target(
+                        known.namespace(),
+                        known.name(),
+                        known.database(),
+                        known.reporter(),
+                        known.pods(),
+                        known.access(),
+                        Optional.empty(),
+                        Optional.of("settings may be missing"),
+                        Optional.empty());
+        servers.getFirst().close();
+
+        assertThat(
+                        round.ask(known, Way.HTTP.reporter(), Optional.of(healthy))
+                                .spec()
+                                .databaseFailedAt())
+                .isPresent();
+        assertThat(
+                        round.ask(unread, Way.HTTP.reporter(), Optional.of(healthy))
+                                .spec()
+                                .databaseFailedAt())
+                .isEmpty();
+    }
+
+    @Test
+    void aFaultOfTheSetUpIsNotTheDatabases() throws IOException {
+        serve(GOOD);
+        Reporter reporter = Way.HTTP.reporter();
+        DataReport healthy = round.ask(target(), reporter, Optional.empty());
+        servers.removeFirst().close();
+        Server refusing = serve(replies("401 Unauthorized", ""));
+        assertThat(round.ask(target(), reporter, Optional.of(healthy)).spec().databaseFailedAt())
+                .as("a wrong login")
+                .isEmpty();
+
+        refusing.close();
+        assertThat(report(reporter).failure()).isPresent();
+        assertThat(report(reporter).databaseFailedAt())
+                .as("a port that has never answered")
+                .isEmpty();
+    }
+
+    @Test
+    void theCertificateOfTheServerItselfServesAsItsAuthority() throws Exception {
+        Credential own = AUTHORITY.peer("server", List.of(NAME));
+        serveTls(own);
+        useTls(Optional.empty());
+        tls =
+                tls.map(it ->
+                        new Access.Tls(
+                                Optional.of(new Access.Literal(own.certificatePem())),
+                                it.serverName(),
+                                it.certificate(),
+                                it.key()));
+        assertThat(failure(Way.HTTP.reporter())).isEmpty();
+
+        servers.removeFirst().close();
+        serveTls(AUTHORITY, NAME);
+        assertThat(failure(Way.HTTP.reporter())).contains(Kind.TLS);
+    }
+
+    @Test
     void aDriverThatHangsIsInterrupted() throws InterruptedException {
         round = round(LONG, Duration.ofMillis(300));
         CountDownLatch interrupted = new CountDownLatch(1);
@@ -357,7 +488,10 @@ final class RoundTest {
 
     private Server serveTls(Certificates issuer, String name)
             throws GeneralSecurityException, IOException {
-        Credential own = issuer.peer("server", List.of(name));
+        return serveTls(issuer.peer("server", List.of(name)));
+    }
+
+    private Server serveTls(Credential own) throws GeneralSecurityException, IOException {
         KeyStore store = KeyStore.getInstance("JKS");
         store.load(null, null);
         store.setKeyEntry("own", own.key(), new char[0], new Certificate[] {own.certificate()});
@@ -442,5 +576,48 @@ final class RoundTest {
                                 database.any(pod -> database.http(pod, 80, Request.get(path)))))
                 .contains(Kind.SETTINGS);
         assertThat(server.requests).isEmpty();
+    }
+
+    @Test
+    void aSecretThatThePodsMayNotGetIsNotRead() throws IOException {
+        Server server = serve(GOOD);
+        Target all = target();
+        Target target =
+                new Target(
+                        "shop",
+                        "db",
+                        "Test",
+                        "none",
+                        all.pods(),
+                        all.access(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.of(Set.of("other")));
+
+        assertThat(
+                        round.ask(target, Way.HTTP.reporter(), Optional.empty())
+                                .spec()
+                                .failure()
+                                .orElseThrow())
+                .endsWith("add --ask-secret shop/login");
+        assertThat(secretsRead).isEmpty();
+        assertThat(server.requests).isEmpty();
+    }
+
+    @Test
+    void theNextAuthorityStandsInForOneThatIsNotThere() throws Exception {
+        serveTls(AUTHORITY, NAME);
+        useTls(Optional.empty());
+        Access.Text either =
+                new Access.FirstOf(
+                        List.of(
+                                new Access.InSecret("server", "absent", Optional.empty()),
+                                new Access.InSecret("ca", "ca.crt", Optional.empty())));
+        tls =
+                tls.map(it ->
+                        new Access.Tls(
+                                Optional.of(either), it.serverName(), it.certificate(), it.key()));
+
+        assertThat(failure(Way.HTTP.reporter())).isEmpty();
     }
 }

@@ -18,6 +18,8 @@ final class Server implements AutoCloseable {
         void answer(Socket client) throws IOException, InterruptedException;
     }
 
+    private static final int TLS_HANDSHAKE = 22;
+
     final List<String> requests = new CopyOnWriteArrayList<>();
 
     /** A permit for each connection that has ended. */
@@ -56,8 +58,8 @@ final class Server implements AutoCloseable {
         StringBuilder head = new StringBuilder();
         while (head.indexOf("\r\n\r\n") < 0) {
             int next = in.read();
-            if (next < 0) {
-                throw new IOException("the client has left");
+            if (next < 0 || (head.isEmpty() && next == TLS_HANDSHAKE)) {
+                throw new IOException("the client has left, or speaks TLS");
             }
             head.append((char) next);
         }

@@ -58,6 +58,12 @@ public final class CassandraReporter implements Reporter {
             ring.addPeers(witness);
             gossips &= ring.addGossip(witness);
         }
+        // Only ScyllaDB tells whom a node reaches.
+        for (Session session : sessions.values()) {
+            if (session.cql().isScylla() && !witnesses.contains(session.cql())) {
+                gossips &= ring.addGossip(session.cql());
+            }
+        }
         ring.members(seen);
 
         Keyspaces keyspaces = new Keyspaces(ring, consistency, seen);
@@ -67,7 +73,7 @@ public final class CassandraReporter implements Reporter {
         Cql first = witnesses.getFirst();
         if (first.isScylla()) {
             for (JsonNode tablet :
-                    first.rowsIfAny("keyspace_name, replicas", "system.tablets")
+                    first.rowsIfAny("keyspace_name, replicas, new_replicas", "system.tablets")
                             .orElse(List.of())) {
                 keyspaces.addTablet(tablet);
             }

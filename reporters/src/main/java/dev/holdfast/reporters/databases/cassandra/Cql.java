@@ -74,6 +74,12 @@ final class Cql {
         }
         String token = "\0" + login.get().user() + "\0" + login.get().password();
         Message reply = send(socket, new AuthResponse(ByteBuffer.wrap(token.getBytes(UTF_8))));
+        if (reply instanceof com.datastax.oss.protocol.internal.response.Error error
+                && (error.code != ErrorCode.AUTH_ERROR
+                        || error.message.contains("consistency level"))) {
+            throw Unanswered.ownError(
+                    "the node cannot check the login; too few replicas of system_auth may be up");
+        }
         if (!(reply instanceof AuthSuccess)) {
             throw new Unanswered(
                     Kind.LOGIN,
@@ -147,7 +153,7 @@ final class Cql {
         byte[] header = socket.getInputStream().readNBytes(HEADER);
         if (header.length < HEADER) {
             throw new Unanswered(
-                    Kind.SETTINGS, "the node closed the connection; check whether it needs TLS");
+                    Kind.NONSENSE, "the node closed the connection; check whether it needs TLS");
         }
         // Memory is taken as the bytes arrive, whatever size the node claims.
         int size = FRAMES.decodeBodySize(ByteBuffer.wrap(header));

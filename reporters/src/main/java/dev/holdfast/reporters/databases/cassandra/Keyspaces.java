@@ -9,6 +9,7 @@ import dev.holdfast.reporters.databases.cassandra.Ring.Node;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** Makes groups of the replication of keyspaces: rules for token ranges, and lists for tablets. */
@@ -64,7 +65,7 @@ final class Keyspaces {
                     overRing(keyspace, (int) all.stream().filter(Node::owns).count());
             default ->
                     throw new Unanswered(
-                            Kind.SETTINGS,
+                            Kind.NONSENSE,
                             "a keyspace has a replication strategy that is not known");
         }
     }
@@ -77,7 +78,7 @@ final class Keyspaces {
         String text = factor.stringValue("");
         if (!text.matches("[0-9]{1,3}")) {
             throw new Unanswered(
-                    Kind.SETTINGS,
+                    Kind.NONSENSE,
                     "a replication factor is no number; transient replication is not supported");
         }
         return Integer.parseInt(text);
@@ -130,24 +131,49 @@ final class Keyspaces {
         if (tablet.path("replicas").isNull()) {
             return;
         }
-        List<Node> replicas = new ArrayList<>();
-        for (JsonNode replica : tablet.path("replicas")) {
-            replicas.add(
+        List<Node> now = nodes(tablet.path("replicas"));
+        List<Node> next = nodes(tablet.path("new_replicas"));
+        for (String datacenter : ring.datacenters()) {
+            String name = "a tablet of " + name(Fields.text(tablet, "keyspace_name"), datacenter);
+            List<Node> old = now.stream().filter(it -> it.datacenter().equals(datacenter)).toList();
+            List<Node> coming =
+                    next.stream()
+                            .filter(it -> it.datacenter().equals(datacenter) && !old.contains(it))
+                            .toList();
+            if (!old.isEmpty()) {
+                SeenGroup group = group(name, old.size());
+                old.forEach(node -> ring.addTo(group, node));
+            }
+            if (!old.isEmpty() && !coming.isEmpty()) {
+                moving(name, old, coming);
+            }
+        }
+    }
+
+    /**
+     * A write waits for each new copy besides its usual ones. So no more of all these copies may
+     * fail than of the old ones, and any so many of them must do.
+     */
+    private void moving(String name, List<Node> old, List<Node> coming) {
+        SeenGroup group =
+                group(name, old.size())
+                        .choose(old.size())
+                        .because(
+                                "it is moving to another node, so a write waits for one more copy");
+        Stream.concat(old.stream(), coming.stream()).forEach(node -> ring.addTo(group, node));
+    }
+
+    private List<Node> nodes(JsonNode replicas) throws Unanswered {
+        List<Node> nodes = new ArrayList<>();
+        for (JsonNode replica : replicas) {
+            nodes.add(
                     ring.node(replica.path(0).stringValue(""))
                             .orElseThrow(() ->
                                     new Unanswered(
                                             Kind.NONSENSE,
                                             "a tablet is on a node that is not in the ring")));
         }
-        for (String datacenter : ring.datacenters()) {
-            List<Node> here =
-                    replicas.stream().filter(it -> it.datacenter().equals(datacenter)).toList();
-            if (!here.isEmpty()) {
-                String name = name(Fields.text(tablet, "keyspace_name"), datacenter);
-                SeenGroup group = group("a tablet of " + name, here.size());
-                here.forEach(node -> ring.addTo(group, node));
-            }
-        }
+        return nodes;
     }
 
     private SeenGroup group(String name, int copies) {

@@ -191,13 +191,13 @@ final class Ring {
         pods.forEach((id, pod) -> {
             Node node = nodes.get(id);
             if (down.contains(id)) {
-                seen.member(pod).behind("is down for other nodes");
+                seen.member(pod).silent("is down for other nodes");
             } else if (node != null && moving.contains(id) && !node.owns()) {
                 seen.member(pod).behind("is joining the ring");
             } else if (answered.contains(id)) {
                 seen.member(pod).current();
             } else {
-                seen.member(pod).behind("serves no clients");
+                seen.member(pod).silent("serves no clients");
             }
             if (node != null && !node.rack().isEmpty()) {
                 seen.rack(pod, node.rack());

@@ -52,6 +52,10 @@ public final class Elasticsearch {
         Elasticsearch cluster = new Elasticsearch(seen, nodes);
         cluster.masters(state.path("metadata").path("cluster_coordination"));
         cluster.indices(state);
+        if (database.pods().size() > 2) {
+            seen.unseen(
+                    "The cluster state does not tell whether the nodes reach each other, which a failover needs.");
+        }
         // Security does not filter the state by index, but a plugin or a proxy may.
         if (cluster.activePrimaries < snapshot.primaries
                 && cluster.activePrimaries < snapshot.rest.activePrimaries()) {

@@ -65,13 +65,13 @@ final class Nodes {
             nodes.put(id, new Node(name, pod, Set.copyOf(its)));
         }
         outside = database.pods().stream().filter(pod -> !taken.containsKey(pod)).toList();
-        outside.forEach(pod -> seen.member(pod).behind("is not in the cluster"));
+        outside.forEach(pod -> seen.member(pod).silent("is not in the cluster"));
         taken.forEach((pod, id) -> {
             // The master takes half a minute to drop a node that hangs.
             if (answering.containsKey(pod)) {
                 seen.member(pod).current();
             } else {
-                seen.member(pod).behind("does not answer");
+                seen.member(pod).silent();
             }
             if (id.equals(state.path("master_node").asString(""))) {
                 seen.member(pod).leader();

@@ -12,6 +12,7 @@ import dev.holdfast.reporters.ask.SeenMember;
 import dev.holdfast.reporters.ask.Unanswered;
 import dev.holdfast.reporters.databases.etcd.Gateway.Entry;
 import dev.holdfast.reporters.databases.etcd.Gateway.Status;
+import dev.holdfast.reporters.databases.mesh.Mesh;
 import dev.holdfast.reporters.target.Pod;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -27,6 +28,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Asks each member of etcd for its status, and the leader for the member list. */
@@ -83,14 +85,55 @@ public final class Etcd implements Reporter {
             if (entry.learner()) {
                 member.votes(0).behind("is a learner");
             } else if (status == null) {
-                member.behind(entry.name().isEmpty() ? "has never joined" : "does not answer");
+                member.silent(entry.name().isEmpty() ? "has never joined" : "does not answer");
             } else {
                 long lag = lag(gateway, pod.get(), status, foremost, maxLag);
                 judge(member, status, first.getValue(), lag > maxLag ? lag : 0);
             }
         }
         byId.values().forEach(pod -> seen.member(pod).behind("is not in the member list"));
-        needs(group, (int) entries.stream().filter(it -> !it.learner()).count(), answers);
+        Set<String> voters =
+                entries.stream()
+                        .filter(it -> !it.learner())
+                        .map(Entry::id)
+                        .collect(Collectors.toSet());
+        needs(group, voters.size(), answers);
+        if (first.getValue().leads()) {
+            Map<Pod, Status> followers = new TreeMap<>(comparing(Pod::name));
+            followers.putAll(answers);
+            followers
+                    .values()
+                    .removeIf(it ->
+                            it.leads()
+                                    || !voters.contains(it.id())
+                                    || !it.leader().equals(first.getValue().id()));
+            mesh(database, gateway, followers, seen)
+                    .addElection(
+                            seen,
+                            "the next election",
+                            first.getKey(),
+                            List.copyOf(followers.keySet()),
+                            voters.size() / 2 + 1);
+        }
+    }
+
+    private static Mesh mesh(
+            Database database, Gateway gateway, Map<Pod, Status> followers, Observation seen)
+            throws IOException {
+        Map<Pod, Set<String>> peers = new HashMap<>();
+        if (followers.size() > 1) {
+            database.each(pod ->
+                            followers.containsKey(pod)
+                                    ? gateway.peers(pod)
+                                    : Optional.<Set<String>>empty())
+                    .forEach((pod, told) -> told.ifPresent(ids -> peers.put(pod, ids)));
+            if (peers.size() < followers.size()) {
+                seen.unseen(Mesh.UNSEEN);
+            }
+        }
+        return new Mesh((from, to) ->
+                !peers.containsKey(from)
+                        || peers.get(from).contains(requireNonNull(followers.get(to)).id()));
     }
 
     /** Clients may reach the pods of any cluster, so each further one is a group that fails. */

@@ -5,10 +5,15 @@ import dev.holdfast.reporters.ask.Unanswered;
 import dev.holdfast.reporters.ask.Unanswered.Kind;
 import dev.holdfast.reporters.target.Pod;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
@@ -18,6 +23,10 @@ import tools.jackson.databind.node.JsonNodeFactory;
  */
 final class Gateway {
     private static final int PORT = 2379;
+
+    private static final Pattern PEER =
+            Pattern.compile(
+                    "\netcd_network_active_peers\\{Local=\"\\w{1,16}\",Remote=\"([0-9a-f]{1,16})\"} (\\d)");
 
     /** The id of nobody. */
     static final String NONE = "0";
@@ -85,6 +94,29 @@ final class Gateway {
             throw unreadable();
         }
         return entries;
+    }
+
+    /** The ids of the members to which this one has a connection. Only its metrics tell them. */
+    Optional<Set<String>> peers(Pod pod) throws IOException {
+        Database.Reply reply;
+        try {
+            reply =
+                    database.http(
+                            pod,
+                            database.port(pod, PORT),
+                            new Database.Request("/metrics", Optional.empty(), Map.of(), false));
+        } catch (Unanswered _) {
+            return Optional.empty();
+        }
+        List<MatchResult> lines =
+                PEER.matcher(reply.status() == 200 ? reply.text() : "").results().toList();
+        return lines.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        lines.stream()
+                                .filter(line -> !line.group(2).equals("0"))
+                                .map(line -> new BigInteger(line.group(1), 16).toString())
+                                .collect(Collectors.toSet()));
     }
 
     /** A login goes through Raft and costs a hash, so it is made only when etcd asks for one. */

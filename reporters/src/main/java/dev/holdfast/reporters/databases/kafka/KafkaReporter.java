@@ -9,6 +9,7 @@ import dev.holdfast.reporters.ask.SeenGroup;
 import dev.holdfast.reporters.ask.SeenMember;
 import dev.holdfast.reporters.ask.Unanswered;
 import dev.holdfast.reporters.ask.Unanswered.Kind;
+import dev.holdfast.reporters.databases.mesh.Mesh;
 import dev.holdfast.reporters.target.Pod;
 import java.io.IOException;
 import java.util.HashMap;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.common.message.MetadataResponseData;
 
 /**
@@ -29,6 +31,7 @@ public final class KafkaReporter implements Reporter {
     @Override
     public void ask(Database database, Observation seen) throws IOException {
         Map<Pod, Broker> brokers = new HashMap<>(database.each(pod -> new Broker(database, pod)));
+        requireOwnAddresses(database, brokers);
         Optional<Quorum> quorum = quorum(database, brokers);
         Pod witness =
                 quorum.isPresent()
@@ -58,6 +61,8 @@ public final class KafkaReporter implements Reporter {
             seen.unseen("Kafka does not tell the state of its ZooKeeper.");
         }
 
+        seen.unseen(Mesh.UNSEEN);
+
         Partitions partitions = new Partitions(metadata, nodes, live);
         partitions.addTo(seen, source, database, brokers);
         // With ZooKeeper, a pod that stands for no lost broker may be a controller of a migration.
@@ -66,14 +71,26 @@ public final class KafkaReporter implements Reporter {
                 && (!allHavePods(live, nodes)
                         || !allHavePods(voters, nodes)
                         || (quorum.isEmpty() && strangers.size() > partitions.lostBrokers()))) {
-            throw Nodes.unknown(strangers.getFirst());
+            Pod stranger = strangers.getFirst();
+            throw brokers.containsKey(stranger)
+                    ? Nodes.unknown(stranger)
+                    : new Unanswered(
+                            Kind.UNREACHABLE,
+                            stranger.name()
+                                    + " does not answer as a broker, and no broker or controller has its address");
         }
         for (Pod pod : database.pods()) {
             SeenMember member = seen.member(pod);
-            nodes.id(pod)
-                    .map(id -> fault(id, live, brokers.containsKey(pod), quorum))
-                    .orElse(Optional.of("is not in the cluster"))
-                    .ifPresentOrElse(member::behind, member::current);
+            Optional<Integer> id = nodes.id(pod);
+            if (id.isEmpty()) {
+                member.behind("is not in the cluster");
+            } else if (live.contains(id.get()) && !brokers.containsKey(pod)) {
+                member.silent();
+            } else if (live.contains(id.get())) {
+                member.current();
+            } else {
+                withoutBroker(member, id.get(), quorum);
+            }
         }
         if (quorum.isEmpty() && metadata.topics().isEmpty()) {
             SeenGroup all = seen.group("the cluster without topics").needs(1, 1);
@@ -81,18 +98,28 @@ public final class KafkaReporter implements Reporter {
         }
     }
 
-    /** Why a node is behind in all its groups. A voter counts as one while its broker is fenced. */
-    private static Optional<String> fault(
-            int id, Set<Integer> live, boolean answers, Optional<Quorum> quorum) {
-        if (live.contains(id)) {
-            return answers ? Optional.empty() : Optional.of("does not answer");
-        }
+    /** A voter counts as one while its broker is fenced. */
+    private static void withoutBroker(SeenMember member, int id, Optional<Quorum> quorum) {
         if (quorum.isEmpty() || !quorum.get().voters().contains(id)) {
-            return Optional.of("is fenced");
+            member.behind("is fenced");
+        } else if (quorum.get().caughtUp().containsKey(id)) {
+            member.current();
+        } else {
+            member.silent("does not follow the metadata log");
         }
-        return quorum.get().caughtUp().containsKey(id)
-                ? Optional.empty()
-                : Optional.of("does not follow the metadata log");
+    }
+
+    /** A listener for clients outside the cluster is a fault of the settings, and none of Kafka. */
+    private static void requireOwnAddresses(Database database, Map<Pod, Broker> brokers)
+            throws Unanswered {
+        List<String> hosts =
+                brokers.values().stream()
+                        .flatMap(it -> it.greeting().brokers().stream())
+                        .map(it -> it.host())
+                        .toList();
+        if (!hosts.isEmpty() && hosts.stream().allMatch(host -> database.podAt(host).isEmpty())) {
+            throw Nodes.unknown(database.pods().getFirst());
+        }
     }
 
     /** Empty with ZooKeeper. */
@@ -102,7 +129,10 @@ public final class KafkaReporter implements Reporter {
             throw new Unanswered(Kind.NONSENSE, "the pods belong to different Kafka clusters");
         }
         if (brokers.values().stream().anyMatch(Broker::usesKraft)) {
-            return Optional.of(database.any(pod -> quorumThrough(pod, brokers)));
+            // Each broker would wait for a controller that hangs, and the last report would count
+            // meanwhile.
+            AtomicInteger tries = new AtomicInteger(2);
+            return Optional.of(database.any(pod -> quorumThrough(pod, brokers, tries)));
         }
         if (!brokers.values().stream().allMatch(Broker::usesZooKeeper)) {
             throw new Unanswered(
@@ -168,9 +198,10 @@ public final class KafkaReporter implements Reporter {
     }
 
     /** A broker that does not reach the active controller no longer counts as one that answers. */
-    private static Quorum quorumThrough(Pod pod, Map<Pod, Broker> brokers) throws IOException {
+    private static Quorum quorumThrough(Pod pod, Map<Pod, Broker> brokers, AtomicInteger tries)
+            throws IOException {
         Broker broker = brokers.remove(pod);
-        if (broker == null) {
+        if (broker == null || tries.getAndDecrement() <= 0) {
             throw new Unanswered(Kind.UNREACHABLE, "no broker reaches the active controller");
         }
         Quorum quorum = broker.quorum();

@@ -101,7 +101,7 @@ final class KafkaWire {
             size = in.readInt();
         } catch (EOFException e) {
             throw new Unanswered(
-                    Kind.SETTINGS,
+                    Kind.NONSENSE,
                     "the broker closed the connection; check whether its listener needs a login or TLS");
         }
         if (size >>> 16 == TLS_ALERT) {

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /**
@@ -55,6 +56,25 @@ public record CatchUp(List<Duration> pauses) {
     public Map<Pod, Lag> watch(
             Database database, Map<Pod, Lag> first, Database.Question<Long> position)
             throws IOException {
+        return watch(database, first, position, _ -> 1);
+    }
+
+    /**
+     * The same for what followers have applied. One that would need more than ten seconds for the
+     * rest has not moved, because it answers with old data and delays a failover.
+     */
+    public Map<Pod, Lag> watchReplay(
+            Database database, Map<Pod, Lag> first, Database.Question<Long> position)
+            throws IOException {
+        return watch(database, first, position, lag -> Math.ceilDiv(lag.distance(), 5));
+    }
+
+    private Map<Pod, Lag> watch(
+            Database database,
+            Map<Pod, Lag> first,
+            Database.Question<Long> position,
+            ToLongFunction<Lag> least)
+            throws IOException {
         Map<Pod, Lag> lags = new HashMap<>(first);
         for (Duration pause : pauses) {
             Set<Pod> waiting =
@@ -70,7 +90,9 @@ public record CatchUp(List<Duration> pauses) {
                             lags.computeIfPresent(
                                     pod,
                                     (_, lag) ->
-                                            now > lag.follower
+                                            waiting.contains(pod)
+                                                            && now - lag.follower
+                                                                    >= least.applyAsLong(lag)
                                                     ? new Lag(lag.leader, now, true)
                                                     : lag));
         }

@@ -3,6 +3,7 @@ package dev.holdfast.reporters.databases.minio;
 import static dev.holdfast.reporters.ask.Unanswered.Kind.LOGIN;
 import static dev.holdfast.reporters.ask.Unanswered.Kind.NONSENSE;
 import static dev.holdfast.reporters.ask.Unanswered.Kind.SETTINGS;
+import static java.util.Objects.requireNonNull;
 
 import dev.holdfast.reporters.ask.Database;
 import dev.holdfast.reporters.ask.Database.Login;
@@ -11,11 +12,13 @@ import dev.holdfast.reporters.ask.Observation;
 import dev.holdfast.reporters.ask.Reporter;
 import dev.holdfast.reporters.ask.SeenGroup;
 import dev.holdfast.reporters.ask.Unanswered;
+import dev.holdfast.reporters.databases.mesh.Mesh;
 import dev.holdfast.reporters.target.Pod;
 import java.io.IOException;
 import java.net.URI;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +27,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
-/** Asks one server of MinIO for all drives. Each erasure set is a group, and a drive a copy. */
+/** Asks each server of MinIO for all drives. Each erasure set is a group, and a drive a copy. */
 public final class MinIo implements Reporter {
     private static final int PORT = 9000;
     private static final String DRIVES = "/minio/admin/v3/storageinfo";
@@ -49,9 +52,11 @@ public final class MinIo implements Reporter {
         if (!Set.of("true", "false").contains(reduced)) {
             throw new Unanswered(SETTINGS, "the option reducedRedundancy must be true or false");
         }
-        JsonNode info = database.any(pod -> storage(database, pod, keys.get()));
+        Map<Pod, JsonNode> views = database.each(pod -> storage(database, pod, keys.get()));
+        List<Pod> linked = linked(database, views);
+        JsonNode info = requireNonNull(views.get(linked.getFirst()));
         JsonNode backend = info.required("Backend");
-        Map<ErasureSet, List<Drive>> sets = sets(database, info);
+        Map<ErasureSet, List<Drive>> sets = sets(database, info, linked);
         members(database, seen, sets.values().stream().flatMap(List::stream).toList());
         int parity = backend.required("StandardSCParity").intValue();
         int lesser = Math.min(parity, backend.required("RRSCParity").intValue());
@@ -73,6 +78,33 @@ public final class MinIo implements Reporter {
                                     + " with parity %d. If some are, set the option reducedRedundancy.")
                             .formatted(lesser));
         }
+    }
+
+    /** The servers that answer, and that reach the drives of each other. */
+    private static List<Pod> linked(Database database, Map<Pod, JsonNode> views) {
+        Map<Pod, Set<Pod>> reached = new HashMap<>();
+        views.forEach((pod, view) ->
+                reached.put(
+                        pod,
+                        view.required("Disks")
+                                .valueStream()
+                                .filter(MinIo::isOnline)
+                                .flatMap(disk ->
+                                        server(database, disk.required("endpoint").asString())
+                                                .stream())
+                                .collect(Collectors.toSet())));
+        // A server without a drive that works is nobody's broken link.
+        Mesh mesh =
+                new Mesh((from, to) ->
+                        requireNonNull(reached.get(from)).contains(to)
+                                || !requireNonNull(reached.get(to)).contains(to));
+        List<Pod> linked = new ArrayList<>(views.keySet());
+        linked.removeAll(mesh.cutOff(linked));
+        return linked;
+    }
+
+    private static boolean isOnline(JsonNode disk) {
+        return disk.path("state").asString("").equals("ok");
     }
 
     /** The health endpoints name no drive and no set. They can prove a no, and never a yes. */
@@ -113,8 +145,8 @@ public final class MinIo implements Reporter {
     }
 
     /** All sets that the pools must have, also those of which the reply names no drive. */
-    private static Map<ErasureSet, List<Drive>> sets(Database database, JsonNode info)
-            throws Unanswered {
+    private static Map<ErasureSet, List<Drive>> sets(
+            Database database, JsonNode info, List<Pod> linked) throws Unanswered {
         Map<ErasureSet, List<Drive>> sets = new LinkedHashMap<>();
         JsonNode counts = info.requiredAt("/Backend/TotalSets");
         JsonNode disks = info.required("Disks");
@@ -133,10 +165,11 @@ public final class MinIo implements Reporter {
             if (set == null) {
                 throw new Unanswered(NONSENSE, "a drive is in no erasure set");
             }
+            Optional<Pod> pod = server(database, disk.required("endpoint").asString());
             set.add(
                     new Drive(
-                            server(database, disk.required("endpoint").asString()),
-                            disk.path("state").asString("").equals("ok"),
+                            pod,
+                            isOnline(disk) && pod.map(linked::contains).orElse(true),
                             disk.path("healing").asBoolean(false)));
         }
         return sets;
@@ -159,13 +192,15 @@ public final class MinIo implements Reporter {
         for (Pod pod : database.pods()) {
             List<Drive> its = byPod.getOrDefault(Optional.of(pod), List.of());
             if (its.isEmpty() && pod.ready()) {
-                throw new Unanswered(NONSENSE, "MinIO names no drive of " + pod.name());
+                boolean namesNoPod = byPod.keySet().stream().allMatch(Optional::isEmpty);
+                throw new Unanswered(
+                        namesNoPod ? SETTINGS : NONSENSE, "MinIO names no drive of " + pod.name());
             } else if (its.stream().anyMatch(Drive::isCurrent)) {
                 seen.member(pod).current();
             } else if (its.stream().anyMatch(Drive::healing)) {
                 seen.member(pod).behind("heals its drives");
             } else {
-                seen.member(pod).behind("has no drive online");
+                seen.member(pod).behind("has no drive that is online for all servers");
             }
         }
     }

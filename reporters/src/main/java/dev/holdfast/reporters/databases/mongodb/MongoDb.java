@@ -14,6 +14,7 @@ import dev.holdfast.reporters.ask.SeenMember;
 import dev.holdfast.reporters.ask.Unanswered;
 import dev.holdfast.reporters.databases.lag.CatchUp;
 import dev.holdfast.reporters.databases.lag.CatchUp.Lag;
+import dev.holdfast.reporters.databases.mesh.Mesh;
 import dev.holdfast.reporters.databases.mongodb.SetConfig.Seat;
 import dev.holdfast.reporters.target.Pod;
 import java.io.IOException;
@@ -26,19 +27,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /**
- * Asks every member for {@code hello}, and one of each replica set for the configuration. Only that
- * one gets the login: an arbiter has no users. Each replica set is a group; routers hold nothing.
+ * Asks every member for {@code hello}, one of each replica set for the configuration, and each
+ * secondary for whom it reaches. An arbiter has no users, so it gets no login. Each replica set is
+ * a group; routers hold nothing.
  */
 public final class MongoDb implements Reporter {
     /** Seconds. From this lag on, MongoDB's flow control slows the primary down. */
     private static final int USUAL_MAX_LAG = 10;
 
     private static final int UNAUTHORIZED = 13;
-    private static final String MAJORITY = "majority";
 
     private final Commands commands;
     private final CatchUp catchUp;
@@ -77,7 +80,7 @@ public final class MongoDb implements Reporter {
         for (Pod pod : database.pods()) {
             Hello hello = hellos.get(pod);
             if (hello == null) {
-                seen.member(pod).behind("does not answer");
+                seen.member(pod).silent();
             } else if (!hello.set().isEmpty()) {
                 bySet.computeIfAbsent(hello.set(), _ -> new LinkedHashMap<>()).put(pod, hello);
             } else if (hello.isRouter()) {
@@ -97,20 +100,28 @@ public final class MongoDb implements Reporter {
         Set<Pod> seated = new HashSet<>();
         for (ReplicaSet set : sets) {
             SeenGroup group = seen.group("replica set " + set.name);
-            group.quorum(set.config.majority()).needs(1, writeNeeds(database, set, sets));
+            WriteConcern concern = concern(database, set, sets);
+            group.quorum(set.config.majority()).needs(1, concern.members(set.config));
+            Map<Seat, Pod> pods = new LinkedHashMap<>();
             for (Seat seat : set.config.seats()) {
                 Optional<Pod> pod = podOf(database, hellos, set, seat);
                 if (pod.isPresent() && seated.add(pod.get())) {
                     group.member(pod.get());
+                    pods.put(seat, pod.get());
                     judge(seen.member(pod.get()), pod.get(), seat, set)
                             .ifPresent(lag -> lags.put(pod.get(), lag));
                 } else if (seat.votes()) {
                     group.withoutPod(seat.host());
                 }
             }
+            concern.addTags(seen, "replica set " + set.name, set.config, pods);
             if (set.primary.isEmpty()) {
                 group.because("it has no primary");
+            } else {
+                election(database, seen, set, pods);
             }
+            seen.unseen(
+                    "MongoDB does not reveal a member that rs.freeze() or rs.stepDown() keeps from being elected.");
             if (!set.config.complete()) {
                 seen.unseen(
                         "Without a login MongoDB reveals neither hidden members outside these pods"
@@ -120,6 +131,50 @@ public final class MongoDb implements Reporter {
         requireAllKnown(database, hellos, seated, sets);
         catchUp.watch(database, lags, pod -> hello(database, pod).position())
                 .forEach((pod, lag) -> judge(seen.member(pod), lag, limit));
+    }
+
+    private void election(Database database, Observation seen, ReplicaSet set, Map<Seat, Pod> pods)
+            throws IOException {
+        Pod primary = set.primary.orElseThrow();
+        Map<Pod, Seat> followers = new LinkedHashMap<>();
+        pods.forEach((seat, pod) -> {
+            if (seat.votes()
+                    && seat.reached()
+                    && set.members.containsKey(pod)
+                    && !pod.equals(primary)) {
+                followers.put(pod, seat);
+            }
+        });
+        if (followers.size() < 2) {
+            return;
+        }
+        if (!set.config.complete()) {
+            seen.unseen(Mesh.UNSEEN);
+            return;
+        }
+        Predicate<Pod> tells =
+                pod ->
+                        followers.containsKey(pod)
+                                && requireNonNull(set.members.get(pod)).is("secondary");
+        Map<Pod, JsonNode> statuses =
+                database.each(pod ->
+                        tells.test(pod)
+                                ? commands.run(database, pod, true, List.of("replSetGetStatus"))
+                                        .getFirst()
+                                : MissingNode.getInstance());
+        // One that has just stopped answering reaches nobody.
+        new Mesh((from, to) ->
+                !tells.test(from)
+                        || (statuses.containsKey(from)
+                                && SetConfig.reaches(
+                                        statuses.get(from),
+                                        requireNonNull(followers.get(to)).host())))
+                .addElection(
+                        seen,
+                        "the next election of " + set.name,
+                        primary,
+                        List.copyOf(followers.keySet()),
+                        set.config.majority());
     }
 
     private Hello hello(Database database, Pod pod) throws IOException {
@@ -189,10 +244,9 @@ public final class MongoDb implements Reporter {
             member.witness();
         }
         if (hello == null) {
-            // Kubernetes knows of a pod that is not Ready, and counts its vote when it is back.
-            member.votes(pod.ready() || !seat.votes() ? 0 : 1);
+            member.silent();
         } else if (!seat.reached()) {
-            member.behind("is cut off from its replica set").votes(0);
+            member.silent("is cut off from its replica set");
         } else if (seat.arbiter()) {
             member.current();
         } else if (hello.isPrimary()) {
@@ -228,23 +282,24 @@ public final class MongoDb implements Reporter {
     }
 
     /** The default write concern. Shards have that of their config servers. */
-    private static int writeNeeds(Database database, ReplicaSet set, List<ReplicaSet> all)
+    private static WriteConcern concern(Database database, ReplicaSet set, List<ReplicaSet> all)
             throws Unanswered {
+        if (set.holdsConfig()) {
+            return WriteConcern.MAJORITY;
+        }
+        Optional<String> option = database.option("writeConcern");
+        if (option.isPresent()) {
+            return WriteConcern.named(option.get(), set.config)
+                    .orElseThrow(() ->
+                            new Unanswered(
+                                    SETTINGS,
+                                    "the option writeConcern must be majority, a number, or a name in getLastErrorModes"));
+        }
         JsonNode reply =
                 all.stream().filter(ReplicaSet::holdsConfig).findFirst().orElse(set).concern;
-        String usual = isOk(reply) ? reply.at("/defaultWriteConcern/w").asString("1") : MAJORITY;
-        String concern =
-                set.holdsConfig() ? MAJORITY : database.option("writeConcern").orElse(usual);
-        if (concern.equals(MAJORITY)) {
-            return set.config.writeMajority();
-        }
-        if (!concern.matches("[0-9]{1,2}")) {
-            throw new Unanswered(
-                    SETTINGS,
-                    "the write concern is neither majority nor a number. Set the option"
-                            + " writeConcern to the number of members that a write waits for");
-        }
-        return Math.max(1, Integer.parseInt(concern));
+        return isOk(reply)
+                ? WriteConcern.of(reply.at("/defaultWriteConcern/w"), set.config)
+                : WriteConcern.MAJORITY;
     }
 
     /** A silent pod that no replica set names may be all that is left of a shard. */

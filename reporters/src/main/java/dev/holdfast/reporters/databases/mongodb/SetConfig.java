@@ -7,13 +7,15 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * The members of a replica set, and what each may do.
  *
  * @param complete false if it was put together without a login, and may lack hidden members
+ * @param modes the write concerns that name tags, by their names
  */
-record SetConfig(List<Seat> seats, boolean complete) {
+record SetConfig(List<Seat> seats, boolean complete, JsonNode modes) {
     /**
      * One member.
      *
@@ -25,7 +27,8 @@ record SetConfig(List<Seat> seats, boolean complete) {
             boolean electable,
             boolean arbiter,
             boolean delayed,
-            boolean reached) {}
+            boolean reached,
+            JsonNode tags) {}
 
     /** From the replies to {@code replSetGetConfig} and {@code replSetGetStatus}. */
     static SetConfig of(JsonNode config, JsonNode status) {
@@ -36,12 +39,7 @@ record SetConfig(List<Seat> seats, boolean complete) {
         List<Seat> seats = new ArrayList<>();
         for (JsonNode member : members) {
             String host = member.required("host").asString();
-            JsonNode state =
-                    status.required("members")
-                            .valueStream()
-                            .filter(it -> it.path("name").asString("").equals(host))
-                            .findFirst()
-                            .orElseGet(() -> status.path(-1));
+            JsonNode state = state(status, host);
             boolean isNew = someAreNew && state.path("stateStr").asString("").startsWith("STARTUP");
             seats.add(
                     new Seat(
@@ -51,9 +49,25 @@ record SetConfig(List<Seat> seats, boolean complete) {
                             member.required("arbiterOnly").asBoolean(),
                             member.path("secondaryDelaySecs").asLong(0) > 0
                                     || member.path("slaveDelay").asLong(0) > 0,
-                            state.path("health").asDouble(0) > 0));
+                            reaches(status, host),
+                            member.path("tags")));
         }
-        return new SetConfig(seats, true);
+        return new SetConfig(seats, true, config.at("/config/settings/getLastErrorModes"));
+    }
+
+    /**
+     * Whether the member that gave a reply to {@code replSetGetStatus} gets heartbeats from a host.
+     */
+    static boolean reaches(JsonNode status, String host) {
+        return state(status, host).path("health").asDouble(0) > 0;
+    }
+
+    private static JsonNode state(JsonNode status, String host) {
+        return status.path("members")
+                .valueStream()
+                .filter(it -> it.path("name").asString("").equals(host))
+                .findFirst()
+                .orElse(MissingNode.getInstance());
     }
 
     /**
@@ -62,10 +76,12 @@ record SetConfig(List<Seat> seats, boolean complete) {
      * @throws Unanswered if there is any other member
      */
     static SetConfig of(Hello asked, Collection<Hello> all) throws Unanswered {
+        JsonNode none = MissingNode.getInstance();
         List<Seat> seats = new ArrayList<>();
-        asked.names("hosts").forEach(it -> seats.add(new Seat(it, true, true, false, false, true)));
+        asked.names("hosts")
+                .forEach(it -> seats.add(new Seat(it, true, true, false, false, true, none)));
         asked.names("arbiters")
-                .forEach(it -> seats.add(new Seat(it, true, false, true, false, true)));
+                .forEach(it -> seats.add(new Seat(it, true, false, true, false, true, none)));
         Set<String> listed = seats.stream().map(Seat::host).collect(Collectors.toSet());
         if (!asked.names("passives").isEmpty()
                 || !all.stream().map(Hello::me).allMatch(listed::contains)) {
@@ -74,7 +90,7 @@ record SetConfig(List<Seat> seats, boolean complete) {
                     "MongoDB tells the votes of members with priority 0 only after a login."
                             + " Give the reporter a user with the role clusterMonitor");
         }
-        return new SetConfig(seats, false);
+        return new SetConfig(seats, false, none);
     }
 
     int majority() {

@@ -1,21 +1,28 @@
 package dev.holdfast.reporters.databases.nats;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.holdfast.reporters.ask.Database;
 import dev.holdfast.reporters.ask.Fields;
 import dev.holdfast.reporters.ask.Observation;
 import dev.holdfast.reporters.ask.SeenGroup;
+import dev.holdfast.reporters.ask.SeenMember;
 import dev.holdfast.reporters.ask.Unanswered;
+import dev.holdfast.reporters.databases.mesh.Mesh;
 import dev.holdfast.reporters.target.Pod;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /**
  * Reports the meta group of JetStream, and every stream and durable consumer. A server tells only
- * of its own streams, so all that may have some must answer.
+ * of its own streams, so one that does not answer may have the only copy of some.
  */
 public final class Nats {
     private final Database database;
@@ -124,35 +131,66 @@ public final class Nats {
                 hasLeader && peers.size() >= meta.size() && servers.keySet().containsAll(peers);
         for (Pod pod : database.pods()) {
             Server server = answers.get(pod);
+            SeenMember member = seen.member(pod);
             if (server == null) {
+                member.silent();
                 if (!allPeersAnswer) {
-                    throw hidden(pod, "does not answer");
+                    hides(pod);
                 }
-                seen.member(pod).behind("does not answer");
             } else if (!server.hasJetStream() && peers.contains(server.name())) {
-                throw hidden(pod, "has turned JetStream off");
+                member.silent("has turned JetStream off");
+                hides(pod);
+            } else if (!server.recovered() && (hasLeader || peers.isEmpty())) {
+                member.behind("is not healthy");
+                hides(pod);
             } else if (!server.recovered()) {
                 // Without a meta leader no server is healthy, and the meta group gives the no.
-                if (hasLeader || peers.isEmpty()) {
-                    throw hidden(pod, "is not healthy");
-                }
-                seen.member(pod).behind("has no meta leader");
+                member.behind("has no meta leader");
             } else {
-                seen.member(pod).current();
+                member.current();
             }
         }
-        if (!servers.keySet().containsAll(peers)) {
+        mesh(answers)
+                .cutOff(answers.keySet())
+                .forEach(pod -> seen.member(pod).behind("has no route to some servers"));
+        if (peers.stream().anyMatch(peer -> podOf(peer).isEmpty())) {
             seen.unseen(
-                    "Some servers have no pod. NATS does not tell which streams only they have, nor how far"
-                            + " replicas are behind a leader among them.");
+                    "Some servers have no pod. NATS does not tell which streams only they have, nor how far replicas are behind a leader among them.");
         }
     }
 
-    private static Unanswered hidden(Pod pod, String why) {
-        return new Unanswered(
-                Unanswered.Kind.UNREACHABLE,
-                "%s %s, and may hold streams that no other server knows"
-                        .formatted(pod.name(), why));
+    /**
+     * A server tells only how many others it has a route to. Two that lack one may lack each other.
+     */
+    private static Mesh mesh(Map<Pod, Server> answers) {
+        Map<String, Long> sizes =
+                answers.values().stream()
+                        .collect(Collectors.groupingBy(Server::cluster, Collectors.counting()));
+        Predicate<Pod> lacks =
+                pod -> {
+                    Server server = requireNonNull(answers.get(pod));
+                    return !server.cluster().isEmpty()
+                            && server.remotes() < sizes.getOrDefault(server.cluster(), 0L) - 1;
+                };
+        return new Mesh((one, other) -> !lacks.test(one) || !lacks.test(other));
+    }
+
+    /** A server that does not answer is found by its name, which is its pod's in most charts. */
+    private Optional<Pod> podOf(String name) {
+        return Optional.ofNullable(servers.get(name))
+                .map(Server::pod)
+                .or(() ->
+                        database.podAt(name)
+                                .filter(pod ->
+                                        servers.values().stream()
+                                                .noneMatch(it -> it.pod().equals(pod))));
+    }
+
+    private void hides(Pod pod) {
+        seen.group("the streams that only %s may have".formatted(pod.name()))
+                .member(pod)
+                .needs(1, 1)
+                .because("only a server itself knows its streams of one replica");
     }
 
     private void groups() throws Unanswered {
@@ -173,13 +211,13 @@ public final class Nats {
         int size = Math.max(raft.size(), replicas.size());
         SeenGroup group = seen.group(name).majorityOf(size).lacks(size - replicas.size());
         replicas.forEach((replica, isCurrent) -> {
-            Server server = servers.get(replica);
-            if (server == null) {
+            Optional<Pod> pod = podOf(replica);
+            if (pod.isEmpty()) {
                 group.withoutPod(replica);
             } else if (isCurrent) {
-                group.member(server.pod());
+                group.member(pod.get());
             } else {
-                group.behind(server.pod());
+                group.behind(pod.get());
             }
         });
         if (raft.isInMemory()) {

@@ -11,16 +11,20 @@ import tools.jackson.databind.JsonNode;
 /**
  * What one server says on its monitoring port.
  *
+ * @param cluster its name; empty for a server in none
+ * @param remotes the servers to which it has a route
  * @param recovered whether it has found its streams again after its start
  * @param jetStream its own streams and consumers, and its view of their replicas
  */
-record Server(Pod pod, String name, boolean recovered, JsonNode jetStream) {
+record Server(
+        Pod pod, String name, String cluster, long remotes, boolean recovered, JsonNode jetStream) {
     /** All accounts in one reply: one that goes between two pages would hide another. */
     private static final String ALL =
             "/jsz?accounts=true&streams=true&consumers=true&config=true&limit=1000000";
 
     static Server ask(Database database, Pod pod) throws IOException {
-        String name = Fields.text(get(database, pod, "/varz").json(), "server_name");
+        JsonNode own = get(database, pod, "/varz").json();
+        String name = Fields.text(own, "server_name");
         Reply health = get(database, pod, "/healthz?js-meta-only=true");
         JsonNode jetStream = get(database, pod, ALL).json();
         Fields.text(jetStream, "server_id");
@@ -29,7 +33,14 @@ record Server(Pod pod, String name, boolean recovered, JsonNode jetStream) {
                 health.status() == 200
                         || (jetStream.has("meta_cluster")
                                 && health.text().contains("' is not current"));
-        Server server = new Server(pod, name, recovered, jetStream);
+        Server server =
+                new Server(
+                        pod,
+                        name,
+                        own.at("/cluster/name").asString(""),
+                        Fields.number(own, "remotes"),
+                        recovered,
+                        jetStream);
         if (server.hasJetStream()) {
             JsonNode accounts = jetStream.path("account_details");
             boolean listsStreams = accounts.valueStream().anyMatch(it -> it.has("stream_detail"));

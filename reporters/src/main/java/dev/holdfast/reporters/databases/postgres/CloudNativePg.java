@@ -10,7 +10,7 @@ import dev.holdfast.reporters.ask.Reporter;
 import dev.holdfast.reporters.ask.SeenGroup;
 import dev.holdfast.reporters.ask.Unanswered;
 import dev.holdfast.reporters.databases.lag.CatchUp;
-import dev.holdfast.reporters.databases.lag.CatchUp.Lag;
+import dev.holdfast.reporters.databases.mesh.Mesh;
 import dev.holdfast.reporters.target.Pod;
 import java.io.IOException;
 import java.util.HashMap;
@@ -49,7 +49,7 @@ public final class CloudNativePg implements Reporter {
             group.member(pod);
             JsonNode status = answers.get(pod);
             if (status == null) {
-                seen.member(pod).behind("does not answer");
+                seen.member(pod).silent();
             } else if (is(status, "isPgRewindRunning")) {
                 seen.member(pod).behind("runs pg_rewind");
             } else if (is(status, "mightBeUnavailable")) {
@@ -68,17 +68,23 @@ public final class CloudNativePg implements Reporter {
         Pod primary = found.get();
         JsonNode leader = requireNonNull(running.remove(primary));
         seen.member(primary).current().leader();
-        Map<Pod, Lag> lags = new HashMap<>();
+        Map<Pod, Wal.Progress> streaming = new HashMap<>();
         for (Map.Entry<Pod, JsonNode> standby : running.entrySet()) {
             Optional<String> fault = fault(standby.getKey(), standby.getValue(), leader);
             if (fault.isPresent()) {
                 seen.member(standby.getKey()).behind(fault.get());
             } else {
-                lags.put(standby.getKey(), new Lag(position(leader), position(standby.getValue())));
+                streaming.put(standby.getKey(), progress(standby.getValue()));
             }
         }
-        catchUp.watch(database, lags, pod -> position(status(database, pod)))
-                .forEach((pod, lag) -> Wal.judge(seen.member(pod), lag, limit));
+        Wal.judge(
+                database,
+                seen,
+                catchUp,
+                position(leader),
+                streaming,
+                pod -> progress(status(database, pod)),
+                limit);
         if (is(leader, "isPrimary")) {
             synchronous(database, seen, primary, leader);
         } else {
@@ -146,10 +152,15 @@ public final class CloudNativePg implements Reporter {
                 database.pods().stream().map(pod -> sender(leader, pod, "syncState")).toList();
         boolean any = states.contains("quorum");
         int first = (int) states.stream().filter("sync"::equals).count();
-        // With preferred, the operator takes a standby that fails off the list.
-        if (durability.equals("preferred") || (!any && first == 0)) {
+        if (!any && first == 0) {
+            seen.unseen(Wal.ASYNCHRONOUS);
             return;
         }
+        // With preferred, the operator takes a standby that fails off the list.
+        if (durability.equals("preferred")) {
+            return;
+        }
+        seen.unseen(Mesh.UNSEEN);
         SeenGroup group = seen.group("synchronous replication").member(primary);
         group.needs(1, 1 + Math.max(1, first));
         database.pods().stream()
@@ -171,6 +182,11 @@ public final class CloudNativePg implements Reporter {
                 .map(row -> row.path(field).asString(""))
                 .findFirst()
                 .orElse("");
+    }
+
+    private static Wal.Progress progress(JsonNode standby) throws Unanswered {
+        return new Wal.Progress(
+                position(standby), Wal.position(standby.path("replayLsn").asString("0/0")));
     }
 
     private static long position(JsonNode status) throws Unanswered {

@@ -11,7 +11,7 @@ import dev.holdfast.reporters.ask.SeenGroup;
 import dev.holdfast.reporters.ask.SeenMember;
 import dev.holdfast.reporters.ask.Unanswered;
 import dev.holdfast.reporters.databases.lag.CatchUp;
-import dev.holdfast.reporters.databases.lag.CatchUp.Lag;
+import dev.holdfast.reporters.databases.mesh.Mesh;
 import dev.holdfast.reporters.databases.postgres.PatroniConfig.Mode;
 import dev.holdfast.reporters.target.Pod;
 import java.io.IOException;
@@ -105,7 +105,7 @@ public final class Patroni implements Reporter {
             for (Pod pod : pods) {
                 PatroniMember answer = answers.get(pod);
                 if (answer == null) {
-                    seen.member(pod).behind("does not answer");
+                    seen.member(pod).silent();
                 } else if (answer.runs()) {
                     running.put(pod, answer);
                 } else {
@@ -182,7 +182,7 @@ public final class Patroni implements Reporter {
         private void lags(Pod primary, List<Pod> standbys, PatroniConfig config)
                 throws IOException {
             PatroniMember leader = requireNonNull(running.get(primary));
-            Map<Pod, Lag> lags = new HashMap<>();
+            Map<Pod, Wal.Progress> streaming = new HashMap<>();
             for (Pod pod : standbys) {
                 PatroniMember standby = running.get(pod);
                 if (standby == null) {
@@ -195,11 +195,17 @@ public final class Patroni implements Reporter {
                 if (fault.isPresent()) {
                     seen.member(pod).behind(fault.get());
                 } else {
-                    lags.put(pod, new Lag(leader.position(), standby.position()));
+                    streaming.put(pod, standby.progress());
                 }
             }
-            catchUp.watch(database, lags, pod -> member(database, pod).position())
-                    .forEach((pod, lag) -> Wal.judge(seen.member(pod), lag, config.maxLag()));
+            Wal.judge(
+                    database,
+                    seen,
+                    catchUp,
+                    leader.position(),
+                    streaming,
+                    pod -> member(database, pod).progress(),
+                    config.maxLag());
         }
 
         private void election(Pod standby, PatroniConfig config) {
@@ -220,6 +226,9 @@ public final class Patroni implements Reporter {
             int listed = here.size() + away.size();
             int waitedFor = Math.min(listed, Math.max(1, config.synchronous()));
             group.acked(1 + waitedFor);
+            if (config.strict() || config.mode() == Mode.QUORUM) {
+                seen.unseen(Mesh.UNSEEN);
+            }
             if (config.strict()) {
                 group.needs(1, 2);
                 for (Pod pod : standbys) {
@@ -259,8 +268,10 @@ public final class Patroni implements Reporter {
                             Math.max(config.ownSynchronous(), states.contains("quorum") ? 1 : 0),
                             (int) states.stream().filter("sync"::equals).count());
             if (waitedFor == 0) {
+                seen.unseen(Wal.ASYNCHRONOUS);
                 return;
             }
+            seen.unseen(Mesh.UNSEEN);
             group.needs(1, 1 + waitedFor).acked(1 + waitedFor);
             for (Pod pod : standbys) {
                 if (leader.syncState(name(pod)).equals("async")) {

@@ -28,7 +28,11 @@ record PatroniMember(JsonNode status) {
                         .contains(status.path("role").asString(""));
     }
 
-    /** How far it has the WAL. Patroni promotes by what was received, replayed or not. */
+    Wal.Progress progress() throws Unanswered {
+        return new Wal.Progress(position(), status.at("/xlog/replayed_location").asLong(0));
+    }
+
+    /** How far it has the WAL. Patroni chooses a standby by that, replayed or not. */
     long position() throws Unanswered {
         JsonNode xlog = status.path("xlog");
         long position = 0;

@@ -1,14 +1,25 @@
 package dev.holdfast.reporters.databases.postgres;
 
-import dev.holdfast.reporters.ask.SeenMember;
+import static java.util.Objects.requireNonNull;
+
+import dev.holdfast.reporters.ask.Database;
+import dev.holdfast.reporters.ask.Observation;
 import dev.holdfast.reporters.ask.Unanswered;
+import dev.holdfast.reporters.databases.lag.CatchUp;
 import dev.holdfast.reporters.databases.lag.CatchUp.Lag;
+import dev.holdfast.reporters.target.Pod;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Positions in PostgreSQL's write-ahead log, in bytes. */
 final class Wal {
     private static final Pattern LSN = Pattern.compile("([0-9A-F]{1,7})/([0-9A-F]{1,8})");
+
+    static final String ASYNCHRONOUS =
+            "Replication is asynchronous, so a failover can lose the last acknowledged writes.";
 
     private Wal() {}
 
@@ -22,15 +33,52 @@ final class Wal {
         return (Long.parseLong(parts.group(1), 16) << 32) | Long.parseLong(parts.group(2), 16);
     }
 
-    /** Says whether a standby that streams is current. */
-    static void judge(SeenMember standby, Lag lag, long limit) {
-        if (lag.distance() > limit) {
-            standby.behind("is %s behind".formatted(size(lag.distance())));
-        } else if (lag.isStalled()) {
-            standby.behind("has stalled: it receives no WAL");
-        } else {
-            standby.current();
-        }
+    /** How far a member has the WAL on its disk, and in its tables. */
+    record Progress(long received, long replayed) {}
+
+    /**
+     * Says which of the standbys that stream are current.
+     *
+     * @param primary its position, from before the standbys were asked again
+     * @param limit the bytes that a standby may not have received
+     */
+    static void judge(
+            Database database,
+            Observation seen,
+            CatchUp catchUp,
+            long primary,
+            Map<Pod, Progress> standbys,
+            Database.Question<Progress> again,
+            long limit)
+            throws IOException {
+        Map<Pod, Lag> receiving = new HashMap<>();
+        standbys.forEach((pod, its) -> receiving.put(pod, new Lag(primary, its.received)));
+        Map<Pod, Lag> replaying = new HashMap<>();
+        catchUp.watch(database, receiving, pod -> again.ask(pod).received)
+                .forEach((pod, lag) -> {
+                    if (lag.distance() > limit) {
+                        seen.member(pod).behind("is %s behind".formatted(size(lag.distance())));
+                    } else if (lag.isStalled()) {
+                        seen.member(pod).behind("has stalled: it receives no WAL");
+                    } else {
+                        replaying.put(
+                                pod,
+                                new Lag(
+                                        Math.min(lag.follower(), primary),
+                                        requireNonNull(standbys.get(pod)).replayed));
+                    }
+                });
+        catchUp.watchReplay(database, replaying, pod -> again.ask(pod).replayed)
+                .forEach((pod, lag) -> {
+                    if (lag.isStalled()) {
+                        seen.member(pod)
+                                .behind(
+                                        "has not replayed %s of WAL"
+                                                .formatted(size(lag.distance())));
+                    } else {
+                        seen.member(pod).current();
+                    }
+                });
     }
 
     private static String size(long bytes) {

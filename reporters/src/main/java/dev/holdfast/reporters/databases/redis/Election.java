@@ -3,6 +3,7 @@ package dev.holdfast.reporters.databases.redis;
 import dev.holdfast.reporters.ask.Observation;
 import dev.holdfast.reporters.ask.SeenGroup;
 import dev.holdfast.reporters.ask.Unanswered;
+import dev.holdfast.reporters.databases.mesh.Mesh;
 import dev.holdfast.reporters.target.Pod;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -36,29 +37,18 @@ final class Election {
                 voters.add(watch);
             }
         }
-        for (Optional<Watch> odd = leastLinked(); odd.isPresent(); odd = leastLinked()) {
-            voters.remove(odd.get());
-        }
-    }
-
-    /** The voter that lacks the most links to and from the others, if any lacks one. */
-    private Optional<Watch> leastLinked() throws Unanswered {
-        Optional<Watch> least = Optional.empty();
-        int most = 0;
-        for (Watch one : voters) {
-            int lacking = 0;
-            for (Watch other : voters) {
-                if (!one.pod().equals(other.pod())
-                        && !(reaches(one, other) && reaches(other, one))) {
-                    lacking++;
+        Set<List<Pod>> links = new HashSet<>();
+        for (Watch from : voters) {
+            for (Watch to : voters) {
+                if (reaches(from, to)) {
+                    links.add(List.of(from.pod(), to.pod()));
                 }
             }
-            if (lacking > most) {
-                most = lacking;
-                least = Optional.of(one);
-            }
         }
-        return least;
+        List<Pod> cutOff =
+                new Mesh((from, to) -> links.contains(List.of(from, to)))
+                        .cutOff(voters.stream().map(Watch::pod).toList());
+        voters.removeIf(watch -> cutOff.contains(watch.pod()));
     }
 
     private boolean reaches(Watch from, Watch to) throws Unanswered {
@@ -111,9 +101,7 @@ final class Election {
         Optional<Pod> leader = master();
         if (leader.isPresent()) {
             added.add(leader.get());
-            for (int i = 0; i < needed; i++) {
-                group.member(leader.get());
-            }
+            group.member(leader.get(), needed);
         }
         voters.stream().map(Watch::pod).filter(added::add).forEach(group::member);
         watches.stream().map(Watch::pod).filter(added::add).forEach(group::behind);

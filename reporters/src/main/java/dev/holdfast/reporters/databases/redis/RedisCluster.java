@@ -36,7 +36,7 @@ public final class RedisCluster implements Reporter {
                         .toList();
         List<View> judges =
                 voters.stream().flatMap(it -> map.view(it).stream()).filter(View::serves).toList();
-        Shards shards = new Shards(map, judges, maxLag, seen);
+        Shards shards = new Shards(map, judges, maxLag, Shard.needsPersistence(database), seen);
         for (Map.Entry<ClusterNode, BitSet> master : owned.entrySet()) {
             shards.add(master.getKey(), master.getValue());
         }
@@ -111,16 +111,19 @@ public final class RedisCluster implements Reporter {
      *
      * @param judges the masters that vote now
      */
-    private record Shards(ClusterMap map, List<View> judges, long maxLag, Observation seen) {
+    private record Shards(
+            ClusterMap map,
+            List<View> judges,
+            long maxLag,
+            boolean needsPersistence,
+            Observation seen) {
         void add(ClusterNode master, BitSet slots) throws Unanswered {
             BitSet named = slots.isEmpty() ? master.slots() : slots;
-            SeenGroup group =
-                    seen.group(
-                            "the shard of "
-                                    + (named.isEmpty()
-                                            ? "slots that move"
-                                            : ClusterNode.describe(named)));
-            List<Server> servers = new ArrayList<>();
+            String name =
+                    "the shard of "
+                            + (named.isEmpty() ? "slots that move" : ClusterNode.describe(named));
+            SeenGroup group = seen.group(name);
+            Map<Pod, Server> servers = new LinkedHashMap<>();
             for (ClusterNode node : map.nodes()) {
                 if (!node.equals(master) && !follows(node, master)) {
                     continue;
@@ -135,14 +138,14 @@ public final class RedisCluster implements Reporter {
                 if (!slots.isEmpty()) {
                     member.serves("slot-" + slots.nextSetBit(0));
                 }
-                map.view(node).ifPresent(view -> servers.add(view.server()));
+                map.view(node).ifPresent(view -> servers.put(pod.get(), view.server()));
                 if (slots.isEmpty() && !master.slots().isEmpty()) {
                     member.behind("has slots that another master owns");
                 } else {
                     judge(member, node, master);
                 }
             }
-            group.needs(1, 1 + Server.replicasToWrite(servers)).acked(1);
+            new Shard(name, map.pod(master), servers).fill(group, seen, needsPersistence);
         }
 
         private void judge(SeenMember member, ClusterNode node, ClusterNode master)

@@ -101,6 +101,37 @@ final class RedisConnection implements Closeable {
         }
     }
 
+    /** A reply that is one text, to words with spaces between them. */
+    String textOrRefusal(String command) throws IOException {
+        return textOf(send(List.of(command.split(" ", -1))));
+    }
+
+    /**
+     * The lists in a reply of names and values, such as that of ACL GETUSER. Empty if it is
+     * refused.
+     */
+    Optional<Map<String, List<String>>> listsIfAny(String... command) throws IOException {
+        @Nullable Object reply;
+        try {
+            reply = send(List.of(command));
+        } catch (Refused _) {
+            return Optional.empty();
+        }
+        Map<String, List<String>> lists = new HashMap<>();
+        List<?> pairs = reply == null ? List.of() : listOf(reply);
+        for (int i = 1; i < pairs.size(); i += 2) {
+            if (pairs.get(i) instanceof List<?> items) {
+                lists.put(
+                        textOf(pairs.get(i - 1)),
+                        items.stream()
+                                .filter(byte[].class::isInstance)
+                                .map(it -> new String((byte[]) it, UTF_8))
+                                .toList());
+            }
+        }
+        return Optional.of(lists);
+    }
+
     /** The settings that fit patterns. None where CONFIG is renamed or not allowed. */
     Fields settings(String... patterns) throws IOException {
         Map<String, String> all = new HashMap<>();

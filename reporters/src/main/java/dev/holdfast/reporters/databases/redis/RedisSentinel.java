@@ -9,6 +9,7 @@ import dev.holdfast.reporters.ask.Unanswered;
 import dev.holdfast.reporters.target.Pod;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +37,7 @@ public final class RedisSentinel implements Reporter {
         private final SentinelMap map;
         private final Observation seen;
         private final long maxLag;
+        private final boolean needsPersistence;
 
         /** The pods that no master has yet. */
         private final Set<Pod> left;
@@ -47,6 +49,7 @@ public final class RedisSentinel implements Reporter {
             this.map = map;
             this.seen = seen;
             this.maxLag = Server.maxLag(database);
+            this.needsPersistence = Shard.needsPersistence(database);
             this.left = new LinkedHashSet<>(database.pods());
         }
 
@@ -64,8 +67,7 @@ public final class RedisSentinel implements Reporter {
         }
 
         private void addMonitored(String name, Election election) throws Unanswered {
-            SeenGroup group = seen.group("master " + name);
-            List<Pod> pods = add(group, election.master(), election.replicas(), true);
+            List<Pod> pods = add("master " + name, election.master(), election.replicas(), true);
             for (Pod pod : pods) {
                 SeenMember member = seen.member(pod).serves(name);
                 Optional<Server> replica = map.server(pod).filter(it -> !it.isMaster());
@@ -73,6 +75,14 @@ public final class RedisSentinel implements Reporter {
                     member.unelectable("has replica-priority 0");
                 } else if (replica.isPresent() && !election.canPromote(pod)) {
                     member.unelectable("is not reached or not known by all Sentinels");
+                } else if (replica.isPresent()) {
+                    switch (map.promotion(pod)) {
+                        case Promotion.Refused(String why) -> member.unelectable(why);
+                        case Promotion.Untold _ ->
+                                seen.unseen(
+                                        "Without CLIENT LIST and ACL DRYRUN, the servers do not tell whether the Sentinels may run the commands of a failover.");
+                        case Promotion.Possible _ -> {}
+                    }
                 }
             }
             election.fill(seen.group("the failover of " + name), name);
@@ -84,8 +94,8 @@ public final class RedisSentinel implements Reporter {
          */
         private void addUnmonitored(Pod master, boolean withSentinels, boolean stray)
                 throws Unanswered {
-            SeenGroup group = seen.group("the data of " + master.name());
-            for (Pod pod : add(group, Optional.of(master), List.of(), !stray)) {
+            for (Pod pod :
+                    add("the data of " + master.name(), Optional.of(master), List.of(), !stray)) {
                 SeenMember member = seen.member(pod).serves(master.name());
                 if (stray) {
                     member.behind(
@@ -107,12 +117,13 @@ public final class RedisSentinel implements Reporter {
         }
 
         /**
-         * Fills in the group of a master and its replicas, and returns their pods.
+         * Adds the group of a master and its replicas, and returns their pods.
          *
          * @param leads whether clients should write to this master
          */
-        private List<Pod> add(SeenGroup group, Optional<Pod> named, List<Pod> listed, boolean leads)
+        private List<Pod> add(String name, Optional<Pod> named, List<Pod> listed, boolean leads)
                 throws Unanswered {
+            SeenGroup group = seen.group(name);
             Optional<Pod> leader = named.filter(left::contains);
             Optional<Server> master = leader.flatMap(map::server).filter(Server::isMaster);
             if (leader.isEmpty()) {
@@ -140,8 +151,10 @@ public final class RedisSentinel implements Reporter {
                 group.member(pod);
             }
             pods.forEach(left::remove);
-            List<Server> servers = pods.stream().flatMap(pod -> map.server(pod).stream()).toList();
-            copies.add(group.needs(1, 1 + Server.replicasToWrite(servers)).acked(1));
+            Map<Pod, Server> servers = new LinkedHashMap<>();
+            pods.forEach(pod -> map.server(pod).ifPresent(server -> servers.put(pod, server)));
+            new Shard(name, leader, servers).fill(group, seen, needsPersistence);
+            copies.add(group);
             return pods;
         }
 
@@ -161,7 +174,7 @@ public final class RedisSentinel implements Reporter {
 
         private static void judgeMaster(SeenMember member, Optional<Server> server, boolean leads) {
             if (server.isEmpty()) {
-                member.behind("does not answer");
+                member.silent();
             } else if (!server.get().isMaster()) {
                 member.behind("is a replica, and the Sentinels take it for the master");
             } else if (server.get().isLoading()) {

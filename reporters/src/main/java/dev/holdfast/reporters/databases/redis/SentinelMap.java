@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** The servers and the Sentinels that answer. A pod may run one of each. */
 final class SentinelMap {
@@ -17,6 +18,8 @@ final class SentinelMap {
 
     private final Database database;
     private final int sentinelPort;
+    private final boolean asksForPromotion;
+    private final Map<Pod, Promotion> promotions = new ConcurrentHashMap<>();
     private final Map<Pod, Server> servers = new TreeMap<>(Comparator.comparing(Pod::name));
     private final Map<Pod, List<Watch>> sentinels = new TreeMap<>(Comparator.comparing(Pod::name));
 
@@ -27,6 +30,12 @@ final class SentinelMap {
             throw new Unanswered(
                     Unanswered.Kind.SETTINGS, "the option sentinelPort must be from 1 to 65535");
         }
+        if (!database.option("sentinelCommands").orElse("renamed").equals("renamed")) {
+            throw new Unanswered(
+                    Unanswered.Kind.SETTINGS,
+                    "the option sentinelCommands must be renamed, or be left out");
+        }
+        this.asksForPromotion = withSentinels && database.option("sentinelCommands").isEmpty();
         // First, so that its Secret is named whatever the servers do.
         Optional<Database.Login> own = withSentinels ? sentinelLogin() : Optional.empty();
         servers.putAll(database.each(this::askServer));
@@ -48,6 +57,9 @@ final class SentinelMap {
                 throw new Unanswered(
                         Unanswered.Kind.SETTINGS,
                         "the server is a part of a Redis Cluster; use the reporter redis-cluster");
+            }
+            if (asksForPromotion && !server.isMaster()) {
+                promotions.put(pod, Promotion.ask(connection, server));
             }
             return server;
         }
@@ -111,6 +123,10 @@ final class SentinelMap {
 
     Optional<Server> server(Pod pod) {
         return Optional.ofNullable(servers.get(pod));
+    }
+
+    Promotion promotion(Pod replica) {
+        return promotions.getOrDefault(replica, new Promotion.Untold());
     }
 
     boolean hasSentinel(Pod pod) {

@@ -5,10 +5,11 @@ import dev.holdfast.reporters.ask.Observation;
 import dev.holdfast.reporters.ask.Unanswered;
 import java.io.IOException;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 
 /** What a server says about its replication, and the rules that do not depend on who promotes. */
-record Server(Fields info, Fields settings) {
+record Server(Fields info, Fields settings, Optional<ReplicationLogin> login) {
     static final int PORT = 6379;
 
     private static final long MAX_LAG_BYTES = 32 << 20;
@@ -18,7 +19,20 @@ record Server(Fields info, Fields settings) {
         if (!info.is("role", "master") && !info.is("role", "slave")) {
             throw RedisConnection.unreadable();
         }
-        return new Server(info, connection.settings("min-replicas-*", "cluster-*", "repl-ping-*"));
+        Fields settings =
+                connection.settings(
+                        "min-replicas-*",
+                        "cluster-*",
+                        "repl-ping-*",
+                        "save",
+                        "shutdown-on-sigterm",
+                        "stop-writes-on-bgsave-error");
+        return new Server(
+                info,
+                settings,
+                info.has("min_slaves_good_slaves")
+                        ? ReplicationLogin.ask(connection)
+                        : Optional.empty());
     }
 
     static long maxLag(Database database) throws Unanswered {
@@ -36,6 +50,43 @@ record Server(Fields info, Fields settings) {
 
     boolean isLoading() {
         return info.is("loading", "1");
+    }
+
+    /** Why it refuses writes as a master, now or after a failover. */
+    Optional<String> whyNoWrites() throws Unanswered {
+        long limit = info.number("maxmemory", 0);
+        if (limit > 0
+                && info.number("used_memory") - info.number("mem_not_counted_for_evict", 0) > limit
+                && !canEvict()) {
+            return Optional.of("has more data than its maxmemory");
+        }
+        boolean snapshotFails =
+                info.is("rdb_last_bgsave_status", "err")
+                        && !settings.is("stop-writes-on-bgsave-error", "no")
+                        && !settings.is("save", "");
+        return snapshotFails || info.is("aof_last_write_status", "err")
+                ? Optional.of("cannot write to its disk")
+                : Optional.empty();
+    }
+
+    private boolean canEvict() throws Unanswered {
+        String policy = info.text("maxmemory_policy");
+        return policy.startsWith("allkeys")
+                || (policy.startsWith("volatile")
+                        && info.all().entrySet().stream()
+                                .anyMatch(it ->
+                                        it.getKey().startsWith("db")
+                                                && it.getValue().matches(".*,expires=[1-9].*")));
+    }
+
+    /** Whether it is known to start without its data. */
+    boolean savesNothing() {
+        return info.is("aof_enabled", "0") && settings.is("save", "") && !savesOnSigterm();
+    }
+
+    private boolean savesOnSigterm() {
+        return List.of(settings.all().getOrDefault("shutdown-on-sigterm", "").split(" ", -1))
+                .contains("save");
     }
 
     /**

@@ -160,6 +160,7 @@ class CassandraServersIT {
                         all.observedAt(),
                         all.database(),
                         all.failure(),
+                        Optional.empty(),
                         all.members(),
                         groups,
                         all.unseen()));

@@ -292,6 +292,22 @@ final class CassandraTest {
     }
 
     @Test
+    void aTabletThatMovesNeedsItsNewReplicaToo() {
+        scylla = true;
+        only("rf3");
+        String replicas = "[['%s', 0], ['%s', 0], ['%s', 0]]";
+        add(
+                "system.tablets",
+                "{'keyspace_name': 'rf3', 'replicas': %s, 'new_replicas': %s}"
+                        .formatted(
+                                replicas.formatted(id("db-0"), id("db-1"), id("db-2")),
+                                replicas.formatted(id("db-0"), id("db-3"), id("db-2"))));
+
+        assertThat(ask(FOUR, "four.txt").without("a").writes()).isEqualTo(Result.FAIL);
+        assertThat(ask(FOUR, "four.txt").without("c").writes()).isEqualTo(Result.HOLD);
+    }
+
+    @Test
     void scyllaTellsTheVotersOfGroupZeroAndWhoIsDown() {
         scylla = true;
         String row =

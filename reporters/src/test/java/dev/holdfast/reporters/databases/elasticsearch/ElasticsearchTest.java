@@ -126,10 +126,7 @@ final class ElasticsearchTest {
                 changed("unassigned", it -> it.withObject(store).put("type", "snapshot")).ask();
 
         assertThat(asked.without("c").reads()).isEqualTo(HOLD);
-        assertThat(asked.report().unseen())
-                .singleElement()
-                .asString()
-                .contains("searchable snapshot");
+        assertThat(asked.report().unseen()).anyMatch(it -> it.contains("searchable snapshot"));
     }
 
     @Test

@@ -32,6 +32,7 @@ final class EtcdServers extends Servers {
     private static final String KEY = Base64.getEncoder().encodeToString("key".getBytes(UTF_8));
 
     private final Path program;
+    private boolean wired;
 
     /**
      * @param nodes of the pods, such as {@code a1 b1 c1}
@@ -54,6 +55,13 @@ final class EtcdServers extends Servers {
     /** Starts all pods as one cluster, and writes a key. */
     void start() {
         start(layout.pods());
+    }
+
+    /** The same with links that can be cut. */
+    void startWired() {
+        wired = true;
+        layout.pods().forEach(pod -> wires.forward(pod, layout.address(pod), 2380, 2390));
+        start();
     }
 
     /** The same with some of them. */
@@ -120,7 +128,8 @@ final class EtcdServers extends Servers {
                                 "--name=" + pod,
                                 "--listen-client-urls=" + client,
                                 "--advertise-client-urls=" + client,
-                                "--listen-peer-urls=" + peer(pod),
+                                "--listen-peer-urls="
+                                        + (wired ? peer(pod).replace(":2380", ":2390") : peer(pod)),
                                 "--initial-advertise-peer-urls=" + peer(pod),
                                 "--initial-cluster-state=" + state,
                                 "--initial-cluster="

@@ -11,6 +11,7 @@ import dev.holdfast.reporters.real.Installed;
 import dev.holdfast.reporters.real.Score;
 import dev.holdfast.reporters.real.SideBySide;
 import dev.holdfast.reporters.real.TlsFiles;
+import dev.holdfast.reporters.real.TlsMistakes;
 import dev.holdfast.reporters.real.Truth;
 import dev.holdfast.reporters.real.Wait;
 import dev.holdfast.reporters.target.Access;
@@ -70,6 +71,13 @@ final class EtcdServersIT {
             add("a learner", SPREAD, EtcdServersIT::learner, "a", STOPS, "is a learner");
             add("a voter without a pod", SPREAD, EtcdServersIT::ghost, "a", STOPS, "withoutPod");
             add("no space", SPREAD, it -> alarm(it, "NOSPACE"), "a", READS_ONLY, "NOSPACE");
+            add(
+                    "followers do not reach each other",
+                    SPREAD,
+                    EtcdServersIT::cut,
+                    "a",
+                    STOPS,
+                    "do not reach each other");
             return this;
         }
 
@@ -87,6 +95,13 @@ final class EtcdServersIT {
             add("five, one down", FIVE, it -> down(it, "etcd-3"), "c", WORKS, "does not answer");
             add("a learner", SPREAD, EtcdServersIT::learner, "c", WORKS, "is a learner");
             add("a member hangs", SPREAD, EtcdServersIT::frozen, "a", STOPS, "does not answer");
+            add(
+                    "followers do not reach each other",
+                    SPREAD,
+                    EtcdServersIT::cut,
+                    "b",
+                    WORKS,
+                    "do not reach each other");
             all.add("corrupt data", () -> with(SPREAD, this::corrupt));
             add("two clusters", SPREAD, EtcdServersIT::split, "a", STOPS, "another etcd cluster");
             return this;
@@ -138,6 +153,12 @@ final class EtcdServersIT {
         etcd.down(pod);
     }
 
+    private static void cut(EtcdServers etcd) throws IOException {
+        etcd.startWired();
+        etcd.cutFollowers();
+        Wait.until("a follower has noticed", () -> etcd.ask().toString().contains("do not reach"));
+    }
+
     private static void frozen(EtcdServers etcd) {
         etcd.start();
         etcd.freeze("etcd-2");
@@ -170,7 +191,7 @@ final class EtcdServersIT {
         Wait.until(
                 "a zone may go",
                 () -> survives(ask(etcd, Optional.of(tls.signedInAs("holdfast")), "")));
-        assertThat(ask(etcd, Optional.of(tls.trusting()), "").report().failure()).isPresent();
+        TlsMistakes.areNamed(tls, it -> ask(etcd, it, "").report());
     }
 
     private static void password(EtcdServers etcd) throws IOException {

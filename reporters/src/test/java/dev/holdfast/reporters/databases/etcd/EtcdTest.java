@@ -70,7 +70,7 @@ final class EtcdTest {
         assertThat(asked.member("db-0").leader()).contains(true);
         assertThat(asked.member("db-1").leader()).isEmpty();
         assertThat(asked.without("a1").drain()).contains(HOLD);
-        assertThat(database.requests()).hasSize(4);
+        assertThat(database.requests()).hasSize(6);
     }
 
     @Test

@@ -75,12 +75,15 @@ final class KafkaScenarios implements AutoCloseable {
     void lose(String state, Asked asked, String place, boolean works, Map<String, Answer> same) {
         Wait.until("all partitions take writes", client::writes);
         servers.processes().kill(asked.layout().in(place));
-        Truth truth =
-                Truth.expecting(
-                        works ? Truth.WORKS : Truth.STOPS, FAILOVER, client::reads, client::writes);
+        Truth truth = truth(works);
         assertThat(truth.writes()).as("writes when %s", state).isEqualTo(works);
         record(state, asked.without(place), truth);
         same.forEach((other, answer) -> record(other, answer, truth));
+    }
+
+    Truth truth(boolean works) {
+        return Truth.expecting(
+                works ? Truth.WORKS : Truth.STOPS, FAILOVER, client::reads, client::writes);
     }
 
     /** The same for a node, and for its zone, in which it has the only pod. */

@@ -6,6 +6,7 @@ import dev.holdfast.reporters.real.Installed;
 import dev.holdfast.reporters.real.Layout;
 import dev.holdfast.reporters.real.Processes;
 import dev.holdfast.reporters.real.Wait;
+import dev.holdfast.reporters.real.Wires;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -43,6 +44,8 @@ public final class KafkaServers implements AutoCloseable {
     private final Layout layout;
     private final Path installed;
     private final Processes processes;
+    private final Wires wires;
+    private int controllerPort = 9093;
     private final List<String> brokers = new ArrayList<>();
 
     /**
@@ -52,6 +55,7 @@ public final class KafkaServers implements AutoCloseable {
         this.layout = layout;
         this.installed = Installed.server(recipe);
         this.processes = new Processes(name);
+        this.wires = new Wires(processes);
     }
 
     public Processes processes() {
@@ -61,6 +65,19 @@ public final class KafkaServers implements AutoCloseable {
     /** Starts all pods as brokers, and the first three as controllers, too. */
     public KafkaServers start() {
         return startKraft(layout.pods().subList(0, 3), layout.pods(), _ -> "");
+    }
+
+    /** The same with links between the controllers that can be cut. */
+    Wires startWired() {
+        controllerPort = 9193;
+        layout.pods().forEach(pod -> wires.forward(pod, layout.address(pod), 9093, controllerPort));
+        startKraft(
+                layout.pods(),
+                layout.pods(),
+                pod ->
+                        "advertised.listeners=PLAINTEXT://%s:9092,CONTROLLER://%<s:9093"
+                                .formatted(layout.address(pod)));
+        return wires;
     }
 
     /**
@@ -82,7 +99,7 @@ public final class KafkaServers implements AutoCloseable {
             }
             if (controllers.contains(pod)) {
                 roles.add("controller");
-                listeners.add("CONTROLLER://" + layout.address(pod) + ":9093");
+                listeners.add("CONTROLLER://" + layout.address(pod) + ":" + controllerPort);
             }
             String own =
                     """
@@ -180,6 +197,8 @@ public final class KafkaServers implements AutoCloseable {
 
     @Override
     public void close() {
-        processes.close();
+        try (wires) {
+            processes.close();
+        }
     }
 }

@@ -3,10 +3,16 @@ package dev.holdfast.reporters.databases.kafka;
 import static dev.holdfast.reporters.databases.kafka.KafkaScenarios.topic;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.report.Group;
 import dev.holdfast.report.ReportSpec;
+import dev.holdfast.reporters.databases.mesh.Mesh;
+import dev.holdfast.reporters.real.Answer;
 import dev.holdfast.reporters.real.Asked;
 import dev.holdfast.reporters.real.Layout;
+import dev.holdfast.reporters.real.Score;
+import dev.holdfast.reporters.real.Wires;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -87,6 +93,51 @@ class KafkaServersIT {
         kafka.loseNode(state, asked, "c1", true);
         kafka.heal();
         kafka.loseNode(state, asked, "a1", false);
+    }
+
+    @Test
+    void aControllerThatHangsOrThatAloneReachesAllGetsNoPlainYes() throws Exception {
+        Layout layout = three("127.30.6");
+        try (var servers = new KafkaServers("kafka", "kafka-sick", layout)) {
+            Wires wires = servers.startWired();
+            try (var kafka = new KafkaScenarios(VERSION, layout, servers)) {
+                kafka.client.create(new NewTopic("main", 6, (short) 3));
+                Score score = new Score("Kafka " + VERSION);
+                List<String> pods = leaderFirst(kafka.askHealthy("sick.txt"));
+                servers.processes().freeze(pods.getFirst());
+                Asked hanging = Asked.by("kafka", layout);
+                servers.processes().kill(pods.getLast());
+                Answer answer = hanging.without(layout.node(pods.getLast()));
+                assertThat(hanging.member(pods.getFirst()).isSilent()).isTrue();
+                assertThat(hanging.report().databaseFailedAt().isPresent())
+                        .isEqualTo(hanging.report().failure().isPresent());
+                score.record(
+                        "the active controller hangs",
+                        answer,
+                        kafka.truth(false),
+                        answer.writes() == Result.UNKNOWN
+                                ? Score.Grade.UNKNOWN
+                                : Score.Grade.RIGHT);
+                servers.processes().thaw(pods.getFirst());
+                kafka.heal();
+
+                pods = leaderFirst(kafka.askHealthy("sick.txt"));
+                wires.cut(pods.get(1), pods.get(2));
+                answer = Asked.by("kafka", layout).without(layout.zone(pods.getFirst()));
+                servers.processes().kill(pods.getFirst());
+                score.recordUnrevealed(
+                        "controllers do not reach each other",
+                        answer,
+                        kafka.truth(false),
+                        Mesh.UNSEEN);
+            }
+        }
+    }
+
+    private static List<String> leaderFirst(Asked asked) {
+        return asked.layout().pods().stream()
+                .sorted(Comparator.comparing(pod -> !asked.member(pod).leads()))
+                .toList();
     }
 
     @Test

@@ -39,6 +39,21 @@ final class MinIoTest {
     }
 
     @Test
+    void aDriveThatOneServerDoesNotReachDoesNotCount() {
+        String path = "/minio/admin/v3/storageinfo";
+        Recorded database =
+                Recorded.of("s", 4)
+                        .login("holdfast", "secret-key-1")
+                        .reply(Recorded.ALL, path, replies.at("").toString());
+        database.reply(
+                "s-3", path, replies.set("/Disks/0", "'state': 'offline'").at("").toString());
+
+        assertThat(database.report(new MinIo()).members())
+                .extracting(Member::current)
+                .containsExactly(true, true, true, false);
+    }
+
+    @Test
     void aDriveWithoutAPodIsLacking() {
         assertThat(report(3).groups().getFirst().lacks()).contains(1);
     }

@@ -9,6 +9,7 @@ import dev.holdfast.reporters.real.Layout;
 import dev.holdfast.reporters.real.Processes;
 import dev.holdfast.reporters.real.Truth;
 import dev.holdfast.reporters.real.Wait;
+import dev.holdfast.reporters.real.Wires;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,11 +23,22 @@ final class MongoCluster implements AutoCloseable {
     private static final int KEYS = 100;
 
     final Processes processes = new Processes("mongodb");
+    final Wires wires = new Wires(processes);
     private final Path home = Installed.server("mongodb");
     Layout layout;
+    private int port = 27017;
+
+    /** Further settings of a replica set. */
+    String settings = "";
 
     MongoCluster(Layout layout) {
         this.layout = layout;
+    }
+
+    /** The links of the servers that start from now on can be cut. */
+    void wire() {
+        port = 27018;
+        layout.pods().forEach(pod -> wires.forward(pod, layout.address(pod), 27017, port));
     }
 
     void start(String pod, String set, String... more) {
@@ -41,7 +53,7 @@ final class MongoCluster implements AutoCloseable {
     void start(String pod, String program, List<String> flags) {
         List<String> command = new ArrayList<>(List.of(home + "/bin/" + program));
         command.addAll(
-                List.of("--bind_ip=" + layout.address(pod), "--port=27017", "--nounixsocket"));
+                List.of("--bind_ip=" + layout.address(pod), "--port=" + port, "--nounixsocket"));
         command.addAll(flags);
         processes.start(pod, command);
     }
@@ -56,20 +68,24 @@ final class MongoCluster implements AutoCloseable {
         String config =
                 """
                 {replSetInitiate: {_id: '%s', members: [%s],
-                  settings: {electionTimeoutMillis: 3000, heartbeatIntervalMillis: 500}}}
+                  settings: {electionTimeoutMillis: 3000, heartbeatIntervalMillis: 500, %s}}}
                 """
-                        .formatted(set, String.join(",", seats));
+                        .formatted(set, String.join(",", seats), settings);
         Wait.until(set + " is initiated", () -> admin(pod, config).containsKey("ok"));
     }
 
     /** Starts the first three pods as one replica set, and writes the keys. */
     void replicaSet(String second, String third) {
+        replicaSet("", second, third);
+    }
+
+    void replicaSet(String first, String second, String third) {
         List<String> pods = layout.pods();
         pods.subList(0, 3).forEach(pod -> start(pod, "rs0"));
         initiate(
                 pods.get(0),
                 "rs0",
-                seat(pods.get(0), "priority: 2"),
+                seat(pods.get(0), "priority: 2, " + first),
                 seat(pods.get(1), second),
                 seat(pods.get(2), third));
         fill(pods.get(0));
@@ -142,6 +158,8 @@ final class MongoCluster implements AutoCloseable {
 
     @Override
     public void close() {
-        processes.close();
+        try (wires) {
+            processes.close();
+        }
     }
 }

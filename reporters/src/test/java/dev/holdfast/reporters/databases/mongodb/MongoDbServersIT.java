@@ -7,12 +7,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
+import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.report.ReportSpec;
 import dev.holdfast.reporters.real.Answer;
 import dev.holdfast.reporters.real.Asked;
 import dev.holdfast.reporters.real.Layout;
 import dev.holdfast.reporters.real.Score;
 import dev.holdfast.reporters.real.TlsFiles;
+import dev.holdfast.reporters.real.TlsMistakes;
 import dev.holdfast.reporters.real.Truth;
 import dev.holdfast.reporters.real.Wait;
 import dev.holdfast.reporters.target.Access;
@@ -88,6 +90,51 @@ final class MongoDbServersIT {
                 "it syncs",
                 () -> cluster.ask().member("rs-2").because().orElse("").contains("initial sync"));
         lose("initial sync", "b1", READS_ONLY);
+    }
+
+    @Test
+    void secondariesThatDoNotReachEachOtherElectNobody() throws IOException {
+        cluster.wire();
+        cluster.replicaSet("", "");
+        cluster.wires.cut("rs-1", "rs-2");
+        Wait.until(
+                "they have noticed",
+                () -> cluster.ask().toString().contains("do not reach each other"));
+        assertThat(cluster.ask().without("b").writes()).isEqualTo(Result.HOLD);
+        lose("secondaries do not reach each other", "a1", STOPS);
+    }
+
+    @Test
+    void aWriteConcernWithTagsNeedsEachZone() {
+        tagged(3);
+        lose("a write concern with three zones", "b1", READS_ONLY);
+    }
+
+    @Test
+    void aWriteConcernWithTagsDoesWithoutAZoneThatItDoesNotNeed() {
+        tagged(2);
+        lose("a write concern with two zones", "b1", WORKS);
+    }
+
+    private void tagged(int zones) {
+        cluster.settings = "getLastErrorModes: {zones: {zone: %d}}".formatted(zones);
+        cluster.replicaSet("tags: {zone: 'a'}", "tags: {zone: 'b'}", "tags: {zone: 'c'}");
+        cluster.admin("rs-0", "{setDefaultRWConcern: 1, defaultWriteConcern: {w: 'zones'}}");
+    }
+
+    @Test
+    void frozenSecondariesAreNotRevealed() {
+        cluster.replicaSet("", "");
+        List.of("rs-1", "rs-2").forEach(pod -> cluster.admin(pod, "{replSetFreeze: 600}"));
+        Answer answer = cluster.ask().without("a");
+
+        cluster.processes.kill("rs-0");
+
+        SCORE.recordUnrevealed(
+                "frozen secondaries",
+                answer,
+                cluster.truth(cluster.layout.pods(), STOPS),
+                "rs.freeze()");
     }
 
     @Test
@@ -174,16 +221,25 @@ final class MongoDbServersIT {
 
         ReportSpec certified = ask(tls, "", "", Map.of("authMechanism", "MONGODB-X509"));
         assertThat(certified.failure()).isEmpty();
-        assertThat(certified.unseen()).isEmpty();
-        assertThat(ask(tls, "", "", Map.of()).unseen())
-                .singleElement()
-                .asString()
-                .contains("login");
+        assertThat(certified.unseen()).noneMatch(it -> it.contains("login"));
+        assertThat(ask(tls, "", "", Map.of()).unseen()).anyMatch(it -> it.contains("login"));
         assertThat(ask(tls, "monitor", "wrong", Map.of()).failure())
                 .contains("rs-0 refuses the login");
         assertThat(ask(tls, "nobody", "secret-2", Map.of()).failure().orElseThrow())
                 .contains("clusterMonitor");
-        assertThat(cluster.ask().report().failure()).isPresent();
+        TlsMistakes.areNamed(
+                files,
+                it ->
+                        Asked.by(
+                                        "mongodb",
+                                        cluster.layout,
+                                        new Access(
+                                                Optional.empty(),
+                                                it,
+                                                text("monitor"),
+                                                text("secret-1"),
+                                                Map.of()))
+                                .report());
     }
 
     private ReportSpec ask(

@@ -62,7 +62,7 @@ final class MongoDbTest {
     @Test
     void withoutALoginNoVoteOfAPassiveMemberIsClaimed() {
         replies.set("/replSetGetConfig", "'ok': 0, 'code': 13");
-        assertThat(report(3).unseen()).singleElement().asString().contains("hidden");
+        assertThat(report(3).unseen()).anyMatch(it -> it.contains("hidden"));
         replies.set("/rs-0", "'passives': ['127.0.0.13:27017']");
         assertThat(report(3).failure().orElseThrow()).contains("clusterMonitor");
     }

@@ -87,7 +87,8 @@ final class NatsServersIT {
                                                             "db",
                                                             spread.report())))
                                     .spec());
-            assertThat(oneDown.report().failure().orElseThrow()).contains("nats-2 does not answer");
+            assertThat(oneDown.report().failure()).isEmpty();
+            assertThat(oneDown.toString()).contains("the streams that only nats-2 may have");
             Layout two =
                     Layout.of(
                             layout.address("nats-0").replaceFirst("\\.\\d+$", ""),

@@ -13,6 +13,7 @@ import dev.holdfast.reporters.Tape;
 import dev.holdfast.reporters.real.Asked;
 import dev.holdfast.reporters.real.Layout;
 import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,8 +25,8 @@ final class NatsTest {
         return Tape.of("nats", "nats spread", NEW);
     }
 
-    private static String failure(Tape tape) {
-        return tape.ask().report().failure().orElseThrow();
+    private static List<String> groups(Tape tape) {
+        return tape.ask().report().groups().stream().map(Group::name).toList();
     }
 
     @ParameterizedTest
@@ -109,14 +110,28 @@ final class NatsTest {
     }
 
     @Test
-    void aServerThatMayHideStreamsFailsTheReport() throws IOException {
+    void aServerThatMayHideStreamsMustBeBackBeforeAnotherGoes() throws IOException {
         String off = "{\"server_id\":\"N\",\"disabled\":true}";
 
-        assertThat(failure(spread().silent("nats-2"))).contains("nats-2 does not answer");
-        assertThat(failure(spread().status("nats-2", "/healthz", 503)))
-                .contains("nats-2 is not healthy");
-        assertThat(failure(spread().edit("nats-2", "/jsz", _ -> off)))
-                .contains("turned JetStream off");
+        for (Tape tape :
+                List.of(
+                        spread().silent("nats-2"),
+                        spread().status("nats-2", "/healthz", 503),
+                        spread().edit("nats-2", "/jsz", _ -> off))) {
+            assertThat(groups(tape)).contains("the streams that only nats-2 may have");
+            assertThat(tape.ask().without("a1").drain()).contains(FAIL);
+        }
+    }
+
+    @Test
+    void serversThatLackARouteToEachOtherDoNotSpareTheThird() throws IOException {
+        Asked asked =
+                spread().edit("nats-1", "/varz", it -> it.replace("\"remotes\":2", "\"remotes\":1"))
+                        .edit("nats-2", "/varz", it -> it.replace("\"remotes\":2", "\"remotes\":1"))
+                        .ask();
+
+        assertThat(asked.without("a1").drain()).contains(FAIL);
+        assertThat(asked.toString()).contains("has no route to some servers");
     }
 
     @Test
@@ -155,9 +170,9 @@ final class NatsTest {
                 "^.*$ | {}",
                 ".$ | ''"
             })
-    void aReplyWithAGapGivesNoGroups(String find, String put) throws IOException {
+    void aReplyWithAGapGivesNoYes(String find, String put) throws IOException {
         Tape tape = spread().edit("nats-1", "/jsz", it -> it.replaceAll(find, put));
 
-        assertThat(tape.ask().report().groups()).isEmpty();
+        assertThat(tape.ask().without("a1").drain().orElseThrow()).isNotEqualTo(HOLD);
     }
 }

@@ -32,7 +32,8 @@ final class CloudNativePgServersIT {
               'isPrimary', not pg_is_in_recovery(),
               'currentLsn', case when not pg_is_in_recovery() then pg_current_wal_lsn() end,
               'receivedLsn', pg_last_wal_receive_lsn(),
-              'isWalReceiverActive', exists(select from pg_stat_wal_receiver),
+              'replayLsn', pg_last_wal_replay_lsn(),
+                'isWalReceiverActive', exists(select from pg_stat_wal_receiver),
               'replicationInfo', (select json_agg(json_build_object(
                 'applicationName', application_name, 'state', state, 'syncState', sync_state))
                 from pg_stat_replication)))
@@ -89,6 +90,15 @@ final class CloudNativePgServersIT {
 
         assertThat(ask().member("pay-2").because()).contains("has stalled: it receives no WAL");
         lose("ANY 1, a standby stalled", "b1", Truth.READS_ONLY);
+    }
+
+    @Test
+    void aStandbyThatReplaysNothingIsBehind() throws IOException {
+        start("ANY 1 (\"pay-1\", \"pay-2\")");
+        cluster.holdUpReplay("pay-2");
+
+        assertThat(ask().member("pay-2").because().orElse("")).startsWith("has not replayed");
+        lose("ANY 1, a query holds up the replay", "c1", Truth.WORKS);
     }
 
     @Test

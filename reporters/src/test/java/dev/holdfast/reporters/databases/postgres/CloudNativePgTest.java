@@ -18,7 +18,8 @@ final class CloudNativePgTest {
             """;
     private static final String STANDBY =
             """
-            {"isPrimary": false, "systemID": "7", "receivedLsn": "0/5000000", "isWalReceiverActive": true}
+            {"isPrimary": false, "systemID": "7", "receivedLsn": "0/5000000", "replayLsn": "0/5000000",
+             "isWalReceiverActive": true}
             """;
 
     private final Recorded database =

@@ -158,6 +158,57 @@ final class PatroniCluster implements AutoCloseable {
         run("sh", "-c", "kill -STOP " + Long.parseLong(pid));
     }
 
+    /** Through Patroni, which undoes an ALTER SYSTEM of this setting. */
+    void delayReplay(String standby) throws IOException {
+        Path file = processes.directory().resolve(standby + ".yaml");
+        Files.writeString(
+                file,
+                Files.readString(file)
+                        .replace(
+                                "  pgpass:",
+                                "  recovery_conf: {recovery_min_apply_delay: 1h}\n  pgpass:"));
+        run(
+                home + "/venv/bin/patronictl",
+                "-c",
+                file.toString(),
+                "reload",
+                "--force",
+                "pay",
+                standby);
+        Wait.until(
+                "the delay is set",
+                () -> sql(standby, "show recovery_min_apply_delay").equals("1h"));
+    }
+
+    /** Changes a setting of one server. */
+    private void set(String pod, String setting) throws IOException {
+        sql(pod, "alter system set " + setting);
+        sql(pod, "select pg_reload_conf()");
+    }
+
+    /**
+     * Runs a long query on a standby that may hold up its replay, and changes that table on the
+     * primary.
+     */
+    void holdUpReplay(String standby) throws IOException {
+        set(standby, "max_standby_streaming_delay = -1");
+        processes.start(
+                "query",
+                List.of(
+                        home + "/bin/psql",
+                        "-Xc",
+                        "select pg_sleep(600) from keys",
+                        "host=" + layout.address(standby) + " user=postgres"));
+        Wait.until(
+                "the query runs",
+                () ->
+                        sql(
+                                        standby,
+                                        "select count(*) from pg_stat_activity where wait_event = 'PgSleep'")
+                                .equals("1"));
+        sql("pay-0", "alter table keys add column late int; insert into keys values (0)");
+    }
+
     /** Reads count on a primary only, as clients of the primary's Service see it. */
     Truth truth(Truth expected) {
         String all = "select count(distinct id) from keys where id > 0";

@@ -91,6 +91,32 @@ final class PatroniServersIT {
         lose("standbys 53 MB behind", "pay-0", STOPS);
     }
 
+    /** In the first round the standby may still replay what came before. */
+    private void awaitStalledReplay(String pod) {
+        Wait.until(
+                pod + " replays nothing",
+                () ->
+                        cluster.ask()
+                                .member(pod)
+                                .because()
+                                .orElse("")
+                                .startsWith("has not replayed"));
+    }
+
+    @Test
+    void aStandbyThatHasReceivedAllAndReplaysNothingTakesNoWrites() throws IOException {
+        cluster.start("", "");
+        cluster.delayReplay("pay-2");
+        cluster.sql("pay-0", "insert into keys values (0)");
+        awaitStalledReplay("pay-2");
+        lose("a standby replays an hour late", "pay-2", WORKS);
+
+        cluster.holdUpReplay("pay-1");
+
+        awaitStalledReplay("pay-1");
+        lose("a query holds up the replay", "pay-0", STOPS);
+    }
+
     @Test
     void nobodyIsPromotedInAPause() throws IOException {
         List<String> standbys = startSynchronous(SYNCHRONOUS);

@@ -83,7 +83,7 @@ final class PatroniTest {
         replies.set("/pay-0", "'role': 'standby_leader'")
                 .set("/cluster/members/0", "'role': 'standby_leader'");
 
-        assertThat(report().unseen()).singleElement().asString().contains("source");
+        assertThat(report().unseen()).anyMatch(it -> it.contains("source"));
     }
 
     @Test

@@ -36,7 +36,7 @@ final class RedisSentinelTest {
                         "the vote of the Sentinels of shop");
         assertThat(asked.member("db-0").leader()).contains(true);
         assertThat(asked.member("db-2").group()).contains("shop");
-        assertThat(asked.report().unseen()).singleElement().asString().contains("asynchronous");
+        assertThat(asked.report().unseen()).anyMatch(it -> it.contains("asynchronous"));
         assertThat(asked.without("a1").drain()).contains(HOLD);
     }
 
@@ -126,6 +126,7 @@ final class RedisSentinelTest {
         // db-2 is now the master "cart", which only its own Sentinel monitors.
         replies.change("db-2", "role:slave", "role:master")
                 .change("db-2", "master_replid:", "master_replid:f")
+                .change("db-2:26379", "S shop", "S cart")
                 .change(
                         "db-2:26379",
                         "\"name\",\"shop\",\"ip\",\"127.0.0.10\",(.*?)\"runid\",\"",

@@ -31,6 +31,11 @@ abstract class RedisServers extends Servers {
 
     private final Path program;
     private boolean hasLateKeys;
+    private List<String> further = List.of();
+
+    /** Of the servers' default user, without TLS. */
+    Optional<String> password = Optional.empty();
+
     private Optional<TlsFiles> tls = Optional.empty();
     private SocketFactory sockets = SocketFactory.getDefault();
 
@@ -53,6 +58,18 @@ abstract class RedisServers extends Servers {
         return tls.get();
     }
 
+    /** Settings of the servers that start from now on. */
+    void with(String... settings) {
+        further = List.of(settings);
+    }
+
+    /** Kills a server, and starts it again at once. */
+    void restart(String pod) {
+        processes.kill(pod);
+        processes.restart(pod);
+        await(pod, "PING", "PONG");
+    }
+
     boolean isSecured() {
         return tls.isPresent();
     }
@@ -60,7 +77,9 @@ abstract class RedisServers extends Servers {
     /** Starts a server, and waits until it answers. */
     void startServer(String pod, String... settings) {
         List<String> all = new ArrayList<>(List.of(settings));
-        all.addAll(List.of("save ''", "repl-diskless-sync-delay 0", "repl-ping-replica-period 1"));
+        all.addAll(
+                List.of("save 3600 1", "repl-diskless-sync-delay 0", "repl-ping-replica-period 1"));
+        all.addAll(further);
         if (isSecured()) {
             all.add("requirepass " + PASSWORD);
             all.add("masterauth " + PASSWORD);
@@ -111,7 +130,10 @@ abstract class RedisServers extends Servers {
         Socket socket = sockets.createSocket(layout.address(pod), port);
         socket.setSoTimeout(10_000);
         try (RedisConnection connection = new RedisConnection(socket)) {
-            connection.signIn(tls.map(_ -> new Database.Login("", password(port))));
+            connection.signIn(
+                    tls.map(_ -> password(port))
+                            .or(() -> password)
+                            .map(it -> new Database.Login("", it)));
             return text(connection.send(List.of(command.split(" ", -1))));
         }
     }

@@ -7,11 +7,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.policy.PolicyStatus.Result;
+import dev.holdfast.reporters.real.Answer;
 import dev.holdfast.reporters.real.Asked;
 import dev.holdfast.reporters.real.Installed;
 import dev.holdfast.reporters.real.Score;
 import dev.holdfast.reporters.real.SideBySide;
 import dev.holdfast.reporters.real.TlsFiles;
+import dev.holdfast.reporters.real.TlsMistakes;
 import dev.holdfast.reporters.real.Truth;
 import dev.holdfast.reporters.real.Wait;
 import dev.holdfast.reporters.target.Access;
@@ -20,6 +22,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
@@ -92,6 +95,7 @@ final class RedisServersIT {
             sentinel("spread", APART, SentinelServers::start, "a", WORKS, "");
             sentinel(
                     "two were replaced", APART, RedisServersIT::replaced, "a", STOPS, "3 of the 5");
+            all.add("Cluster: a master saves nothing", this::savesNothing);
             return this;
         }
 
@@ -189,6 +193,75 @@ final class RedisServersIT {
                     WORKS,
                     "");
 
+            cluster(
+                    "a replica has less memory",
+                    SPREAD,
+                    RedisServersIT::small,
+                    "a",
+                    READS_ONLY,
+                    "maxmemory");
+            cluster(
+                    "a replica has less memory",
+                    SPREAD,
+                    RedisServersIT::small,
+                    "c",
+                    WORKS,
+                    "maxmemory");
+            cluster(
+                    "a master is full",
+                    SPREAD,
+                    it -> {
+                        it.start();
+                        it.send("m0", "CONFIG SET maxmemory 1kb");
+                    },
+                    "b",
+                    READS_ONLY,
+                    "maxmemory");
+            sentinel(
+                    "CONFIG is renamed",
+                    BESIDE,
+                    it -> {
+                        it.with("rename-command CONFIG \"\"");
+                        it.start();
+                    },
+                    "a",
+                    STOPS,
+                    "has no command CONFIG");
+            sentinel(
+                    "SLAVEOF is renamed",
+                    BESIDE,
+                    it -> {
+                        it.with("rename-command SLAVEOF \"\"", "rename-command REPLICAOF \"\"");
+                        it.start();
+                    },
+                    "a",
+                    STOPS,
+                    "has no command SLAVEOF");
+            sentinel(
+                    "their user lacks commands",
+                    BESIDE,
+                    it -> asUser(it, "+@all -@dangerous +info +role"),
+                    "a",
+                    STOPS,
+                    "run SLAVEOF");
+            sentinel(
+                    "they have a user",
+                    BESIDE,
+                    it ->
+                            asUser(
+                                    it,
+                                    "+multi +slaveof +ping +exec +subscribe +config|rewrite +role +publish +info +client|setname +client|kill +script|kill"),
+                    "a",
+                    WORKS,
+                    "");
+            sentinel(
+                    "the replicas have the old password",
+                    BESIDE,
+                    RedisServersIT::oldPassword,
+                    "a",
+                    READS_ONLY,
+                    "masterauth");
+
             all.add("Cluster: a link is down", this::linkIsDown);
             all.add("Sentinel: a new one knows fewer", this::newKnowsFewer);
             all.add(
@@ -198,6 +271,44 @@ final class RedisServersIT {
                     "Sentinels with TLS and logins",
                     () -> logins(new SentinelServers(installed, BESIDE)));
             return this;
+        }
+
+        /**
+         * The loss is a restart that is quicker than a failover. Writes go on, to an empty shard.
+         */
+        private void savesNothing() throws IOException {
+            try (ClusterServers servers = new ClusterServers(installed, SPREAD)) {
+                servers.start();
+                for (String pod : servers.layout().pods()) {
+                    servers.send(pod, "CONFIG SET save ");
+                    servers.send(pod, "CONFIG SET cluster-node-timeout 60000");
+                }
+                AtomicReference<Asked> asked = new AtomicReference<>();
+                Wait.until(
+                        "a replica may go",
+                        () -> {
+                            asked.set(servers.ask());
+                            return asked.get()
+                                    .without("b2")
+                                    .drain()
+                                    .equals(Optional.of(Result.HOLD));
+                        });
+                Result drain = asked.get().without("a1").drain().orElseThrow();
+
+                servers.restart("m0");
+
+                servers.await("r0", "DBSIZE", "0");
+                new Score(software + ", Cluster")
+                        .record(
+                                "a master saves nothing",
+                                new Answer(
+                                        "a restart",
+                                        drain,
+                                        drain,
+                                        Optional.of(drain),
+                                        asked.get().toString()),
+                                new Truth(servers.reads(), servers.writes()));
+            }
         }
 
         /** The replica is no stand-in. It takes over all the same, without the last writes. */
@@ -276,6 +387,24 @@ final class RedisServersIT {
         }
     }
 
+    private static void small(ClusterServers cluster) throws IOException {
+        cluster.start();
+        cluster.send("r0", "CONFIG SET maxmemory 1kb");
+    }
+
+    private static void asUser(SentinelServers servers, String commands) {
+        servers.with("user watcher on >sesame-4 allchannels " + commands);
+        servers.startAs("watcher", "sesame-4");
+    }
+
+    private static void oldPassword(SentinelServers servers) throws IOException {
+        servers.password = Optional.of("old");
+        servers.with("requirepass old", "masterauth old", "min-replicas-to-write 1");
+        servers.startAs("default", "old");
+        Wait.until("a zone may go", () -> survives(servers.ask()));
+        servers.changePassword("new");
+    }
+
     private static void moved(ClusterServers cluster) throws IOException {
         cluster.start();
         cluster.promote("r0", "m0");
@@ -336,6 +465,19 @@ final class RedisServersIT {
             TlsFiles tls = cluster.secured();
             cluster.start();
             logins("redis-cluster", cluster, tls, Map.of());
+            TlsMistakes.areNamed(
+                    tls,
+                    it ->
+                            Asked.by(
+                                            "redis-cluster",
+                                            cluster.layout(),
+                                            new Access(
+                                                    Optional.empty(),
+                                                    it,
+                                                    Optional.empty(),
+                                                    Optional.empty(),
+                                                    Map.of()))
+                                    .report());
         }
     }
 

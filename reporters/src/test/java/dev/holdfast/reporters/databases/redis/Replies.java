@@ -8,16 +8,18 @@ import dev.holdfast.reporters.ask.Reporter;
 import dev.holdfast.reporters.real.Asked;
 import dev.holdfast.reporters.real.Layout;
 import dev.holdfast.reporters.target.Access;
+import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Replies of Valkey 9.1, by pod and in the order of the commands. INFO and CONFIG GET are cut to
- * the parts about replication. A test changes their JSON into another state.
+ * Replies of Valkey 9.1, by pod and command. Any other command is refused. INFO and CONFIG GET are
+ * cut to the parts about replication. A test changes their JSON into another state.
  */
 final class Replies {
     private static final JsonMapper JSON = new JsonMapper();
@@ -60,16 +62,33 @@ final class Replies {
         Recorded database =
                 new Recorded(Layout.NAMESPACE, layout.target("", "", Access.PLAIN).pods());
         options.forEach(database::option);
-        byPod.forEach((pod, replies) -> {
-            String stream =
-                    JSON.readTree(replies)
-                            .valueStream()
-                            .map(Replies::encode)
-                            .collect(Collectors.joining());
-            database.stream(
-                    pod.contains(":") ? pod : pod + ":" + Server.PORT, stream.getBytes(UTF_8));
-        });
+        byPod.forEach((pod, replies) ->
+                database.server(
+                        pod.contains(":") ? pod : pod + ":" + Server.PORT,
+                        request -> reply(JSON.readTree(replies), request)));
         return new Asked(layout, database.report(reporter));
+    }
+
+    /** Gives the pods that match a further reply, as JSON. */
+    Replies add(String pods, String command, String reply) {
+        byPod.replaceAll((pod, text) ->
+                pod.matches(pods)
+                        ? ((ObjectNode) JSON.readTree(text))
+                                .set(command, JSON.readTree(reply))
+                                .toString()
+                        : text);
+        return this;
+    }
+
+    private static byte[] reply(JsonNode replies, ByteBuffer request) {
+        String command =
+                UTF_8.decode(request)
+                        .toString()
+                        .lines()
+                        .filter(line -> !line.matches("[*$][0-9]+"))
+                        .collect(Collectors.joining(" "));
+        String otherwise = command.startsWith("CONFIG GET") ? "*0\r\n" : "-NOPERM\r\n";
+        return (replies.has(command) ? encode(replies.get(command)) : otherwise).getBytes(UTF_8);
     }
 
     /** A text that begins with a dash is an error. */

@@ -24,6 +24,7 @@ final class SentinelServers extends RedisServers {
     private List<String> sentinels = List.of();
     private Map<String, String> options = Map.of();
     private int quorum = 2;
+    private List<String> ofSentinels = List.of();
 
     SentinelServers(Path installed, String pods) {
         super(installed, pods);
@@ -54,6 +55,25 @@ final class SentinelServers extends RedisServers {
         start(quorum);
     }
 
+    /** The same where the Sentinels sign in to the servers. */
+    void startAs(String user, String secret) {
+        ofSentinels =
+                List.of("sentinel auth-user shop " + user, "sentinel auth-pass shop " + secret);
+        start();
+    }
+
+    /**
+     * Changes the password of the servers for the Sentinels and the clients, and not for the
+     * replicas.
+     */
+    void changePassword(String fresh) throws IOException {
+        set(layout.pods(), "requirepass " + fresh);
+        password = Optional.of(fresh);
+        for (String pod : sentinels) {
+            send(pod, PORT, "SENTINEL SET shop auth-pass " + fresh);
+        }
+    }
+
     void start(int withQuorum) {
         quorum = withQuorum;
         startServers();
@@ -73,6 +93,7 @@ final class SentinelServers extends RedisServers {
             settings.add("requirepass " + SENTINEL_PASSWORD);
             settings.add("sentinel auth-pass shop " + PASSWORD);
         }
+        settings.addAll(ofSentinels);
         launch(pod + "-sentinel", pod, PORT, settings, List.of("--sentinel"));
     }
 
@@ -151,7 +172,7 @@ final class SentinelServers extends RedisServers {
                         Optional.empty(),
                         Optional.empty(),
                         Optional.empty(),
-                        Optional.empty(),
+                        password.map(Access.Literal::new),
                         options);
         return Asked.by("redis-sentinel", layout, access);
     }

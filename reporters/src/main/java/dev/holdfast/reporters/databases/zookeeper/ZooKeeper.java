@@ -1,0 +1,124 @@
+package dev.holdfast.reporters.databases.zookeeper;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.holdfast.reporters.ask.Database;
+import dev.holdfast.reporters.ask.Observation;
+import dev.holdfast.reporters.ask.Reporter;
+import dev.holdfast.reporters.ask.SeenGroup;
+import dev.holdfast.reporters.ask.SeenMember;
+import dev.holdfast.reporters.ask.Unanswered;
+import dev.holdfast.reporters.ask.Unanswered.Kind;
+import dev.holdfast.reporters.databases.lag.CatchUp;
+import dev.holdfast.reporters.databases.lag.CatchUp.Lag;
+import dev.holdfast.reporters.databases.mesh.Mesh;
+import dev.holdfast.reporters.databases.zookeeper.Server.Mode;
+import dev.holdfast.reporters.target.Pod;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Asks each server of ZooKeeper with four-letter words. They need no login and no session, which
+ * would be a write.
+ */
+public final class ZooKeeper implements Reporter {
+
+    private final CatchUp catchUp;
+
+    public ZooKeeper() {
+        this(CatchUp.USUAL);
+    }
+
+    ZooKeeper(CatchUp catchUp) {
+        this.catchUp = catchUp;
+    }
+
+    @Override
+    public void ask(Database database, Observation seen) throws IOException {
+        Map<Pod, Server> servers =
+                new LinkedHashMap<>(database.each(pod -> Server.ask(database, pod)));
+        List<Pod> alone = having(Mode.STANDALONE, servers);
+        for (Pod pod : alone) {
+            seen.member(pod).current().leader();
+            seen.group("server " + pod.name())
+                    .member(pod)
+                    .needs(1, 1)
+                    .because("it is part of no ensemble");
+        }
+        List<Pod> rest = database.pods().stream().filter(pod -> !alone.contains(pod)).toList();
+        List<Pod> leaders = having(Mode.LEADER, servers);
+        if (leaders.size() > 1) {
+            throw new Unanswered(
+                    Kind.NONSENSE,
+                    "%s and %s both say that they are the leader"
+                            .formatted(leaders.get(0).name(), leaders.get(1).name()));
+        }
+        if (!leaders.isEmpty()) {
+            ensemble(database, seen, leaders.getFirst(), rest, servers);
+        } else if (!having(Mode.FOLLOWER, servers).isEmpty()) {
+            throw new Unanswered(
+                    Kind.UNREACHABLE, "the leader does not answer, or is none of these pods");
+        } else if (!rest.isEmpty()) {
+            SeenGroup group = seen.group("the ensemble").needs(1, 1).because("it has no leader");
+            rest.forEach(group::member);
+            rest.stream()
+                    .filter(servers::containsKey)
+                    .forEach(pod -> seen.member(pod).behind("serves no clients"));
+        }
+    }
+
+    private static List<Pod> having(Mode mode, Map<Pod, Server> servers) {
+        return servers.entrySet().stream()
+                .filter(it -> it.getValue().mode() == mode)
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    private void ensemble(
+            Database database,
+            Observation seen,
+            Pod leader,
+            List<Pod> pods,
+            Map<Pod, Server> servers)
+            throws IOException {
+        Server first = requireNonNull(servers.get(leader));
+        Voters voters = Voters.ask(database, leader, servers, seen);
+        // A server that is part of no quorum serves no reads either.
+        SeenGroup group =
+                seen.group("the ensemble")
+                        .quorum(voters.majority())
+                        .needs(voters.majority(), voters.majority());
+        voters.withoutPod().forEach(group::withoutPod);
+        Map<Pod, Lag> lags = new HashMap<>();
+        for (Pod pod : pods) {
+            group.member(pod);
+            SeenMember member = seen.member(pod).votes(voters.pods().contains(pod) ? 1 : 0);
+            @Nullable Server server = servers.get(pod);
+            if (server == null) {
+                member.silent();
+            } else if (pod.equals(leader)) {
+                member.current().leader();
+            } else if (server.mode() == Mode.LOOKING) {
+                member.silent("follows no leader");
+            } else {
+                lags.put(pod, new Lag(first.changesOf(first), first.changesOf(server)));
+            }
+        }
+        catchUp.watchReplay(database, lags, pod -> first.changesOf(Server.ask(database, pod)))
+                .forEach((pod, lag) -> {
+                    if (lag.isStalled()) {
+                        seen.member(pod)
+                                .behind("has not applied %d changes".formatted(lag.distance()));
+                    } else {
+                        seen.member(pod).current();
+                    }
+                });
+        if (voters.pods().size() > 2) {
+            seen.unseen(Mesh.UNSEEN);
+        }
+    }
+}

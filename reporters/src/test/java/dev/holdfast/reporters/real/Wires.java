@@ -1,0 +1,120 @@
+package dev.holdfast.reporters.real;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/**
+ * Stands before the ports at which servers reach each other, and can cut the link between two of
+ * them. All have addresses on loopback, so a caller is known by its process.
+ */
+public final class Wires implements AutoCloseable {
+
+    private final Processes processes;
+    private final List<ServerSocket> listeners = new CopyOnWriteArrayList<>();
+    private final Map<Socket, String> open = new ConcurrentHashMap<>();
+    private volatile Set<String> cut = Set.of();
+
+    public Wires(Processes processes) {
+        this.processes = processes;
+    }
+
+    /** Passes the connections to one port of a server on to the port at which it really listens. */
+    public void forward(String server, String address, int port, int real) {
+        InetAddress host = InetAddress.ofLiteral(address);
+        ServerSocket listener;
+        try {
+            listener = new ServerSocket(port, 50, host);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        listeners.add(listener);
+        Thread.startVirtualThread(() -> {
+            try {
+                while (true) {
+                    Socket caller = listener.accept();
+                    Thread.startVirtualThread(() -> pass(caller, server, host, real));
+                }
+            } catch (IOException _) {
+                // It was closed.
+            }
+        });
+    }
+
+    /** Ends the connections between two servers, and refuses new ones. */
+    public void cut(String one, String other) throws IOException {
+        cut = Set.of(one, other);
+        for (Map.Entry<Socket, String> line : open.entrySet()) {
+            if (isCut(line.getKey(), line.getValue())) {
+                line.getKey().close();
+            }
+        }
+    }
+
+    private void pass(Socket caller, String server, InetAddress host, int port) {
+        open.put(caller, server);
+        try (caller) {
+            if (!isCut(caller, server)) {
+                try (Socket called = new Socket(host, port)) {
+                    Thread.startVirtualThread(() -> copy(called, caller));
+                    copy(caller, called);
+                }
+            }
+        } catch (IOException _) {
+            // The caller sees that its connection ends.
+        } finally {
+            open.remove(caller);
+        }
+    }
+
+    private static void copy(Socket from, Socket to) {
+        try (to) {
+            to.setTcpNoDelay(true);
+            from.getInputStream().transferTo(to.getOutputStream());
+        } catch (IOException _) {
+            // Either side has left.
+        }
+    }
+
+    private boolean isCut(Socket caller, String server) throws IOException {
+        if (!cut.contains(server)) {
+            return false;
+        }
+        for (String table : List.of("tcp", "tcp6")) {
+            Path file = Path.of("/proc/net", table);
+            for (String line : Files.exists(file) ? Files.readAllLines(file) : List.<String>of()) {
+                // The columns: number, local address, remote address, and as the tenth the inode.
+                String[] row = line.strip().split(" +", -1);
+                if (row[1].endsWith(":%04X".formatted(caller.getPort()))
+                        && row[2].endsWith(":%04X".formatted(caller.getLocalPort()))
+                        && processes
+                                .ownerOf(row[9])
+                                .filter(owner -> !owner.equals(server) && cut.contains(owner))
+                                .isPresent()) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    @Override
+    public void close() {
+        try {
+            for (ServerSocket listener : listeners) {
+                listener.close();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
