@@ -206,8 +206,18 @@ final class LocalRunner implements AutoCloseable {
     }
 
     void start(Component component) {
-        component(component).start();
-        component(component).awaitServing(site.probe());
+        ComponentProcess process = component(component);
+        process.start();
+        try {
+            process.awaitServing(site.probe());
+        } catch (ControlPlaneException e) {
+            if (component != Component.API_SERVER || process.isRunning()) {
+                throw e;
+            }
+            // On a busy machine it gives up after a minute. A kubelet would start it again, too.
+            process.start();
+            process.awaitServing(site.probe());
+        }
     }
 
     void undo(Runnable changes) {
