@@ -87,6 +87,10 @@ final class ReportsKT {
         holdfast.awaitStatus(namespace, "db-1 is 53 MB behind");
         assertThat(refusal()).contains("db-1 is 53 MB behind");
 
+        String failing = ", failure: two members lead, databaseFailedAt: '" + Instant.now() + "'";
+        report(Instant.now(), GROUPS + failing, all).orThrow();
+        assertThat(refusal()).contains("the database is failing: two members lead");
+
         report(all);
         in.kubectl("delete", "pod", "db-1", "--now").orThrow();
         in.awaitServing(3);
