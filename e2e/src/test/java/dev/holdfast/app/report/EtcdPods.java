@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.Watchdog;
-import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -13,55 +12,17 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
 
-/**
- * A real etcd with a password, whose three members are the pods {@code store-N} on the nodes {@code
- * NAMESPACE-N}, each in a zone of its own. The pods stay Ready whatever their processes do.
- */
+/** A real etcd with a password, whose three members are {@link ReadyPods}. */
 final class EtcdPods implements AutoCloseable {
     static final String PASSWORD = "hunter2";
 
-    private static final String NODE =
-            """
-            apiVersion: v1
-            kind: Node
-            metadata:
-              name: %1$s
-              # kwok leaves such a node and its pods alone.
-              labels: {holdfast.dev/machine: 'true', kubernetes.io/hostname: %1$s, topology.kubernetes.io/zone: %1$s}
-            status:
-              addresses: [{type: InternalIP, address: 127.0.0.1}]
-              daemonEndpoints: {kubeletEndpoint: {Port: %2$d}}
-              conditions: [{type: Ready, status: 'True', lastHeartbeatTime: '%3$s', lastTransitionTime: '%3$s'}]
-            """;
-    private static final String POD =
-            """
-            apiVersion: v1
-            kind: Pod
-            metadata:
-              name: store-%1$d
-              namespace: %2$s
-              labels: {app.kubernetes.io/name: etcd, app.kubernetes.io/instance: store}
-            spec:
-              nodeName: %2$s-%1$d
-              containers:
-              - name: etcd
-                image: etcd
-                env:
-                - {name: ETCD_LISTEN_CLIENT_URLS, value: 'http://0.0.0.0:%3$d'}
-                - {name: ETCD_ROOT_PASSWORD, valueFrom: {secretKeyRef: {name: store, key: root}}}
-            """;
-    private static final String STATUS =
-            """
-            {"status": {"phase": "Running", "podIP": "%1$s", "podIPs": [{"ip": "%1$s"}],
-             "conditions": [{"type": "Ready", "status": "True", "lastTransitionTime": "%2$s"}]}}
-            """;
+    private static final String CONTAINER =
+            "env: [{name: ETCD_LISTEN_CLIENT_URLS, value: 'http://0.0.0.0:%d'}, {name: ETCD_ROOT_PASSWORD, valueFrom: {secretKeyRef: {name: store, key: root}}}]";
     private static final int PORT = 2479;
 
     private final String network = "127.50." + ThreadLocalRandom.current().nextInt(256) + ".";
@@ -69,15 +30,13 @@ final class EtcdPods implements AutoCloseable {
     private final Cluster cluster;
     private final Path folder;
     private final Watchdog watchdog;
-    private final ForwardingKubelet kubelet;
+    private final ReadyPods pods;
 
     EtcdPods(Cluster cluster, Path folder) throws IOException {
         this.cluster = cluster;
         this.folder = Files.createDirectory(folder.resolve("etcd"));
         this.watchdog = Watchdog.over(this.folder, List.of());
-        this.kubelet =
-                new ForwardingKubelet(
-                        folder, pod -> address(Integer.parseInt(pod.replace("store-", ""))));
+        this.pods = new ReadyPods(cluster, folder, this::address);
     }
 
     private String address(int member) {
@@ -86,19 +45,11 @@ final class EtcdPods implements AutoCloseable {
 
     /** Starts the members, and makes their pods, nodes and Secret. */
     void start(String namespace) throws IOException {
-        Instant since = Instant.now().minusSeconds(60).truncatedTo(ChronoUnit.SECONDS);
         for (int i = 0; i < 3; i++) {
             members.add(run(i));
-            create(NODE.formatted(namespace + "-" + i, kubelet.port(), since));
-            create(POD.formatted(i, namespace, PORT));
-            cluster.client()
-                    .pods()
-                    .inNamespace(namespace)
-                    .withName("store-" + i)
-                    .subresource("status")
-                    .patch(STATUS.formatted(address(i), since));
         }
-        create(
+        pods.create(namespace, "etcd", CONTAINER.formatted(PORT));
+        pods.create(
                 "{apiVersion: v1, kind: Secret, metadata: {name: store, namespace: %s}, stringData: {root: %s}}"
                         .formatted(namespace, PASSWORD));
         cluster.await(() -> post("auth/role/add", "{\"name\": \"root\"}"), "etcd has a leader");
@@ -109,12 +60,6 @@ final class EtcdPods implements AutoCloseable {
                 .isTrue();
         assertThat(post("auth/user/grant", "{\"user\": \"root\", \"role\": \"root\"}")).isTrue();
         assertThat(post("auth/enable", "{}")).isTrue();
-    }
-
-    private void create(String yaml) {
-        HasMetadata object =
-                cluster.client().getKubernetesSerialization().unmarshal("---\n" + yaml);
-        cluster.client().resource(object).create();
     }
 
     private Process run(int member) throws IOException {
@@ -180,7 +125,7 @@ final class EtcdPods implements AutoCloseable {
         IntStream.range(0, members.size())
                 .filter(i -> members.get(i).isAlive())
                 .forEach(this::kill);
-        kubelet.close();
+        pods.close();
         watchdog.close();
     }
 }

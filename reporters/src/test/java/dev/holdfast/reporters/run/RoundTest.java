@@ -2,142 +2,33 @@ package dev.holdfast.reporters.run;
 
 import static dev.holdfast.reporters.run.Server.replies;
 import static dev.holdfast.reporters.run.Server.sends;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.harness.Certificates;
-import dev.holdfast.harness.Credential;
 import dev.holdfast.report.DataReport;
 import dev.holdfast.report.Member;
 import dev.holdfast.report.ReportSpec;
 import dev.holdfast.reporters.Recorded;
-import dev.holdfast.reporters.ask.Database;
 import dev.holdfast.reporters.ask.Database.Request;
 import dev.holdfast.reporters.ask.Reporter;
 import dev.holdfast.reporters.ask.Unanswered;
 import dev.holdfast.reporters.ask.Unanswered.Kind;
-import dev.holdfast.reporters.link.Limits;
-import dev.holdfast.reporters.target.Access;
 import dev.holdfast.reporters.target.Pod;
 import dev.holdfast.reporters.target.Target;
 import java.io.IOException;
 import java.net.ServerSocket;
-import java.net.Socket;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
-import javax.net.ssl.KeyManagerFactory;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLServerSocket;
-import javax.net.ssl.TrustManagerFactory;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Rounds with servers that misbehave. */
-final class RoundTest {
-    private static final String PASSWORD = "correct-horse";
-    private static final String NAME = "db-0.db.shop.svc.cluster.local";
-    private static final Duration LONG = Duration.ofSeconds(30);
-    private static final Server.Behaviour GOOD = replies("200 OK", "{\"name\": \"orders\"}");
-    private static final Server.Behaviour HANGS = client -> client.getInputStream().read();
-    private static final Certificates AUTHORITY = Certificates.create("ours");
-
-    /** The two ways to a member. */
-    enum Way {
-        HTTP,
-        SOCKET;
-
-        String ask(Database database, Pod pod) throws IOException {
-            if (this == HTTP) {
-                return database.http(pod, 80, Request.get("/")).json().path("name").asString();
-            }
-            Socket socket = database.connect(pod, 80, Optional.empty());
-            socket.getOutputStream().write("\r\n\r\n".getBytes(UTF_8));
-            return new String(socket.getInputStream().readAllBytes(), UTF_8);
-        }
-
-        Reporter reporter() {
-            return (database, seen) ->
-                    database.each(pod -> ask(database, pod))
-                            .forEach((pod, name) -> {
-                                seen.member(pod).current();
-                                seen.group(name).member(pod);
-                            });
-        }
-    }
-
-    private final List<Server> servers = new ArrayList<>();
-    private final List<String> secretsRead = new CopyOnWriteArrayList<>();
-    private Optional<Access.Tls> tls = Optional.empty();
-    private Instant now = Recorded.NOW;
-    private Round round = round(LONG, LONG);
-
-    private Round round(Duration member, Duration all) {
-        return new Round(
-                (_, pod, _) -> servers.get(Integer.parseInt(pod.name().substring(3))).address(),
-                (namespace, name) -> {
-                    secretsRead.add(namespace + "/" + name);
-                    return Map.of(
-                            "file",
-                            ("password=" + PASSWORD + "\n").getBytes(UTF_8),
-                            "ca.crt",
-                            AUTHORITY.authority().certificatePem().getBytes(UTF_8));
-                },
-                () -> now,
-                new Limits(LONG, member, all, 1 << 20));
-    }
-
-    private Server serve(Server.Behaviour behaviour) throws IOException {
-        servers.add(new Server(new ServerSocket(), behaviour));
-        return servers.getLast();
-    }
-
-    @AfterEach
-    void stop() throws IOException {
-        for (Server server : servers) {
-            server.close();
-        }
-    }
-
-    private Target target() {
-        Access access =
-                new Access(
-                        Optional.empty(),
-                        tls,
-                        Optional.of(new Access.Literal("admin")),
-                        Optional.of(
-                                new Access.InSecret("login", "file", Optional.of("password=(.*)"))),
-                        Map.of());
-        return new Target(
-                "shop",
-                "db",
-                "Test",
-                "none",
-                Recorded.pods("db", Math.max(1, servers.size())),
-                access);
-    }
-
-    private ReportSpec report(Reporter reporter) {
-        return round.ask(target(), reporter, Optional.empty()).spec();
-    }
-
-    private Optional<Kind> failure(Reporter reporter) {
-        return round.run(target(), reporter, Optional.empty()).failure();
-    }
-
+final class RoundTest extends Rounds {
     @ParameterizedTest
     @EnumSource
     void aMemberThatHangsIsLeftAtItsDeadline(Way way) throws Exception {
@@ -436,25 +327,6 @@ final class RoundTest {
     }
 
     @Test
-    void theCertificateOfTheServerItselfServesAsItsAuthority() throws Exception {
-        Credential own = AUTHORITY.peer("server", List.of(NAME));
-        serveTls(own);
-        useTls(Optional.empty());
-        tls =
-                tls.map(it ->
-                        new Access.Tls(
-                                Optional.of(new Access.Literal(own.certificatePem())),
-                                it.serverName(),
-                                it.certificate(),
-                                it.key()));
-        assertThat(failure(Way.HTTP.reporter())).isEmpty();
-
-        servers.removeFirst().close();
-        serveTls(AUTHORITY, NAME);
-        assertThat(failure(Way.HTTP.reporter())).contains(Kind.TLS);
-    }
-
-    @Test
     void aDriverThatHangsIsInterrupted() throws InterruptedException {
         round = round(LONG, Duration.ofMillis(300));
         CountDownLatch interrupted = new CountDownLatch(1);
@@ -482,88 +354,6 @@ final class RoundTest {
         assertThat(failure((database, _) -> database.connect(member, 80, Optional.of("db-0.db.x"))))
                 .contains(Kind.NONSENSE);
         assertThat(server.requests).isEmpty();
-    }
-
-    // --- TLS
-
-    private Server serveTls(Certificates issuer, String name)
-            throws GeneralSecurityException, IOException {
-        return serveTls(issuer.peer("server", List.of(name)));
-    }
-
-    private Server serveTls(Credential own) throws GeneralSecurityException, IOException {
-        KeyStore store = KeyStore.getInstance("JKS");
-        store.load(null, null);
-        store.setKeyEntry("own", own.key(), new char[0], new Certificate[] {own.certificate()});
-        store.setCertificateEntry("clients", AUTHORITY.authority().certificate());
-        KeyManagerFactory keys = KeyManagerFactory.getInstance("SunX509");
-        keys.init(store, new char[0]);
-        TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
-        trust.init(store);
-        SSLContext context = SSLContext.getInstance("TLS");
-        context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
-        var listener = (SSLServerSocket) context.getServerSocketFactory().createServerSocket();
-        listener.setNeedClientAuth(true);
-        servers.add(new Server(listener, GOOD));
-        return servers.getLast();
-    }
-
-    private void useTls(Optional<String> serverName) {
-        Credential client = AUTHORITY.client("holdfast", List.of());
-        tls =
-                Optional.of(
-                        new Access.Tls(
-                                Optional.of(
-                                        new Access.Literal(AUTHORITY.authority().certificatePem())),
-                                serverName,
-                                Optional.of(
-                                        new Access.Literal(
-                                                client.keyPem() + client.certificatePem())),
-                                Optional.empty()));
-    }
-
-    @ParameterizedTest
-    @EnumSource
-    void tlsIsVerifiedAgainstTheMembersNameOrThatOfTheSettings(Way way) throws Exception {
-        serveTls(AUTHORITY, NAME);
-        serveTls(AUTHORITY, "*.db.shop.svc.cluster.local");
-
-        useTls(Optional.empty());
-        assertThat(report(way.reporter()).members()).allMatch(Member::current);
-        useTls(Optional.of("$(POD).db.shop.svc.cluster.local"));
-        assertThat(report(way.reporter()).members()).allMatch(Member::current);
-        useTls(Optional.of("other.example"));
-        assertThat(failure(way.reporter())).contains(Kind.TLS);
-    }
-
-    @ParameterizedTest
-    @EnumSource
-    void aWrongCertificateGetsNoRequest(Way way) throws Exception {
-        useTls(Optional.empty());
-        Server foreign = serveTls(Certificates.create("theirs"), NAME);
-        assertThat(report(way.reporter()).failure().orElseThrow()).contains("its certificate");
-
-        servers.removeFirst().close();
-        // The address that is dialled is not the name that is verified.
-        Server misnamed = serveTls(AUTHORITY, "127.0.0.1");
-        assertThat(report(way.reporter()).failure().orElseThrow()).contains("its certificate");
-
-        assertThat(foreign.requests).isEmpty();
-        assertThat(misnamed.requests).isEmpty();
-    }
-
-    @Test
-    void aSocketIsVerifiedAgainstTheNameThatTheDatabaseTells() throws Exception {
-        useTls(Optional.empty());
-        serveTls(AUTHORITY, "db-0.db.shop.svc");
-        Pod pod = target().pods().getFirst();
-
-        assertThat(
-                        failure((database, seen) -> {
-                            database.connect(pod, 80, Optional.of("db-0.db.shop.svc:80")).close();
-                            seen.group("all").member(pod);
-                        }))
-                .isEmpty();
     }
 
     @ParameterizedTest
@@ -602,22 +392,5 @@ final class RoundTest {
                 .endsWith("add --ask-secret shop/login");
         assertThat(secretsRead).isEmpty();
         assertThat(server.requests).isEmpty();
-    }
-
-    @Test
-    void theNextAuthorityStandsInForOneThatIsNotThere() throws Exception {
-        serveTls(AUTHORITY, NAME);
-        useTls(Optional.empty());
-        Access.Text either =
-                new Access.FirstOf(
-                        List.of(
-                                new Access.InSecret("server", "absent", Optional.empty()),
-                                new Access.InSecret("ca", "ca.crt", Optional.empty())));
-        tls =
-                tls.map(it ->
-                        new Access.Tls(
-                                Optional.of(either), it.serverName(), it.certificate(), it.key()));
-
-        assertThat(failure(Way.HTTP.reporter())).isEmpty();
     }
 }

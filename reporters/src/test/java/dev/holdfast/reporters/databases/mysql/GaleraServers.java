@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A real Galera cluster of MariaDB. */
-final class GaleraServers extends MySqlServers {
+public final class GaleraServers extends MySqlServers {
 
     /** For state transfers. */
     private static final AtomicInteger PORTS = new AtomicInteger(24440);
@@ -20,7 +20,7 @@ final class GaleraServers extends MySqlServers {
     /**
      * @param weight that of {@code db-0}
      */
-    void start(int weight) throws IOException {
+    public void start(int weight) throws IOException {
         Map<String, String> environment =
                 Map.of(
                         "LD_LIBRARY_PATH",

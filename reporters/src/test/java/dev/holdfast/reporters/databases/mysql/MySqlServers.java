@@ -27,9 +27,9 @@ import java.util.concurrent.atomic.AtomicInteger;
  * Three real servers that speak the protocol of MySQL, {@code db-0} to {@code db-2}, and a client
  * for one table.
  */
-abstract class MySqlServers extends Servers {
+public abstract class MySqlServers extends Servers {
 
-    static final String PASSWORD = "sesame-1";
+    public static final String PASSWORD = "sesame-1";
 
     private static final AtomicInteger CLUSTERS = new AtomicInteger();
     private static final Vertx VERTX = Vertx.vertx(new VertxOptions().setUseDaemonThread(true));

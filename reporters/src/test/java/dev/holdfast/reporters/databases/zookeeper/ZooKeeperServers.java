@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Real servers of ZooKeeper, with the pods {@code zk-0} and so on, and a client for one znode. */
-final class ZooKeeperServers extends Servers {
+public final class ZooKeeperServers extends Servers {
 
     private static final AtomicInteger CLUSTERS = new AtomicInteger();
     private static final int GET_DATA = 4;
@@ -27,7 +27,7 @@ final class ZooKeeperServers extends Servers {
     /**
      * @param nodes of the pods, such as {@code a1 b1 c1}
      */
-    ZooKeeperServers(String nodes) {
+    public ZooKeeperServers(String nodes) {
         this(nodes.split(" ", -1), CLUSTERS.incrementAndGet());
     }
 
@@ -46,7 +46,7 @@ final class ZooKeeperServers extends Servers {
      *
      * @param words the four-letter words that are allowed
      */
-    void start(String words, String... observers) {
+    public void start(String words, String... observers) {
         for (String pod : layout.pods()) {
             // Each server listens at the ports of its own entry, and the others call those of the
             // wires.
