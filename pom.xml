@@ -21,12 +21,14 @@
     <module>presets</module>
     <module>dry-run</module>
     <module>certs</module>
+    <module>kube</module>
     <module>cluster-view</module>
     <module>guard</module>
     <module>controller</module>
     <module>scheduler-extender</module>
     <module>admission-webhook</module>
     <module>reporters</module>
+    <module>operations</module>
     <module>serving</module>
     <module>web</module>
     <module>app</module>
@@ -105,6 +107,22 @@
       <dependency>
         <groupId>dev.holdfast</groupId>
         <artifactId>holdfast-guard</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.holdfast</groupId>
+        <artifactId>holdfast-kube</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.holdfast</groupId>
+        <artifactId>holdfast-kube</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>dev.holdfast</groupId>
+        <artifactId>holdfast-operations</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

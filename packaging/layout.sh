@@ -30,7 +30,7 @@ linux_architecture() {
 
 build() { [ -n "${SKIP_BUILD:-}" ] || "$here/holdfast" --version >/dev/null; }
 
-# Makes DIRECTORY anew, unless it holds something else than an earlier result, which has the file MARK.
+# Recreates DIRECTORY, unless it holds something else than an earlier result, which has the file MARK.
 renew() {
     if [ -e "$1" ] && [ ! -e "$1/$2" ] && [ -n "$(ls -A "$1")" ]; then
         fail 64 "$1 is not empty, and this script did not make it; name another directory"

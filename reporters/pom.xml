@@ -102,6 +102,7 @@
             <configuration>
               <includes>
                 <include>dev/holdfast/reporters/real/*.class</include>
+                <include>dev/holdfast/reporters/databases/*/*Servers.class</include>
                 <include>dev/holdfast/reporters/databases/kafka/Kafka*.class</include>
               </includes>
               <excludes>

@@ -253,7 +253,7 @@ components:
           - summary
           properties:
             verdict:
-              description: Whether it is well.
+              description: "Whether the answer is yes, no or unknown."
               type: string
               enum:
               - "yes"
@@ -435,7 +435,7 @@ components:
                         type: string
                         maxLength: 2048
             notModelled:
-              description: What the pods use that is not looked at here. It makes a `yes` unknown.
+              description: What the pods use that is not checked here. It makes a `yes` unknown.
               type: array
               maxItems: 100000
               x-kubernetes-list-type: atomic
@@ -444,7 +444,7 @@ components:
                 type: string
                 maxLength: 2048
             assumed:
-              description: What the answer takes for granted.
+              description: What the answer assumes.
               type: array
               maxItems: 100000
               x-kubernetes-list-type: atomic
@@ -526,10 +526,10 @@ components:
                     type: integer
                     format: int32
                   fresh:
-                    description: "Whether it is recent, and has neither a failure nor an error."
+                    description: "Whether the report counts: it is recent and valid, and the database could be asked."
                     type: boolean
                   limit:
-                    description: Why only its noes count. Absent where it replaces the groups of the policy.
+                    description: "Why it can refuse, but not allow. Absent where it replaces the groups of the policy."
                     type: string
                     maxLength: 2048
                   unseen:
@@ -542,7 +542,7 @@ components:
                       type: string
                       maxLength: 2048
             unasked:
-              description: "What the answer takes for granted without reports, and how to get them. Only with `?fields=all`."
+              description: "What the answer assumes without reports, and how to get them. Only with `?fields=all`."
               type: string
               maxLength: 2048
     DrainCheck:

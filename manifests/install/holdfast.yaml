@@ -15,7 +15,7 @@ spec:
       app.kubernetes.io/name: holdfast
   policyTypes: [Ingress]
   ingress:
-  # The API server calls the hooks. It is no pod that a selector could name, so this port is open.
+  # The API server calls the webhooks. It is no pod that a selector could name, so this port is open.
   - ports: [{port: hooks}]
   # Metrics and probes. A pod's own node can always reach it.
   - ports: [{port: probes}, {port: scheduler}]
@@ -575,7 +575,7 @@ spec:
           readOnlyRootFilesystem: true
         volumeMounts:
         - {name: configuration, mountPath: /etc/holdfast, readOnly: true}
-      # Without a readiness probe: the Service of the hooks needs Holdfast only.
+      # Without a readiness probe: the Service of the webhooks needs Holdfast only.
       - name: kube-scheduler
         image: "registry.k8s.io/kube-scheduler:v1.37.2"
         imagePullPolicy: IfNotPresent

@@ -193,7 +193,7 @@ groups:
     for: 10m
     labels: {severity: warning}
     annotations:
-      summary: The API server gets no answer from Holdfast's hooks ({{ $labels.outcome }}).
+      summary: The API server gets no answer from Holdfast's webhooks ({{ $labels.outcome }}).
       runbook: docs/alerts/HoldfastHookErrors.md
       runbook_url: "http://localhost:9445/runbook?alert=HoldfastHookErrors"
   - alert: HoldfastHooksUnreachable
@@ -203,7 +203,7 @@ groups:
     keep_firing_for: 3m
     labels: {severity: critical}
     annotations:
-      summary: The API server does not reach Holdfast's hooks. Pods of policies with enforcement Enforce are neither created nor evicted.
+      summary: The API server does not reach Holdfast's webhooks. Pods of policies with enforcement Enforce are neither created nor evicted.
       runbook: docs/alerts/HoldfastHooksUnreachable.md
       runbook_url: "http://localhost:9445/runbook?alert=HoldfastHooksUnreachable"
   - alert: HoldfastAuthorityFailing

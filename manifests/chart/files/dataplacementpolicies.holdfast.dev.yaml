@@ -874,7 +874,7 @@ spec:
                 description: "Keep labels on the members that say what their DataReport says, so that Services can select the leader, the current members or a shard. Default `false`."
                 type: boolean
               moveBack:
-                description: "Let Holdfast evict members, one at a time, whose next pod brings a failing goal nearer, for example after a zone was lost. `moveBack: {}` switches it on. It needs `Enforce`. Without this field no member is moved."
+                description: "Let Holdfast evict members, one at a time, whose next pod improves a failing goal, for example after a zone was lost. `moveBack: {}` switches it on. It needs `Enforce`. Without this field no member is moved."
                 type: object
                 properties:
                   after:
@@ -1282,7 +1282,7 @@ spec:
                           format: int64
                           default: 0
                         gained:
-                          description: Whether its next pod brought a goal nearer. Absent until all members are back.
+                          description: Whether its next pod improved a goal. Absent until all members are back.
                           type: boolean
                   misses:
                     description: "How many moves gained nothing since the goals last held or the spec changed. After three, no member is moved."

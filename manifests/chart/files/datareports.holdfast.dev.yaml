@@ -72,7 +72,7 @@ spec:
                 minLength: 1
                 maxLength: 320
               failure:
-                description: "Why the database could not be asked the last time. Leave the other fields as they were. The report then gives no yes, and keeps its noes."
+                description: "Why the database could not be asked the last time. Leave the other fields as they were. The report can then still refuse, but not allow."
                 type: string
                 minLength: 1
                 maxLength: 512

@@ -130,7 +130,7 @@ spec:
         - {name: secret, mountPath: /etc/holdfast/secret, readOnly: true}
         {{- end }}
       {{- if .Values.scheduler.enabled }}
-      # Without a readiness probe: the Service of the hooks needs Holdfast only.
+      # Without a readiness probe: the Service of the webhooks needs Holdfast only.
       - name: kube-scheduler
         image: {{ include "holdfast.schedulerImage" . | quote }}
         imagePullPolicy: IfNotPresent

@@ -40,7 +40,7 @@ spec:
       {{- include "holdfast.selector" . | nindent 6 }}
   policyTypes: [Ingress]
   ingress:
-  # The API server calls the hooks. It is no pod that a selector could name, so this port is open.
+  # The API server calls the webhooks. It is no pod that a selector could name, so this port is open.
   - ports: [{port: hooks}]
   {{- if not .Values.scheduler.enabled }}
   # kube-scheduler may use the network of its node. It must show a client certificate.

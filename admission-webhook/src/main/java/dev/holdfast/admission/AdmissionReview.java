@@ -6,7 +6,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A request of admission.k8s.io/v1, as far as the hooks read it.
+ * A request of admission.k8s.io/v1, as far as the webhooks read it.
  *
  * @param uid which the answer repeats
  * @param name empty while the API server has not made it from generateName
@@ -26,7 +26,7 @@ record AdmissionReview(
     private static final String VERSION = "admission.k8s.io/v1";
 
     /**
-     * Which requests a hook is for.
+     * Which requests a webhook is for.
      *
      * @param type group and kind, for example {@code Pod} or {@code StatefulSet.apps}
      * @param subresource empty for the object itself
@@ -43,7 +43,7 @@ record AdmissionReview(
     }
 
     static AdmissionReview read(byte[] body, Rule rule) throws BadReview {
-        ObjectNode review = Json.object(body);
+        ObjectNode review = AdmissionJson.object(body);
         String version = review.path("apiVersion").asString("");
         if (!version.equals(VERSION)
                 || !review.path("kind").asString("").equals("AdmissionReview")) {
@@ -88,7 +88,7 @@ record AdmissionReview(
                 || !rule.operations.contains(operation)) {
             throw new BadReview(
                     BadReview.Kind.RULES,
-                    "this hook is for %s %s only, not for %s %s%s; correct the rules of the webhook configuration"
+                    "this webhook is for %s %s only, not for %s %s%s; correct the rules of the webhook configuration"
                             .formatted(
                                     String.join(
                                             " and ", rule.operations.stream().sorted().toList()),

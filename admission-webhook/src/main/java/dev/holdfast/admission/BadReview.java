@@ -2,7 +2,7 @@ package dev.holdfast.admission;
 
 import java.util.Locale;
 
-/** A body that is no AdmissionReview for this hook. */
+/** A body that is no AdmissionReview for this webhook. */
 final class BadReview extends Exception {
     private static final long serialVersionUID = 1L;
     private static final int LONGEST = 300;
@@ -26,7 +26,7 @@ final class BadReview extends Exception {
         VERSION,
         /** A part of the request is missing or has a wrong type. */
         REQUEST,
-        /** A request that the webhook's rules should not send to this hook. */
+        /** A request that the webhook's rules should not send to this webhook. */
         RULES;
 
         String label() {

@@ -19,8 +19,9 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What the hooks that ask the guard have in common: from a body to a question, and from its verdict
- * to the answer. A caller that gives up cancels the answer, which drops its call in the guard.
+ * What the webhooks that ask the guard have in common: from a body to a question, and from its
+ * verdict to the answer. A caller that gives up cancels the answer, which drops its call in the
+ * guard.
  */
 public final class GuardCalls {
     /** kubectl drain tries again after this status only. */
@@ -46,13 +47,14 @@ public final class GuardCalls {
         CompletableFuture<Verdict> verdict() throws IOException;
     }
 
-    /** What one hook asks. It may block for a read. */
+    /** What one webhook asks. It may block for a read. */
     interface Question {
-        CompletableFuture<HookAnswer> ask(AdmissionReview review, ClusterView view)
+        CompletableFuture<WebhookAnswer> ask(AdmissionReview review, ClusterView view)
                 throws IOException;
     }
 
-    CompletableFuture<HookAnswer> ask(byte[] body, AdmissionReview.Rule rule, Question question) {
+    CompletableFuture<WebhookAnswer> ask(
+            byte[] body, AdmissionReview.Rule rule, Question question) {
         try {
             AdmissionReview review = AdmissionReview.read(body, rule);
             try {
@@ -67,27 +69,27 @@ public final class GuardCalls {
                 return CompletableFuture.completedFuture(noAnswer(review, e));
             }
         } catch (BadReview e) {
-            return CompletableFuture.completedFuture(HookAnswer.badRequest(e));
+            return CompletableFuture.completedFuture(WebhookAnswer.badRequest(e));
         }
     }
 
-    static CompletableFuture<HookAnswer> notReady(
+    static CompletableFuture<WebhookAnswer> notReady(
             AdmissionReview review, ReasonCode code, String why) {
         return CompletableFuture.completedFuture(
-                HookAnswer.notReady(review, code.text() + ": " + why));
+                WebhookAnswer.notReady(review, code.text() + ": " + why));
     }
 
-    private static HookAnswer noAnswer(AdmissionReview review, IOException failure) {
-        return HookAnswer.notReady(
+    private static WebhookAnswer noAnswer(AdmissionReview review, IOException failure) {
+        return WebhookAnswer.notReady(
                 review, "the API server does not answer Holdfast: " + failure.getMessage());
     }
 
     /** The answer, once there is a verdict. */
-    static CompletableFuture<HookAnswer> then(
+    static CompletableFuture<WebhookAnswer> then(
             AdmissionReview review,
             CompletableFuture<Verdict> verdict,
-            Function<Verdict, HookAnswer> answers) {
-        CompletableFuture<HookAnswer> answer =
+            Function<Verdict, WebhookAnswer> answers) {
+        CompletableFuture<WebhookAnswer> answer =
                 verdict.thenApply(answers)
                         .exceptionallyCompose(failure ->
                                 failure.getCause() instanceof IOException cause
@@ -98,12 +100,12 @@ public final class GuardCalls {
     }
 
     /**
-     * The answer about a pod that is to go. A hook that does not answer ends a drain, so the caller
-     * is told in time to ask again.
+     * The answer about a pod that is to go. A webhook that does not answer ends a drain, so the
+     * caller is told in time to ask again.
      *
      * @param patience how long the API server waits from now
      */
-    CompletableFuture<HookAnswer> departure(
+    CompletableFuture<WebhookAnswer> departure(
             AdmissionReview review,
             Refusal.Action action,
             boolean dryRun,
@@ -121,14 +123,14 @@ public final class GuardCalls {
     }
 
     /** The same for a verdict that is there. */
-    HookAnswer departure(
+    WebhookAnswer departure(
             AdmissionReview review,
             Refusal.Action action,
             boolean dryRun,
             Verdict verdict,
             int code) {
-        HookAnswer answer = answer(review, review.object(), verdict, code);
-        if (answer.outcome() == HookOutcome.DENIED && !dryRun) {
+        WebhookAnswer answer = answer(review, review.object(), verdict, code);
+        if (answer.outcome() == WebhookOutcome.DENIED && !dryRun) {
             refusals.accept(
                     new Refusal(
                             action,
@@ -148,23 +150,24 @@ public final class GuardCalls {
      * @param changed the object as it is to be if it is allowed
      * @param code the HTTP status of a refusal
      */
-    static HookAnswer answer(
+    static WebhookAnswer answer(
             AdmissionReview review, ObjectNode changed, Verdict verdict, int code) {
         return switch (verdict) {
             case Verdict.NotAsked() ->
-                    HookAnswer.allowed(review, Json.MAPPER.createArrayNode(), List.of());
+                    WebhookAnswer.allowed(
+                            review, AdmissionJson.MAPPER.createArrayNode(), List.of());
             case Verdict.Allowed(PodState _, String _, List<String> warnings) ->
-                    HookAnswer.allowed(
+                    WebhookAnswer.allowed(
                             review, JsonPatch.between(review.object(), changed), warnings);
             case Verdict.Warned(List<String> warnings) ->
-                    HookAnswer.allowed(review, Json.MAPPER.createArrayNode(), warnings);
+                    WebhookAnswer.allowed(review, AdmissionJson.MAPPER.createArrayNode(), warnings);
             case Verdict.Refused(List<Reason> reasons) ->
-                    HookAnswer.denied(review, code, Reason.withFixes(reasons));
+                    WebhookAnswer.denied(review, code, Reason.withFixes(reasons));
             case Verdict.Exempted(String because, List<Reason> reasons) ->
-                    HookAnswer.exempted(
+                    WebhookAnswer.exempted(
                             review, "allowed because \"" + because + "\"; " + text(reasons));
             case Verdict.Busy() ->
-                    HookAnswer.denied(
+                    WebhookAnswer.denied(
                             review,
                             code,
                             "Holdfast is busy with other members, of this policy or of others; try again");

@@ -7,7 +7,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** The JSON Patch (RFC 6902) that makes one tree from another; empty when they are equal. */
 final class JsonPatch {
-    private final ArrayNode operations = Json.MAPPER.createArrayNode();
+    private final ArrayNode operations = AdmissionJson.MAPPER.createArrayNode();
 
     private JsonPatch() {}
 

@@ -24,14 +24,14 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A pod as Holdfast wants it to be created. Every change leaves what others wrote, and changes
- * nothing when it is made a second time, since the API server may call the hook twice.
+ * nothing when it is made a second time, since the API server may call the webhook twice.
  */
 final class PreparedPod {
     private static final String POD_NAME = "statefulset.kubernetes.io/pod-name";
 
     private final ObjectNode tree;
     private final ObjectNode spec;
-    private final Touch touch;
+    private final PodEdits touch;
     private final Schedulers schedulers;
     private final List<String> warnings = new ArrayList<>();
 
@@ -41,7 +41,7 @@ final class PreparedPod {
     PreparedPod(ObjectNode before, Schedulers schedulers) {
         this.tree = before.deepCopy();
         this.spec = tree.withObjectProperty("spec");
-        this.touch = Touch.of(before);
+        this.touch = PodEdits.of(before);
         this.schedulers = schedulers;
     }
 
@@ -67,29 +67,29 @@ final class PreparedPod {
             PodState pod,
             Function<PodState, List<String>> dataNodes,
             boolean byLabels) {
-        PodState member = touch.allows(Touch.CONTAINERS) ? override(policy, pod) : pod;
+        PodState member = touch.allows(PodEdits.CONTAINERS) ? override(policy, pod) : pod;
         schedule(policy.enforces(member));
         tree.withObjectProperty("metadata")
                 .withObjectProperty("labels")
                 .put(WellKnown.POLICY, policy.policy().label());
-        if (touch.allows(Touch.COMMON)) {
+        if (touch.allows(PodEdits.COMMON)) {
             spread(SpreadConstraints.of(topology, policy, member));
         }
-        if (touch.allows(Touch.CONTAINERS) && policy.policy().spec().expose()) {
+        if (touch.allows(PodEdits.CONTAINERS) && policy.policy().spec().expose()) {
             expose(policy.policy().spec().domains(), byLabels ? "labels" : "annotations");
         }
         Role role = policy.firstRoleOf(member, policy.roles().getFirst().role());
-        if (touch.allows(Touch.ALL)
+        if (touch.allows(PodEdits.ALL)
                 && policy.isEnforced()
                 && !role.onlyWarns()
                 && role.dataLocality().mode() == DataLocality.Mode.Required) {
-            Pins.add(spec, dataNodes.apply(member));
+            NodePins.add(spec, dataNodes.apply(member));
         }
     }
 
     /** Spreads a pod that fills a member's claim: its node decides where the disk is made. */
     void initialize(PolicyMembers policy, Topology topology, PodState pod) {
-        if (touch.allows(Touch.COMMON)) {
+        if (touch.allows(PodEdits.COMMON)) {
             spread(SpreadConstraints.ofInitializer(topology, policy, pod));
         }
     }
@@ -143,7 +143,7 @@ final class PreparedPod {
         }
         // A StatefulSet makes no pod without an owner, and the pins of its template must stay.
         if (metadata.path("labels").has(POD_NAME) && metadata.path("ownerReferences").isEmpty()) {
-            Pins.dropIfNone(spec, exists);
+            NodePins.dropIfNone(spec, exists);
         }
     }
 
@@ -171,7 +171,7 @@ final class PreparedPod {
                                 .formatted(schedulers.own(), given));
             }
         }
-        if (touch.allows(Touch.COMMON)) {
+        if (touch.allows(PodEdits.COMMON)) {
             request();
         }
     }
@@ -201,8 +201,8 @@ final class PreparedPod {
     }
 
     /**
-     * Tells all containers where they run. The node is chosen later; the binding hook writes what
-     * the variables refer to before any container starts.
+     * Tells all containers where they run. The node is chosen later; the binding webhook writes
+     * what the variables refer to before any container starts.
      *
      * @param source as a rule {@code annotations}: before Kubernetes 1.35 the API server drops the
      *     labels of a Binding
@@ -295,9 +295,9 @@ final class PreparedPod {
                 .forEach(variable ->
                         putByName(
                                 container.withArrayProperty("env"),
-                                Json.MAPPER.valueToTree(variable)));
+                                AdmissionJson.MAPPER.valueToTree(variable)));
         for (Map<String, Object> source : wanted.envFrom()) {
-            JsonNode added = Json.MAPPER.valueToTree(source);
+            JsonNode added = AdmissionJson.MAPPER.valueToTree(source);
             ArrayNode sources = container.withArrayProperty("envFrom");
             if (sources.valueStream().noneMatch(added::equals)) {
                 sources.add(added);
@@ -320,7 +320,7 @@ final class PreparedPod {
 
     /** As the API server will have them: quantities are texts, and limits are requests as well. */
     private static ObjectNode resources(Container wanted) {
-        ObjectNode resources = Json.MAPPER.valueToTree(wanted.resources());
+        ObjectNode resources = AdmissionJson.MAPPER.valueToTree(wanted.resources());
         for (String part : List.of("limits", "requests")) {
             if (resources.get(part) instanceof ObjectNode amounts) {
                 List.copyOf(amounts.propertyNames())

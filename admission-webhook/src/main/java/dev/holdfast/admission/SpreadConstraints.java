@@ -108,7 +108,7 @@ final class SpreadConstraints {
             return;
         }
         ObjectNode constraint =
-                Json.MAPPER
+                AdmissionJson.MAPPER
                         .createObjectNode()
                         .put("maxSkew", spread.mode() == Spread.Mode.Auto ? 1 : spread.max())
                         .put("topologyKey", domain.key())
@@ -186,7 +186,7 @@ final class SpreadConstraints {
 
     private static ObjectNode selector(
             Map<String, String> labels, List<LabelSelector.Requirement> expressions) {
-        ObjectNode selector = Json.MAPPER.createObjectNode();
+        ObjectNode selector = AdmissionJson.MAPPER.createObjectNode();
         ObjectNode matchLabels = selector.putObject("matchLabels");
         labels.forEach(matchLabels::put);
         if (!expressions.isEmpty()) {

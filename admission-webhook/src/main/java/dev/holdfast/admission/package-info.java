@@ -1,4 +1,6 @@
-/** The API server's admission hooks: from the body of an AdmissionReview to that of its answer. */
+/**
+ * The API server's admission webhooks: from the body of an AdmissionReview to that of its answer.
+ */
 @NullMarked
 package dev.holdfast.admission;
 

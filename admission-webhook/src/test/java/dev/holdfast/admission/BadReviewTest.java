@@ -19,7 +19,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class BadReviewTest {
     private static final ClusterView VIEW =
             new SmallCluster().nodes("a1").enforce("replication: {factor: 3}").view();
-    private static final PodHook HOOK = Reviewed.pods(new ViewState.Ready(VIEW), "");
+    private static final PodWebhook HOOK = Reviewed.pods(new ViewState.Ready(VIEW), "");
 
     private static String changed(String pointer, String field, String json) {
         ObjectNode review = Reviewed.db0("{}");
@@ -27,7 +27,7 @@ final class BadReviewTest {
         if (json.isEmpty()) {
             parent.remove(field);
         } else {
-            parent.set(field, Json.MAPPER.readTree(json));
+            parent.set(field, AdmissionJson.MAPPER.readTree(json));
         }
         return review.toString();
     }
@@ -90,10 +90,10 @@ final class BadReviewTest {
     @ParameterizedTest
     @MethodSource("bodies")
     void aBadBodyIsAnsweredWithWhatIsWrong(String body, String problem, String message) {
-        HookAnswer answer = HOOK.review(body.getBytes(StandardCharsets.UTF_8));
+        WebhookAnswer answer = HOOK.review(body.getBytes(StandardCharsets.UTF_8));
 
         assertThat(answer.status()).isEqualTo(400);
-        assertThat(answer.outcome()).isEqualTo(HookOutcome.BAD_REQUEST);
+        assertThat(answer.outcome()).isEqualTo(WebhookOutcome.BAD_REQUEST);
         assertThat(answer.problem()).isEqualTo(problem);
         assertThat(new String(answer.body(), StandardCharsets.UTF_8))
                 .startsWith("holdfast: ")
@@ -119,14 +119,15 @@ final class BadReviewTest {
 
     @Test
     void aPolicyIsNoPod() {
-        PolicyHook policies = new PolicyHook(() -> new ViewState.Ready(VIEW));
+        PolicyWebhook policies = new PolicyWebhook(() -> new ViewState.Ready(VIEW));
 
-        HookAnswer answer = policies.review(Json.MAPPER.writeValueAsBytes(Reviewed.db0("{}")));
+        WebhookAnswer answer =
+                policies.review(AdmissionJson.MAPPER.writeValueAsBytes(Reviewed.db0("{}")));
 
         assertThat(answer.status()).isEqualTo(400);
         assertThat(answer.message())
                 .contains("CREATE and UPDATE DataPlacementPolicy.holdfast.dev only");
-        assertThat(policies.review(Json.MAPPER.writeValueAsBytes(Map.of())).status())
+        assertThat(policies.review(AdmissionJson.MAPPER.writeValueAsBytes(Map.of())).status())
                 .isEqualTo(400);
     }
 }

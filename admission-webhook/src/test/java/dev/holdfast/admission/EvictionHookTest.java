@@ -17,7 +17,8 @@ final class EvictionHookTest {
 
         Reviewed evict(ObjectNode review) {
             return Reviewed.of(
-                    hooks().eviction(Json.MAPPER.writeValueAsBytes(review), PATIENCE).join(),
+                    hooks().eviction(AdmissionJson.MAPPER.writeValueAsBytes(review), PATIENCE)
+                            .join(),
                     review);
         }
 
@@ -32,7 +33,8 @@ final class EvictionHookTest {
             set.putObject("metadata").putObject("annotations").put("holdfast.dev/parked", ordinals);
             set.putObject("spec").put("podManagementPolicy", podManagementPolicy);
             return Reviewed.of(
-                    workloads().parking(Json.MAPPER.writeValueAsBytes(review)).join(), review);
+                    workloads().parking(AdmissionJson.MAPPER.writeValueAsBytes(review)).join(),
+                    review);
         }
 
         Reviewed evict(String pod) {
@@ -67,7 +69,7 @@ final class EvictionHookTest {
         assertThat(allowed(second)).isFalse();
         assertThat(second.response().path("status"))
                 .isEqualTo(
-                        Json.MAPPER
+                        AdmissionJson.MAPPER
                                 .createObjectNode()
                                 .put("code", 429)
                                 .put(
@@ -260,7 +262,7 @@ final class EvictionHookTest {
         Reviewed exempted = state.evict("db-0");
 
         assertThat(allowed(exempted)).isTrue();
-        assertThat(exempted.answer().outcome()).isEqualTo(HookOutcome.EXEMPTED);
+        assertThat(exempted.answer().outcome()).isEqualTo(WebhookOutcome.EXEMPTED);
         assertThat(exempted.answer().message())
                 .startsWith("allowed because \"the disk fails\"; HF4001: ");
         assertThat(state.ledger.members()).containsKey("db-0");
@@ -287,9 +289,11 @@ final class EvictionHookTest {
         state.threads = _ -> {};
         ObjectNode review = eviction("db-0");
 
-        HookAnswer answer =
+        WebhookAnswer answer =
                 state.hooks()
-                        .eviction(Json.MAPPER.writeValueAsBytes(review), Duration.ofMillis(1))
+                        .eviction(
+                                AdmissionJson.MAPPER.writeValueAsBytes(review),
+                                Duration.ofMillis(1))
                         .join();
 
         assertThat(Reviewed.of(answer, review).response().at("/status/code").asInt())

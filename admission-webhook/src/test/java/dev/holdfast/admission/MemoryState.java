@@ -7,7 +7,7 @@ import dev.holdfast.guard.CurrentState.CurrentClaim;
 import dev.holdfast.guard.CurrentState.CurrentPod;
 import dev.holdfast.guard.Guard;
 import dev.holdfast.guard.Ledger;
-import dev.holdfast.guard.Owners;
+import dev.holdfast.guard.MemberOwners;
 import dev.holdfast.guard.Refusal;
 import dev.holdfast.guard.Restarts;
 import dev.holdfast.guard.ScaleDowns;
@@ -30,7 +30,7 @@ import java.util.concurrent.Executor;
 import java.util.function.UnaryOperator;
 
 /** An API server with one ledger, and the pods and claims of a view. */
-class MemoryState implements CurrentState, Owners {
+class MemoryState implements CurrentState, MemberOwners {
     static final Instant NOW = Instant.parse("2026-12-17T12:00:00Z");
     static final Duration PATIENCE = Duration.ofSeconds(29);
 
@@ -56,12 +56,12 @@ class MemoryState implements CurrentState, Owners {
         return new Guard(this, UnaryOperator.identity(), InstantSource.fixed(NOW), threads);
     }
 
-    GuardHooks hooks() {
-        return new GuardHooks(calls(), guard());
+    GuardWebhooks hooks() {
+        return new GuardWebhooks(calls(), guard());
     }
 
-    WorkloadHooks workloads() {
-        return new WorkloadHooks(
+    WorkloadWebhooks workloads() {
+        return new WorkloadWebhooks(
                 calls(),
                 guard(),
                 new Restarts(guard(), this, this),

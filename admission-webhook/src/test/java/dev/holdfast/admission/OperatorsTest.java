@@ -20,7 +20,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Operators that make pods compare the live pod with the one that they want, each in its own way.
- * The policy here asks for everything that the hook can write.
+ * The policy here asks for everything that the webhook can write.
  */
 final class OperatorsTest {
     private static final ClusterView VIEW =
@@ -112,7 +112,7 @@ final class OperatorsTest {
         assertThat(pod.at("/spec/schedulerName").asString()).isEqualTo(Reviewed.SCHEDULER);
         JsonNode wanted = review.at("/request/object");
         assertThat(operator.same.test(wanted, pod.object())).isTrue();
-        // What the hook writes on a pod of a StatefulSet would be noticed.
+        // What the webhook writes on a pod of a StatefulSet would be noticed.
         ObjectNode ofSet = review.deepCopy();
         ((ObjectNode) ofSet.at("/request/object/metadata/ownerReferences/0"))
                 .put("apiVersion", "apps/v1")
@@ -193,7 +193,7 @@ final class OperatorsTest {
     void everyKnownOwnerIsOnThePage() throws IOException {
         List<String> page = Files.readAllLines(Path.of("../docs/reference/admission.md"));
 
-        assertThat(Touch.KNOWN)
+        assertThat(PodEdits.KNOWN)
                 .allSatisfy(group ->
                         assertThat(page).anyMatch(line -> line.contains("`" + group + "`")));
     }

@@ -84,7 +84,7 @@ final class PodHookMembersTest extends PodReviews {
                 Reviewed.pod(enforced(THREE), Reviewed.db0("metadata: {labels: {app: other}}"));
 
         assertThat(pod.patch()).isEmpty();
-        assertThat(pod.answer().outcome()).isEqualTo(HookOutcome.ALLOWED);
+        assertThat(pod.answer().outcome()).isEqualTo(WebhookOutcome.ALLOWED);
     }
 
     @Test
@@ -161,12 +161,12 @@ final class PodHookMembersTest extends PodReviews {
                 List.of(
                         new ViewState.Incomplete("pods are not listed yet"),
                         new ViewState.Stale("the API server is silent", Optional.empty()))) {
-            HookAnswer answer =
+            WebhookAnswer answer =
                     Reviewed.pods(state, "")
-                            .review(Json.MAPPER.writeValueAsBytes(Reviewed.db0("{}")));
+                            .review(AdmissionJson.MAPPER.writeValueAsBytes(Reviewed.db0("{}")));
 
             assertThat(answer.status()).isEqualTo(503);
-            assertThat(answer.outcome()).isEqualTo(HookOutcome.NOT_READY);
+            assertThat(answer.outcome()).isEqualTo(WebhookOutcome.NOT_READY);
             assertThat(new String(answer.body(), StandardCharsets.UTF_8))
                     .matches("holdfast: HF200[12]: [^\n]*(not listed yet|is silent)\n");
         }
@@ -188,9 +188,9 @@ final class PodHookMembersTest extends PodReviews {
 
         assertThat(db0(readable).at("/metadata/labels/holdfast.dev~1policy").asString())
                 .isEqualTo("p");
-        HookAnswer answer =
+        WebhookAnswer answer =
                 Reviewed.pods(new ViewState.Ready(unreadable), "")
-                        .review(Json.MAPPER.writeValueAsBytes(Reviewed.db0("{}")));
+                        .review(AdmissionJson.MAPPER.writeValueAsBytes(Reviewed.db0("{}")));
         assertThat(answer.status()).isEqualTo(503);
         assertThat(answer.message()).startsWith("HF2005");
     }

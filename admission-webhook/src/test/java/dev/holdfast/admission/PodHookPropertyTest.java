@@ -103,7 +103,7 @@ final class PodHookPropertyTest {
         if (random.nextBoolean()) {
             spec.set(
                     "volumes",
-                    Json.MAPPER.readTree(
+                    AdmissionJson.MAPPER.readTree(
                             "[{\"name\":\"data\",\"persistentVolumeClaim\":{\"claimName\":\"data-db-0\"}}]"));
         }
         if (random.nextBoolean()) {

@@ -5,7 +5,7 @@ import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.ClusterView;
 import tools.jackson.databind.JsonNode;
 
-/** Clusters and reviews for the tests of {@link PodHook}. */
+/** Clusters and reviews for the tests of {@link PodWebhook}. */
 abstract class PodReviews {
     static final String THREE = "replication: {factor: 3}, survive: [{lose: {zone: 1}}]";
 
@@ -24,7 +24,7 @@ abstract class PodReviews {
     }
 
     static JsonNode yaml(String yaml) {
-        return Json.MAPPER.valueToTree(Documents.yaml("value: " + yaml)).path("value");
+        return AdmissionJson.MAPPER.valueToTree(Documents.yaml("value: " + yaml)).path("value");
     }
 
     static final String MOUNTED =

@@ -24,11 +24,11 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What a hook answered, and the object that the API server makes of it.
+ * What a webhook answered, and the object that the API server makes of it.
  *
  * @param object the object with the patch applied
  */
-record Reviewed(HookAnswer answer, JsonNode response, ObjectNode object) {
+record Reviewed(WebhookAnswer answer, JsonNode response, ObjectNode object) {
     static final String SCHEDULER = "holdfast-scheduler";
     static final InstantSource TIME = InstantSource.fixed(Instant.parse("2026-12-17T12:00:00Z"));
 
@@ -36,7 +36,7 @@ record Reviewed(HookAnswer answer, JsonNode response, ObjectNode object) {
     static ObjectNode recorded(String name) {
         try (InputStream in =
                 requireNonNull(Reviewed.class.getResourceAsStream("/recorded/" + name + ".json"))) {
-            return (ObjectNode) Json.MAPPER.readTree(in);
+            return (ObjectNode) AdmissionJson.MAPPER.readTree(in);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -55,7 +55,7 @@ record Reviewed(HookAnswer answer, JsonNode response, ObjectNode object) {
 
     /** The same with an object in YAML merged into the pod's tree, field by field. */
     static ObjectNode db0(String yaml) {
-        return db0(pod -> merge(pod, Json.MAPPER.valueToTree(Documents.yaml(yaml))));
+        return db0(pod -> merge(pod, AdmissionJson.MAPPER.valueToTree(Documents.yaml(yaml))));
     }
 
     static void merge(ObjectNode into, JsonNode from) {
@@ -70,12 +70,12 @@ record Reviewed(HookAnswer answer, JsonNode response, ObjectNode object) {
                 });
     }
 
-    static PodHook pods(ViewState state, String scheduler) {
+    static PodWebhook pods(ViewState state, String scheduler) {
         return pods(state, Schedulers.of(scheduler));
     }
 
-    static PodHook pods(ViewState state, Schedulers schedulers) {
-        return new PodHook(() -> state, Reviewed::read, () -> schedulers, TIME);
+    static PodWebhook pods(ViewState state, Schedulers schedulers) {
+        return new PodWebhook(() -> state, Reviewed::read, () -> schedulers, TIME);
     }
 
     static PodState read(Map<?, ?> pod) {
@@ -89,13 +89,13 @@ record Reviewed(HookAnswer answer, JsonNode response, ObjectNode object) {
         return pod(pods(new ViewState.Ready(view), SCHEDULER), review);
     }
 
-    static Reviewed pod(PodHook hook, ObjectNode review) {
-        return of(hook.review(Json.MAPPER.writeValueAsBytes(review)), review);
+    static Reviewed pod(PodWebhook hook, ObjectNode review) {
+        return of(hook.review(AdmissionJson.MAPPER.writeValueAsBytes(review)), review);
     }
 
-    static Reviewed of(HookAnswer answer, ObjectNode review) {
+    static Reviewed of(WebhookAnswer answer, ObjectNode review) {
         assertThat(answer.status()).as(answer.message()).isEqualTo(200);
-        JsonNode body = Json.MAPPER.readTree(answer.body());
+        JsonNode body = AdmissionJson.MAPPER.readTree(answer.body());
         assertThat(body.path("apiVersion").asString()).isEqualTo("admission.k8s.io/v1");
         JsonNode response = body.path("response");
         assertThat(response.path("uid")).isEqualTo(review.path("request").path("uid"));
@@ -114,8 +114,8 @@ record Reviewed(HookAnswer answer, JsonNode response, ObjectNode object) {
 
     private static ArrayNode patch(JsonNode response) {
         return response.has("patch")
-                ? (ArrayNode) Json.MAPPER.readTree(response.path("patch").binaryValue())
-                : Json.MAPPER.createArrayNode();
+                ? (ArrayNode) AdmissionJson.MAPPER.readTree(response.path("patch").binaryValue())
+                : AdmissionJson.MAPPER.createArrayNode();
     }
 
     List<String> warnings() {

@@ -1,6 +1,6 @@
 package dev.holdfast.app;
 
-import dev.holdfast.app.exit.ExitCode;
+import dev.holdfast.exit.ExitCode;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -21,6 +21,9 @@ import java.util.Map;
  * path, is read instead.
  */
 public final class LogSetup extends ContextAwareBase implements Configurator {
+    /** A system property for commands: their users read errors as sentences, not as logs. */
+    static final String QUIET_LIBRARIES = "holdfast.quiet-libraries";
+
     private static final String FILE = "logback.configurationFile";
     private static final String FILE_OF_TESTS = "/logback-test.xml";
 
@@ -87,8 +90,13 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
         err.setTarget("System.err");
         err.setEncoder(encoder);
         err.start();
-        QUIETER.forEach((name, level) -> logging.getLogger(name).setLevel(level));
         DRIVERS.forEach(name -> logging.getLogger(name).setLevel(Level.OFF));
+        if (Boolean.getBoolean(QUIET_LIBRARIES)) {
+            List.of("io.vertx", "io.netty", "io.fabric8")
+                    .forEach(name -> logging.getLogger(name).setLevel(Level.OFF));
+        } else {
+            QUIETER.forEach((name, level) -> logging.getLogger(name).setLevel(level));
+        }
         Logger root = logging.getLogger(Logger.ROOT_LOGGER_NAME);
         root.setLevel(Level.INFO);
         LogQueue queue = new LogQueue();

@@ -1,5 +1,9 @@
 package dev.holdfast.app;
 
+import dev.holdfast.app.act.DrainCommand;
+import dev.holdfast.app.act.MoveCommand;
+import dev.holdfast.app.act.ParkCommand;
+import dev.holdfast.app.act.UnparkCommand;
 import dev.holdfast.app.ask.AdviseCommand;
 import dev.holdfast.app.ask.DrainCheckCommand;
 import dev.holdfast.app.ask.DumpCommand;
@@ -16,15 +20,11 @@ import dev.holdfast.app.command.DemoCommand;
 import dev.holdfast.app.command.ExplainCommand;
 import dev.holdfast.app.command.SchedulerConfigCommand;
 import dev.holdfast.app.command.ServeCommand;
-import dev.holdfast.app.drain.DrainCommand;
-import dev.holdfast.app.exit.CommandFailed;
-import dev.holdfast.app.exit.ExitCode;
-import dev.holdfast.app.move.MoveCommand;
-import dev.holdfast.app.move.ParkCommand;
-import dev.holdfast.app.move.UnparkCommand;
 import dev.holdfast.app.report.ReportCommand;
-import dev.holdfast.cluster.storage.Profiles;
+import dev.holdfast.cluster.storage.StorageProfiles;
 import dev.holdfast.dryrun.Unanswerable;
+import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.exit.ExitCode;
 import dev.holdfast.policy.document.Printable;
 import dev.holdfast.presets.Presets;
 import dev.holdfast.serving.log.LogQueue;
@@ -81,7 +81,7 @@ public final class Main implements Callable<Integer> {
     /** Made by {@link #commandLine}. */
     Main() {}
 
-    /** The commands, in the order of the help. A new command is one more entry. */
+    /** The commands. {@link GroupedHelp} has their order in the help. */
     private static List<Object> commands() {
         return List.of(
                 new ServeCommand(),
@@ -127,7 +127,9 @@ public final class Main implements Callable<Integer> {
                         .toList();
         (meant.isEmpty() ? all : meant).forEach(line::addSubcommand);
         if (meant.isEmpty()) {
-            line.addSubcommand(new HelpCommand());
+            CommandLine help = new CommandLine(new HelpCommand());
+            help.getCommandSpec().usageMessage().header("Show the help of a command");
+            line.addSubcommand(help);
             line.addSubcommand("completion", completion());
             line.addSubcommand(KubectlCompletion.command());
         }
@@ -138,6 +140,7 @@ public final class Main implements Callable<Integer> {
         line.setCaseInsensitiveEnumValuesAllowed(true);
         line.registerConverter(Instant.class, Main::time);
         forAll(line);
+        GroupedHelp.applyTo(line);
         return line;
     }
 
@@ -146,6 +149,7 @@ public final class Main implements Callable<Integer> {
         completion
                 .getCommandSpec()
                 .usageMessage()
+                .header("Print a completion script for bash or zsh")
                 .footer("%nExamples:", "  source <(holdfast completion)  # in bash or zsh");
         return completion;
     }
@@ -184,6 +188,9 @@ public final class Main implements Callable<Integer> {
 
     /** Ends the process with the command's exit code. */
     public static void main(String[] args) {
+        if (!runsAsService(List.of(args))) {
+            System.setProperty(LogSetup.QUIET_LIBRARIES, "true");
+        }
         int code;
         try {
             // The files take as long to read as the options, and the other processor is idle.
@@ -208,6 +215,13 @@ public final class Main implements Callable<Integer> {
         System.exit(code);
     }
 
+    private static boolean runsAsService(List<String> arguments) {
+        return !arguments.isEmpty()
+                && (arguments.getFirst().equals("serve")
+                        || (arguments.getFirst().equals("report")
+                                && !arguments.contains("--once")));
+    }
+
     private static int bug(Throwable e, PrintWriter err) {
         err.println("holdfast: this is a bug; please report it with what follows");
         StringWriter trace = new StringWriter();
@@ -221,7 +235,7 @@ public final class Main implements Callable<Integer> {
 
     private static void readBuiltInFiles() {
         Presets.builtIn();
-        Profiles.builtIn();
+        StorageProfiles.builtIn();
     }
 
     /** The version in the manifest of the jar. */

@@ -7,8 +7,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A made-up storage system that Holdfast does not know, with the profile and the rights that the
- * documentation shows for it.
+ * A made-up storage system that Holdfast does not know, with the profile and the permissions that
+ * the documentation shows for it.
  */
 public final class Acme {
     private static final Path DOCUMENTATION = Path.of("../docs/reference/storage-profiles.md");
@@ -49,7 +49,7 @@ public final class Acme {
         return shown("name: acme\n");
     }
 
-    /** The rights that the service needs for it, as documented. */
+    /** The permissions that the service needs for it, as documented. */
     public static String rights() {
         return shown("apiVersion: rbac.authorization.k8s.io/v1\nkind: ClusterRole\n");
     }

@@ -13,8 +13,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * What each command prints and ends with, so that no change of it goes unseen. {@code
- * -Dholdfast.regenerate=true} writes the files anew. A text may change; a flag, a field and an exit
- * code may only be added.
+ * -Dholdfast.regenerate=true} writes the files again. A text may change; a flag, a field and an
+ * exit code may only be added.
  */
 final class GoldenAnswersTest {
     private static final Path GOLDEN = Path.of("src/test/resources/golden");

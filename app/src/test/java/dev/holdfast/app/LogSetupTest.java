@@ -50,6 +50,22 @@ final class LogSetupTest {
                                                 ConsoleAppender.class, this::writesObjects));
     }
 
+    @Test
+    void aCommandPrintsNoLogOfItsLibraries() {
+        System.setProperty(LogSetup.QUIET_LIBRARIES, "true");
+        try {
+            LogSetup.apply(logging);
+        } finally {
+            System.clearProperty(LogSetup.QUIET_LIBRARIES);
+        }
+
+        assertThat(
+                        List.of(
+                                "io.vertx.core.impl.BlockedThreadChecker",
+                                "io.fabric8.kubernetes.client.informers.impl.cache.Reflector"))
+                .noneMatch(name -> logging.getLogger(name).isErrorEnabled());
+    }
+
     private void writesObjects(ConsoleAppender<?> err) {
         assertThat(err.isStarted()).isTrue();
         assertThat(err.getTarget()).isEqualTo("System.err");

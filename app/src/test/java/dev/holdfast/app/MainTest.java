@@ -2,7 +2,7 @@ package dev.holdfast.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.app.exit.ExitCode;
+import dev.holdfast.exit.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,13 +15,33 @@ final class MainTest {
     @TempDir private Path folder;
 
     @Test
-    void helpListsEveryCommand() {
+    void helpListsTheCommandsInGroups() {
         Run run = Run.of("--help");
 
         assertThat(run.exitCode()).isEqualTo(ExitCode.OK);
         assertThat(run.out())
-                .contains("serve", "demo", "scheduler-config", "crd")
-                .contains("survive", "why", "drain-check", "lint", "explain");
+                .containsSubsequence(
+                        "Ask",
+                        "  survive ",
+                        "  drain-check ",
+                        "Act",
+                        "  drain ",
+                        "Install",
+                        "  serve ",
+                        "Other");
+        assertThat(run.out().lines()).allMatch(line -> line.length() <= 80);
+    }
+
+    @Test
+    void helpListsACommandsOwnOptionsFirst() {
+        assertThat(Run.of("survive", "--help").out())
+                .containsSubsequence(
+                        "Options:",
+                        "--advice",
+                        "Which cluster:",
+                        "--namespace",
+                        "Output:",
+                        "--verbose");
     }
 
     @Test

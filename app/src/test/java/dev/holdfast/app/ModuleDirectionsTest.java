@@ -52,10 +52,15 @@ final class ModuleDirectionsTest {
                             "dev.holdfast.eviction",
                             "dev.holdfast.move",
                             "dev.holdfast.move.check",
+                            "dev.holdfast.fit",
+                            "dev.holdfast.exit",
                             "dev.holdfast.whatif"));
-    private static final Module CLUSTER_VIEW =
-            new Module("cluster-view", List.of("dev.holdfast.cluster.."), POLICY_MODEL);
     private static final Module CERTS = new Module("certs", List.of("dev.holdfast.certs.."));
+    private static final Module KUBE =
+            new Module("kube", List.of("dev.holdfast.kube.."), CERTS, POLICY_MODEL);
+    private static final Module CLUSTER_VIEW =
+            new Module("cluster-view", List.of("dev.holdfast.cluster.."), KUBE, POLICY_MODEL);
+
     private static final Module GUARD =
             new Module("guard", List.of("dev.holdfast.guard.."), POLICY_MODEL);
     private static final Module PRESETS =
@@ -67,6 +72,7 @@ final class ModuleDirectionsTest {
                     "controller",
                     List.of("dev.holdfast.controller.."),
                     CERTS,
+                    KUBE,
                     CLUSTER_VIEW,
                     PRESETS,
                     GUARD,
@@ -78,6 +84,16 @@ final class ModuleDirectionsTest {
             new Module("scheduler-extender", List.of("dev.holdfast.extender.."), POLICY_MODEL);
     private static final Module REPORTERS =
             new Module("reporters", List.of("dev.holdfast.reporters.."), POLICY_MODEL);
+    private static final Module OPERATIONS =
+            new Module(
+                    "operations",
+                    List.of("dev.holdfast.operations.."),
+                    DRY_RUN,
+                    PRESETS,
+                    REPORTERS,
+                    CLUSTER_VIEW,
+                    KUBE,
+                    POLICY_MODEL);
     private static final Module SERVING = new Module("serving", List.of("dev.holdfast.serving.."));
     private static final Module WEB =
             new Module(
@@ -87,6 +103,8 @@ final class ModuleDirectionsTest {
                     "app",
                     List.of("dev.holdfast.app.."),
                     POLICY_MODEL,
+                    KUBE,
+                    OPERATIONS,
                     CLUSTER_VIEW,
                     GUARD,
                     CONTROLLER,
@@ -108,6 +126,7 @@ final class ModuleDirectionsTest {
                     "benchmarks",
                     List.of("dev.holdfast.benchmarks.."),
                     POLICY_MODEL,
+                    KUBE,
                     CLUSTER_VIEW,
                     SCHEDULER_EXTENDER,
                     ADMISSION_WEBHOOK,
@@ -117,6 +136,8 @@ final class ModuleDirectionsTest {
     private static final List<Module> MODULES =
             List.of(
                     POLICY_MODEL,
+                    KUBE,
+                    OPERATIONS,
                     CLUSTER_VIEW,
                     CERTS,
                     GUARD,
@@ -203,6 +224,20 @@ final class ModuleDirectionsTest {
     }
 
     @Test
+    void noTwoClassesOfTheProgramHaveTheSameName() {
+        assertThat(
+                        OURS.stream()
+                                .filter(it ->
+                                        it.isTopLevelClass()
+                                                && !it.getPackageName()
+                                                        .matches(
+                                                                "dev.holdfast.(harness|benchmarks|packaging).*"))
+                                .map(it -> it.getSimpleName())
+                                .filter(name -> !name.equals("package-info")))
+                .doesNotHaveDuplicates();
+    }
+
+    @Test
     void packagesHaveNoCycles() {
         slices().matching("dev.holdfast.(**)").should().beFreeOfCycles().check(OURS);
     }
@@ -246,7 +281,7 @@ final class ModuleDirectionsTest {
     }
 
     @Test
-    void onlyTheMainEndsTheProcessAndOnlyTheAppReadsTheEnvironment() {
+    void onlyTheMainEndsTheProcessAndOnlyCommandsReadTheEnvironment() {
         noClasses()
                 .that()
                 .doNotHaveFullyQualifiedName(Main.class.getName())
@@ -257,7 +292,11 @@ final class ModuleDirectionsTest {
                 .check(OURS);
         noClasses()
                 .that()
-                .resideOutsideOfPackages("dev.holdfast.app..", "dev.holdfast.harness..")
+                .resideOutsideOfPackages(
+                        "dev.holdfast.app..",
+                        "dev.holdfast.kube.config",
+                        "dev.holdfast.operations.drain",
+                        "dev.holdfast.harness..")
                 .should()
                 .callMethod(System.class, "getenv", String.class)
                 .check(OURS);
@@ -272,7 +311,7 @@ final class ModuleDirectionsTest {
                 .doNotHaveFullyQualifiedName("dev.holdfast.reporters.link.TlsEnd")
                 .and()
                 // Vert.x's public SslContextFactory is stated in Netty's types.
-                .haveNameNotMatching("dev\\.holdfast\\.app\\.kubeconfig\\.TlsServerName.*")
+                .haveNameNotMatching("dev\\.holdfast\\.kube\\.config\\.TlsServerName.*")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("io.netty..", "io.vertx..internal..", "io.vertx..impl..")
@@ -284,6 +323,8 @@ final class ModuleDirectionsTest {
         noClasses()
                 .that()
                 .resideOutsideOfPackages(
+                        "dev.holdfast.kube..",
+                        "dev.holdfast.operations..",
                         "dev.holdfast.cluster..",
                         "dev.holdfast.controller..",
                         "dev.holdfast.app..",

@@ -3,7 +3,7 @@ package dev.holdfast.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.policy.DataPlacementPolicy;
-import dev.holdfast.policy.document.Decoded;
+import dev.holdfast.policy.document.DecodedPolicy;
 import dev.holdfast.policy.document.PolicyDecoder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -35,9 +35,10 @@ public record Release(Path folder) {
 
     /** A stored policy, which must be readable. */
     public static DataPlacementPolicy decoded(JsonNode stored) {
-        Decoded decoded = PolicyDecoder.decode(new JsonMapper().treeToValue(stored, Map.class));
-        assertThat(decoded).isInstanceOf(Decoded.Ok.class);
-        return ((Decoded.Ok) decoded).policy();
+        DecodedPolicy decoded =
+                PolicyDecoder.decode(new JsonMapper().treeToValue(stored, Map.class));
+        assertThat(decoded).isInstanceOf(DecodedPolicy.Ok.class);
+        return ((DecodedPolicy.Ok) decoded).policy();
     }
 
     public Path file(String name) {

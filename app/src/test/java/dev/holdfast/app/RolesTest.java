@@ -2,7 +2,7 @@ package dev.holdfast.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.cluster.storage.Profiles;
+import dev.holdfast.cluster.storage.StorageProfiles;
 import dev.holdfast.presets.Presets;
 import dev.holdfast.presets.format.Preset;
 import java.util.List;
@@ -45,7 +45,7 @@ final class RolesTest {
                                 "storage.k8s.io/storageclasses",
                                 "holdfast.dev/dataplacementpolicies",
                                 "holdfast.dev/datareports"));
-        Profiles.builtIn()
+        StorageProfiles.builtIn()
                 .forEach(profile ->
                         profile.resources()
                                 .forEach(each -> expected.add(each.group() + "/" + each.plural())));

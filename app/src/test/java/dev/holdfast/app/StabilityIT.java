@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.app.config.Configuration;
 import dev.holdfast.app.config.ConfigurationFile;
 import dev.holdfast.app.config.InvalidConfiguration;
-import dev.holdfast.app.exit.CommandFailed;
 import dev.holdfast.app.service.Running;
 import dev.holdfast.app.service.Service;
+import dev.holdfast.exit.CommandFailed;
 import dev.holdfast.policy.DataPlacementPolicy;
-import dev.holdfast.policy.document.KeptMarks;
+import dev.holdfast.policy.document.GeneratedMetadata;
 import dev.holdfast.policy.document.OldName;
 import dev.holdfast.report.ReportDocument;
 import dev.holdfast.report.ReportSpec;
@@ -186,7 +186,7 @@ class StabilityIT {
                 .allSatisfy(stored -> {
                     DataPlacementPolicy policy = Release.decoded(stored);
 
-                    assertThat(KeptMarks.annotations(policy, policy.kept().orElseThrow()))
+                    assertThat(GeneratedMetadata.annotations(policy, policy.kept().orElseThrow()))
                             .isEqualTo(
                                     JSON.treeToValue(
                                             stored.at("/metadata/annotations"), Map.class));

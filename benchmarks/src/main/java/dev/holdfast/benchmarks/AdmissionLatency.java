@@ -1,15 +1,15 @@
 package dev.holdfast.benchmarks;
 
-import dev.holdfast.admission.HookAnswer;
-import dev.holdfast.admission.PodHook;
+import dev.holdfast.admission.PodWebhook;
+import dev.holdfast.admission.WebhookAnswer;
 import dev.holdfast.cluster.object.ObjectReader;
 import dev.holdfast.cluster.object.ObservedObject;
 import dev.holdfast.cluster.storage.StorageReader;
 import dev.holdfast.serving.Endpoint;
-import dev.holdfast.serving.Limits;
 import dev.holdfast.serving.ListenAt;
+import dev.holdfast.serving.ListenerLimits;
 import dev.holdfast.serving.Reply;
-import dev.holdfast.serving.Shell;
+import dev.holdfast.serving.ServerShell;
 import dev.holdfast.view.Schedulers;
 import dev.holdfast.view.ViewState;
 import java.io.IOException;
@@ -37,8 +37,8 @@ import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * What the hook for pods takes more than a hook of the same server that allows everything. Reviews
- * come at a fixed rate over TLS and HTTP/1.1, as from an API server, to the two by turns.
+ * What the webhook for pods takes more than a webhook of the same server that allows everything.
+ * Reviews come at a fixed rate over TLS and HTTP/1.1, as from an API server, to the two by turns.
  */
 public final class AdmissionLatency {
     private static final int CONNECTIONS = 16;
@@ -47,7 +47,7 @@ public final class AdmissionLatency {
             "{\"apiVersion\":\"admission.k8s.io/v1\",\"kind\":\"AdmissionReview\",\"response\":{\"uid\":\"u\",\"allowed\":true}}"
                     .getBytes(StandardCharsets.UTF_8);
 
-    /** Of the hook for pods: steadier than latency where others use the machine. */
+    /** Of the webhook for pods: steadier than latency where others use the machine. */
     private static final Samples PROCESSOR = new Samples();
 
     private final String pod;
@@ -67,11 +67,11 @@ public final class AdmissionLatency {
         Scene scene = Scene.of(1000, 3, Database.RESTART);
         ListenAt.Tls tls =
                 new ListenAt.Tls(Path.of(arguments[2]), Path.of(arguments[3]), Optional.empty());
-        try (Shell shell = new Shell()) {
+        try (ServerShell shell = new ServerShell()) {
             int port =
                     shell.openCalls(
                             new ListenAt("127.0.0.1", 0, Optional.of(tls)),
-                            Limits.DEFAULT,
+                            ListenerLimits.DEFAULT,
                             "admission",
                             endpoints(scene));
             AdmissionLatency latency =
@@ -85,8 +85,8 @@ public final class AdmissionLatency {
 
     private static List<Endpoint> endpoints(Scene scene) {
         ObjectReader reader = new ObjectReader(new StorageReader(List.of()));
-        PodHook hook =
-                new PodHook(
+        PodWebhook hook =
+                new PodWebhook(
                         () -> new ViewState.Ready(scene.view()),
                         pod -> ((ObservedObject.OfPod) reader.read(pod).orElseThrow()).pod(),
                         () -> Schedulers.of("holdfast-scheduler"),
@@ -96,10 +96,10 @@ public final class AdmissionLatency {
                 new Endpoint("admission", "no-op", "/no-op", _ -> Reply.json(ALLOWED, "allowed")));
     }
 
-    private static Reply timed(PodHook hook, byte[] body) {
+    private static Reply timed(PodWebhook hook, byte[] body) {
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         long begun = threads.getCurrentThreadCpuTime();
-        HookAnswer answer = hook.review(body);
+        WebhookAnswer answer = hook.review(body);
         PROCESSOR.add(threads.getCurrentThreadCpuTime() - begun);
         return new Reply(
                 answer.status(), "application/json", answer.body(), answer.outcome().label(), "");
@@ -143,7 +143,7 @@ public final class AdmissionLatency {
                 caller.get();
             }
         }
-        System.out.printf("%d reviews a second, half of them to each hook%n", perSecond);
+        System.out.printf("%d reviews a second, half of them to each webhook%n", perSecond);
         System.out.println("hook\treviews\tp50 us\tp90 us\tp99 us\tp99.9 us");
         print("no-op", nothing);
         print("pods", hook);

@@ -1,10 +1,10 @@
 package dev.holdfast.benchmarks;
 
 import dev.holdfast.serving.Endpoint;
-import dev.holdfast.serving.Limits;
 import dev.holdfast.serving.ListenAt;
+import dev.holdfast.serving.ListenerLimits;
 import dev.holdfast.serving.Reply;
-import dev.holdfast.serving.Shell;
+import dev.holdfast.serving.ServerShell;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -29,7 +29,7 @@ public final class Echo {
      * Listens on a port until the process ends: {@code PORT [CERTIFICATE KEY]}, with TLS when there
      * are files for it.
      */
-    public static void main(String[] arguments) throws Shell.OpenFailed {
+    public static void main(String[] arguments) throws ServerShell.OpenFailed {
         int port = Integer.parseInt(arguments[0]);
         Optional<ListenAt.Tls> tls =
                 arguments.length == 1
@@ -40,10 +40,10 @@ public final class Echo {
                                         Path.of(arguments[2]),
                                         Optional.empty()));
         var _ =
-                new Shell()
+                new ServerShell()
                         .openCalls(
                                 new ListenAt("127.0.0.1", port, tls),
-                                Limits.DEFAULT,
+                                ListenerLimits.DEFAULT,
                                 "extender",
                                 endpoints());
     }

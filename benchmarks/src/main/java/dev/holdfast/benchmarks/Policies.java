@@ -1,7 +1,7 @@
 package dev.holdfast.benchmarks;
 
 import dev.holdfast.policy.DataPlacementPolicy;
-import dev.holdfast.policy.document.Decoded;
+import dev.holdfast.policy.document.DecodedPolicy;
 import dev.holdfast.policy.document.PolicyDecoder;
 import java.util.Map;
 import tools.jackson.core.type.TypeReference;
@@ -34,8 +34,9 @@ final class Policies {
                         .formatted(name, namespace, name, role);
         Map<String, Object> tree = YAML.readValue(document, new TypeReference<>() {});
         return switch (PolicyDecoder.decode(tree)) {
-            case Decoded.Ok(DataPlacementPolicy policy) -> policy;
-            case Decoded.Refused refused -> throw new IllegalStateException(refused.toString());
+            case DecodedPolicy.Ok(DataPlacementPolicy policy) -> policy;
+            case DecodedPolicy.Refused refused ->
+                    throw new IllegalStateException(refused.toString());
         };
     }
 

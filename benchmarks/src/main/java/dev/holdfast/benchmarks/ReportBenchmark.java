@@ -4,11 +4,11 @@ import dev.holdfast.eviction.Eviction;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.report.DataReport;
 import dev.holdfast.report.ReportDocument;
+import dev.holdfast.reporters.ask.GroupObservation;
 import dev.holdfast.reporters.ask.Observation;
-import dev.holdfast.reporters.ask.Reporting;
-import dev.holdfast.reporters.ask.SeenGroup;
+import dev.holdfast.reporters.ask.ReportBuilder;
 import dev.holdfast.reporters.ask.Unanswered;
-import dev.holdfast.reporters.target.Access;
+import dev.holdfast.reporters.target.DatabaseAccess;
 import dev.holdfast.reporters.target.Pod;
 import dev.holdfast.reporters.target.Target;
 import dev.holdfast.view.Change;
@@ -109,15 +109,17 @@ public class ReportBenchmark {
         }
         Random random = new Random(1);
         for (int partition = 0; partition < PARTITIONS; partition++) {
-            SeenGroup group = seen.group("topic t" + partition / 100).needs(1, 2);
+            GroupObservation group = seen.group("topic t" + partition / 100).needs(1, 2);
             for (int rack = 0; rack < RACKS; rack++) {
                 int place = random.nextInt(Math.ceilDiv(BROKERS - rack, RACKS));
                 Pod broker = pods.get(rack + RACKS * place);
                 var _ = rack == 0 && place < behind ? group.behind(broker) : group.member(broker);
             }
         }
-        Target target = new Target(NAMESPACE, "kafka", "Kafka", "kafka", pods, Access.PLAIN);
-        return new DataReport(NAMESPACE, "kafka", new Reporting(target, List.of()).of(seen, NOW));
+        Target target =
+                new Target(NAMESPACE, "kafka", "Kafka", "kafka", pods, DatabaseAccess.PLAIN);
+        return new DataReport(
+                NAMESPACE, "kafka", new ReportBuilder(target, List.of()).of(seen, NOW));
     }
 
     @Benchmark

@@ -185,7 +185,7 @@ final class ServiceProcess implements AutoCloseable {
         }
     }
 
-    /** Has {@code VmHWM} count anew from what is resident now. */
+    /** Has {@code VmHWM} count again from what is resident now. */
     void forgetPeak() throws IOException {
         Files.writeString(Path.of("/proc/" + process.pid() + "/clear_refs"), "5");
     }

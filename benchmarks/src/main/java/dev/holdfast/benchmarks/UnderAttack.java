@@ -110,7 +110,7 @@ final class UnderAttack {
                 (peak - before) / 1024);
     }
 
-    /** With the least right to a processor that there is. */
+    /** With the least permission to a processor that there is. */
     private Process attack(int port) throws IOException, InterruptedException {
         Process attack =
                 new ProcessBuilder(

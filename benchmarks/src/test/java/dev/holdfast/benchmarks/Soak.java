@@ -170,7 +170,7 @@ class Soak {
         report(service, callers, TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start));
     }
 
-    /** Without its Lease a leader ends its term, and the instances choose anew. */
+    /** Without its Lease a leader ends its term, and the instances choose again. */
     private void elect(Cluster cluster) {
         var lease = cluster.client().leases().inNamespace("default").withName("holdfast");
         @Nullable Lease now = lease.get();

@@ -78,7 +78,7 @@ public record Authority(
         String key = value(data, name + ".key");
         try {
             CertifiedKey root = CertifiedKey.read(certificate, key);
-            if (Issuance.permitted(root.certificate()).isEmpty()) {
+            if (CertificateIssuer.permitted(root.certificate()).isEmpty()) {
                 throw new GeneralSecurityException("no root of Holdfast");
             }
             return root;
@@ -106,12 +106,12 @@ public record Authority(
     }
 
     /** Since when the current root signs: the next one was made at that moment. */
-    public Instant since(Terms terms) {
+    public Instant since(CertificateLifetimes terms) {
         return terms.made(next.certificate());
     }
 
     /** When the next root is to take over. */
-    public Instant signsUntil(Terms terms) {
+    public Instant signsUntil(CertificateLifetimes terms) {
         Instant period = since(terms).plus(terms.signing());
         Instant last = current.certificate().getNotAfter().toInstant().minus(terms.reserve());
         return period.isBefore(last) ? period : last;

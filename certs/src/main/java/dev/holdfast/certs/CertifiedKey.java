@@ -85,7 +85,7 @@ public record CertifiedKey(X509Certificate certificate, PrivateKey key) {
 
     private boolean belongTogether() throws GeneralSecurityException {
         byte[] text = {1, 2, 3};
-        Signature signature = Signature.getInstance(Issuance.ALGORITHM);
+        Signature signature = Signature.getInstance(CertificateIssuer.ALGORITHM);
         signature.initSign(key);
         signature.update(text);
         byte[] signed = signature.sign();

@@ -41,7 +41,7 @@ final class OpensslTest {
     }
 
     private Authority authority(String... names) {
-        return new Rules(Terms.DEFAULT, List.of(names)).created(1, now);
+        return new RotationRules(CertificateLifetimes.DEFAULT, List.of(names)).created(1, now);
     }
 
     private String verify(Authority authority, CertifiedKey leaf, String... options)
@@ -59,9 +59,9 @@ final class OpensslTest {
     void everyChainIsVerified() throws Exception {
         String name = "holdfast.holdfast.svc";
         Authority authority = authority(name, "192.0.2.7", "2001:db8::7");
-        Rules rules = new Rules(Terms.DEFAULT, List.of(name));
-        CertifiedKey server = rules.leaf(Use.SERVER, Optional.empty(), authority, now);
-        CertifiedKey client = rules.leaf(Use.CLIENT, Optional.empty(), authority, now);
+        RotationRules rules = new RotationRules(CertificateLifetimes.DEFAULT, List.of(name));
+        CertifiedKey server = rules.leaf(CertificateUsage.SERVER, Optional.empty(), authority, now);
+        CertifiedKey client = rules.leaf(CertificateUsage.CLIENT, Optional.empty(), authority, now);
 
         assertThat(verify(authority, server, "-purpose", "sslserver", "-verify_hostname", name))
                 .startsWith("0 ");
@@ -77,11 +77,12 @@ final class OpensslTest {
         Authority ours = authority("holdfast.holdfast.svc");
         for (String foreign : List.of("kubernetes.default.svc", "10.96.0.1", "::1")) {
             CertifiedKey forged =
-                    Issuance.leaf(
+                    CertificateIssuer.leaf(
                             ours.current(),
-                            Use.SERVER,
-                            Issuance.names(List.of(foreign)),
-                            new Issuance.Validity(now.minusSeconds(60), now.plusSeconds(60)));
+                            CertificateUsage.SERVER,
+                            CertificateIssuer.names(List.of(foreign)),
+                            new CertificateIssuer.Validity(
+                                    now.minusSeconds(60), now.plusSeconds(60)));
             assertThat(verify(ours, forged)).startsWith("2 ").contains("subtree violation");
         }
     }

@@ -21,15 +21,17 @@ import org.junit.jupiter.api.Test;
 final class YearsTest {
     private static final String NAME = "holdfast.holdfast.svc";
     private static final Instant START = Instant.parse("2026-03-01T12:00:00Z");
-    private static final Duration YEAR = Terms.DEFAULT.signing();
+    private static final Duration YEAR = CertificateLifetimes.DEFAULT.signing();
     private static final Duration SKEW = Duration.ofHours(2);
 
-    private final Rules rules = new Rules(Terms.DEFAULT, List.of(NAME, "10.96.0.7"));
+    private final RotationRules rules =
+            new RotationRules(CertificateLifetimes.DEFAULT, List.of(NAME, "10.96.0.7"));
 
     /** What the leader does in a day, with callers that trust the stored bundle at once. */
-    private Seen led(Seen seen, Instant now) {
+    private ObservedAuthority led(ObservedAuthority seen, Instant now) {
         Optional<String> trusted = seen.good().map(Authority::bundle);
-        return rules.next(seen, now, trusted) instanceof Step.Write(Authority authority, String _)
+        return rules.next(seen, now, trusted)
+                        instanceof RotationStep.Write(Authority authority, String _)
                 ? seen.read(authority.data(), now)
                 : seen;
     }
@@ -57,7 +59,7 @@ final class YearsTest {
 
     @Test
     void everyHandshakeOfFiveYearsSucceedsAlsoForThoseWhoReadTheBundleOnceAYear() throws Exception {
-        Seen seen = led(Seen.NOTHING, START);
+        ObservedAuthority seen = led(ObservedAuthority.NOTHING, START);
         String[] readOnceAYear = new String[4];
         Arrays.fill(readOnceAYear, seen.good().orElseThrow().bundle());
         Optional<CertifiedKey> server = Optional.empty();
@@ -74,8 +76,8 @@ final class YearsTest {
                 }
             }
             Optional<CertifiedKey> before = server;
-            server = Optional.of(rules.leaf(Use.SERVER, server, authority, now));
-            client = Optional.of(rules.leaf(Use.CLIENT, client, authority, now));
+            server = Optional.of(rules.leaf(CertificateUsage.SERVER, server, authority, now));
+            client = Optional.of(rules.leaf(CertificateUsage.CLIENT, client, authority, now));
             if (server.equals(before)) {
                 // Whoever calls has a clock of its own.
                 refused += trusts(authority.bundle(), server.get(), now.plus(SKEW)) ? 0 : 1;
@@ -100,13 +102,14 @@ final class YearsTest {
 
     @Test
     void thoseWhoReadTheBundleTwoYearsAgoAreNotExpectedToTrustUs() throws Exception {
-        Seen seen = led(Seen.NOTHING, START);
+        ObservedAuthority seen = led(ObservedAuthority.NOTHING, START);
         String old = seen.good().orElseThrow().bundle();
         Instant now = START.plus(YEAR).plus(YEAR).plusSeconds(1);
         seen = led(led(seen, START.plus(YEAR)), now);
 
         CertifiedKey leaf =
-                rules.leaf(Use.SERVER, Optional.empty(), seen.good().orElseThrow(), now);
+                rules.leaf(
+                        CertificateUsage.SERVER, Optional.empty(), seen.good().orElseThrow(), now);
         assertThat(trusts(seen.good().orElseThrow().bundle(), leaf, now)).isTrue();
         assertThat(trusts(old, leaf, now)).isFalse();
     }

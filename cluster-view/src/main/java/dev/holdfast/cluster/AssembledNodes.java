@@ -33,7 +33,7 @@ final class AssembledNodes {
     private final Map<String, NodeState> published = new HashMap<>();
     private final Map<ObjectId, List<StorageFact.NodeOf>> said = new HashMap<>();
     private final Map<String, TreeMap<ObjectId, String>> down = new HashMap<>();
-    private final Pulses pulses = new Pulses();
+    private final StorageHeartbeats pulses = new StorageHeartbeats();
 
     /** What volumes of a profile know it by: its name and its drivers. */
     private final Map<String, List<String>> called = new HashMap<>();

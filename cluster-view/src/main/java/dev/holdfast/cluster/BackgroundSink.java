@@ -1,7 +1,7 @@
 package dev.holdfast.cluster;
 
 import dev.holdfast.cluster.document.ObjectSink;
-import dev.holdfast.cluster.document.Unread;
+import dev.holdfast.cluster.document.UnreadFields;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +53,7 @@ final class BackgroundSink implements ObjectSink, AutoCloseable {
     }
 
     @Override
-    public Unread unread() {
+    public UnreadFields unread() {
         return sink.unread();
     }
 

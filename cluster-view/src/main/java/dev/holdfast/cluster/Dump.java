@@ -1,14 +1,14 @@
 package dev.holdfast.cluster;
 
+import dev.holdfast.cluster.bundle.BundleGap;
+import dev.holdfast.cluster.bundle.BundleInventory;
 import dev.holdfast.cluster.bundle.DumpReader;
-import dev.holdfast.cluster.bundle.Gap;
-import dev.holdfast.cluster.bundle.Inventory;
 import dev.holdfast.cluster.document.ObjectSink;
 import dev.holdfast.cluster.document.UnreadableDocumentException;
 import dev.holdfast.cluster.object.BudgetReader;
 import dev.holdfast.cluster.object.ObjectId;
-import dev.holdfast.cluster.storage.Profiles;
 import dev.holdfast.cluster.storage.StorageProfile;
+import dev.holdfast.cluster.storage.StorageProfiles;
 import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.view.ClusterView;
@@ -44,14 +44,14 @@ import java.util.stream.Stream;
  */
 public record Dump(
         ClusterView view,
-        List<Finding> errors,
-        List<Finding> warnings,
+        List<DumpFinding> errors,
+        List<DumpFinding> warnings,
         List<DataPlacementPolicy> policies,
         Map<ObjectId, Map<?, ?>> others,
         Map<String, Integer> skipped,
         Optional<Instant> newest,
         List<String> unreadable,
-        List<Gap> gaps,
+        List<BundleGap> gaps,
         Optional<NavigableSet<String>> only,
         boolean everyPod,
         List<DumpInfo> infos,
@@ -83,7 +83,7 @@ public record Dump(
 
         /** The built-in profiles, no further kinds, and {@link #MAX_BYTES} for each file. */
         public static Options defaults() {
-            return new Options(Profiles.with(List.of()), Set.of(), MAX_BYTES);
+            return new Options(StorageProfiles.with(List.of()), Set.of(), MAX_BYTES);
         }
     }
 
@@ -101,7 +101,7 @@ public record Dump(
     /** Why objects that answers need may be missing, for whoever cannot answer "unknown". */
     public List<String> lacks() {
         return Stream.concat(
-                        gaps.stream().map(Gap::cause),
+                        gaps.stream().map(BundleGap::cause),
                         infos.stream()
                                 .flatMap(info -> info.unread().stream())
                                 .map(DumpInfo.Lack::cause))
@@ -124,7 +124,7 @@ public record Dump(
             throws UnreadableDocumentException {
         DumpCollector collector =
                 new DumpCollector(options.profiles(), options.others(), options.copies());
-        Inventory inventory;
+        BundleInventory inventory;
         try (BackgroundSink ahead = new BackgroundSink(collector)) {
             inventory = DumpReader.read(filesOrDirectories, options.maxBytes(), ahead);
         }
@@ -142,7 +142,7 @@ public record Dump(
         DumpCollector collector = new DumpCollector(List.of(), Set.of(), false);
         DumpReader.readManifests(
                 filesOrDirectories, MAX_BYTES, new InNamespace(namespace, collector));
-        return collector.result(new Inventory());
+        return collector.result(new BundleInventory());
     }
 
     /**
@@ -161,6 +161,6 @@ public record Dump(
         DumpCollector collector =
                 new DumpCollector(options.profiles(), options.others(), options.copies());
         objects.accept(collector);
-        return collector.result(new Inventory());
+        return collector.result(new BundleInventory());
     }
 }

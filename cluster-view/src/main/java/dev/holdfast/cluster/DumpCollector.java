@@ -1,10 +1,10 @@
 package dev.holdfast.cluster;
 
-import dev.holdfast.cluster.bundle.Gap;
-import dev.holdfast.cluster.bundle.Inventory;
+import dev.holdfast.cluster.bundle.BundleGap;
+import dev.holdfast.cluster.bundle.BundleInventory;
 import dev.holdfast.cluster.document.ObjectSink;
-import dev.holdfast.cluster.document.Traced;
-import dev.holdfast.cluster.document.Unread;
+import dev.holdfast.cluster.document.TracedTree;
+import dev.holdfast.cluster.document.UnreadFields;
 import dev.holdfast.cluster.object.BudgetReader;
 import dev.holdfast.cluster.object.Field;
 import dev.holdfast.cluster.object.MalformedObjectException;
@@ -40,11 +40,11 @@ final class DumpCollector implements ObjectSink {
     private final ObjectReader reader;
 
     /** Whether the file of an object can be read to its end is known only later. */
-    private final List<Versions.Seen> seen = new ArrayList<>();
+    private final List<ObjectVersions.Seen> seen = new ArrayList<>();
 
     private final List<Answer> answered = new ArrayList<>();
-    private final List<Finding> errors = new ArrayList<>();
-    private final List<Finding> warnings = new ArrayList<>();
+    private final List<DumpFinding> errors = new ArrayList<>();
+    private final List<DumpFinding> warnings = new ArrayList<>();
     private final Map<String, Integer> skipped = new TreeMap<>();
     private final List<String> foreign = new ArrayList<>();
     private final NewestTime newest = new NewestTime();
@@ -52,7 +52,7 @@ final class DumpCollector implements ObjectSink {
     private final Optional<ReadFields> copies;
     private final List<DumpInfo> infos = new ArrayList<>();
     private final Map<String, Optional<String>> meant = new HashMap<>();
-    private final Set<Gap> misspelt = new LinkedHashSet<>();
+    private final Set<BundleGap> misspelt = new LinkedHashSet<>();
 
     private final PodLists lists = new PodLists();
 
@@ -70,21 +70,22 @@ final class DumpCollector implements ObjectSink {
         ObjectId id = ObjectReader.id(object);
         if (id.kind().isEmpty()) {
             errors.add(
-                    new Finding(file, line, "", "kind", "is needed; this is no Kubernetes object"));
+                    new DumpFinding(
+                            file, line, "", "kind", "is needed; this is no Kubernetes object"));
             return;
         }
         if (StorageAnswers.holds(id)) {
-            answered.add(new Answer(object, new Traced(object), file, line));
+            answered.add(new Answer(object, new TracedTree(object), file, line));
             return;
         }
         newest.see(object);
         if (others.contains(id.type()) || BudgetReader.reads(id)) {
             String namespace = id.namespace().isEmpty() ? "default" : id.namespace();
             seen.add(
-                    new Versions.Seen(
+                    new ObjectVersions.Seen(
                             new ObjectId(id.group(), id.kind(), namespace, id.name()),
                             new ObservedObject.OfOther(object),
-                            Versions.of(object),
+                            ObjectVersions.of(object),
                             file,
                             line,
                             Map.of()));
@@ -95,7 +96,7 @@ final class DumpCollector implements ObjectSink {
                 infos.add(DumpInfo.read(Field.root(object)));
                 return;
             }
-            Traced traced = new Traced(object);
+            TracedTree traced = new TracedTree(object);
             Optional<ObservedObject> fact =
                     reader.read(copies.isPresent() ? traced.object() : object);
             if (fact.isPresent()) {
@@ -104,14 +105,17 @@ final class DumpCollector implements ObjectSink {
                 }
                 Map<String, Object> copy =
                         copies.map(it -> it.of(traced, fact.get())).orElse(Map.of());
-                seen.add(new Versions.Seen(id, fact.get(), Versions.of(object), file, line, copy));
+                seen.add(
+                        new ObjectVersions.Seen(
+                                id, fact.get(), ObjectVersions.of(object), file, line, copy));
             } else {
                 skip(id, file, line);
             }
         } catch (MalformedObjectException e) {
             for (Problem problem : e.problems()) {
                 errors.add(
-                        new Finding(file, line, id, problem.path(), problem.message()).in(object));
+                        new DumpFinding(file, line, id, problem.path(), problem.message())
+                                .in(object));
             }
         }
     }
@@ -121,14 +125,14 @@ final class DumpCollector implements ObjectSink {
         meant.computeIfAbsent(id.type(), _ -> MisspeltKinds.meant(id))
                 .ifPresent(type -> {
                     warnings.add(
-                            new Finding(
+                            new DumpFinding(
                                     file,
                                     line,
                                     id,
                                     "kind",
                                     "is not read; did you mean " + type + "?"));
                     misspelt.add(
-                            new Gap(
+                            new BundleGap(
                                     "",
                                     id.namespace(),
                                     "%s has a %s, which may be meant as %s"
@@ -142,12 +146,12 @@ final class DumpCollector implements ObjectSink {
     }
 
     @Override
-    public Unread unread() {
+    public UnreadFields unread() {
         // A preset may read any field of the kind that it names.
         boolean coreKind =
                 others.stream()
                         .anyMatch(type -> !type.contains(".") && !type.equals(Dump.CONFIG_MAP));
-        return coreKind ? Unread.NOTHING : ObjectReader.UNREAD;
+        return coreKind ? UnreadFields.NOTHING : ObjectReader.UNREAD;
     }
 
     @Override
@@ -157,10 +161,10 @@ final class DumpCollector implements ObjectSink {
 
     @Override
     public void suspicious(String file, int line, String message) {
-        warnings.add(new Finding(file, line, "", "", message));
+        warnings.add(new DumpFinding(file, line, "", "", message));
     }
 
-    Dump result(Inventory files) {
+    Dump result(BundleInventory files) {
         errors.removeIf(error -> files.isDropped(error.file()));
         warnings.removeIf(warning -> files.isDropped(warning.file()));
         seen.removeIf(each -> files.isDropped(each.file()));
@@ -171,12 +175,12 @@ final class DumpCollector implements ObjectSink {
                         each.file,
                         each.line));
         Map<ObjectId, Map<String, Object>> copied = new TreeMap<>();
-        Assembly assembly = new Assembly(profiles, _ -> {});
-        Gaps gaps = new Gaps(profiles, others);
+        ViewAssembly assembly = new ViewAssembly(profiles, _ -> {});
+        DumpGaps gaps = new DumpGaps(profiles, others);
         List<DataPlacementPolicy> policies = new ArrayList<>();
         Map<ObjectId, Map<?, ?>> wanted = new TreeMap<>();
-        for (Versions.Seen each :
-                new Versions(files::isOfBundle, errors::add, warnings::add).newest(seen)) {
+        for (ObjectVersions.Seen each :
+                new ObjectVersions(files::isOfBundle, errors::add, warnings::add).newest(seen)) {
             assembly.put(each.id(), each.fact());
             gaps.see(each.id(), each.fact());
             if (!each.copy().isEmpty()) {
@@ -222,7 +226,7 @@ final class DumpCollector implements ObjectSink {
                 copied);
     }
 
-    private Optional<NavigableSet<String>> only(Inventory files, Set<String> withPods) {
+    private Optional<NavigableSet<String>> only(BundleInventory files, Set<String> withPods) {
         Optional<NavigableSet<String>> ofBundle = files.only(withPods);
         if (infos.stream().allMatch(info -> info.namespaces().isEmpty())) {
             return ofBundle;
@@ -233,13 +237,13 @@ final class DumpCollector implements ObjectSink {
         return Optional.of(covered);
     }
 
-    /** Nobody can be asked to mend an object of a bundle, so it is unknown instead. */
-    private void excuseBundles(Inventory files) {
-        Predicate<Finding> excused =
+    /** Nobody can be asked to fix an object of a bundle, so it is unknown instead. */
+    private void excuseBundles(BundleInventory files) {
+        Predicate<DumpFinding> excused =
                 error ->
                         files.isOfBundle(error.file())
                                 && !error.object().startsWith(ObjectReader.POLICY);
-        for (Finding error : errors.stream().filter(excused).toList()) {
+        for (DumpFinding error : errors.stream().filter(excused).toList()) {
             files.spoiled(error.file(), "has an object that cannot be read");
             warnings.add(error);
         }
@@ -251,7 +255,7 @@ final class DumpCollector implements ObjectSink {
             int more = foreign.size() - NAMED;
             String files = String.join(", ", foreign.subList(0, Math.min(NAMED, foreign.size())));
             warnings.add(
-                    new Finding(
+                    new DumpFinding(
                             files + (more > 0 ? " and " + more + " more" : ""),
                             0,
                             "",
@@ -260,7 +264,7 @@ final class DumpCollector implements ObjectSink {
         }
     }
 
-    private record Answer(Map<String, Object> object, Traced traced, String file, int line) {
+    private record Answer(Map<String, Object> object, TracedTree traced, String file, int line) {
         void copyTo(Map<ObjectId, Map<String, Object>> copies) {
             ObjectId id = ObjectId.of(traced.object());
             String name = object.get("source") + " " + object.get("request");

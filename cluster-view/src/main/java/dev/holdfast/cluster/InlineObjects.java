@@ -1,6 +1,6 @@
 package dev.holdfast.cluster;
 
-import dev.holdfast.cluster.document.Documents;
+import dev.holdfast.cluster.document.DocumentReader;
 import dev.holdfast.cluster.document.ObjectSink;
 import dev.holdfast.cluster.document.UnreadableDocumentException;
 import dev.holdfast.cluster.storage.StorageProfile;
@@ -25,7 +25,7 @@ public record InlineObjects(String field, Map<String, Object> value) {
     public static List<Map<String, Object>> documents(byte[] body, List<Problem> problems) {
         List<Map<String, Object>> objects = new ArrayList<>();
         try {
-            Documents.read(
+            DocumentReader.read(
                     new ByteArrayInputStream(body),
                     "the body",
                     body.length,
@@ -53,15 +53,16 @@ public record InlineObjects(String field, Map<String, Object> value) {
      * @param namespace of objects that name none
      * @param use makes something of them; the errors that it finds are problems, too
      */
-    public <T> T asApplied(String namespace, Function<Applied, T> use, List<Problem> problems) {
-        Applied applied = new Applied(namespace);
+    public <T> T asApplied(
+            String namespace, Function<AppliedObjects, T> use, List<Problem> problems) {
+        AppliedObjects applied = new AppliedObjects(namespace);
         feed(applied);
         T used = use.apply(applied);
         applied.errors().forEach(error -> problems.add(problem(error)));
         return used;
     }
 
-    private static Problem problem(Finding error) {
+    private static Problem problem(DumpFinding error) {
         String object = error.object().isEmpty() ? "" : error.object() + ": ";
         String path = error.path().isEmpty() ? "" : error.path() + " ";
         return new Problem(error.file(), object + path + error.message());

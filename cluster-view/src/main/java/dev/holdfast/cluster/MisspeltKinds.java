@@ -1,7 +1,7 @@
 package dev.holdfast.cluster;
 
 import dev.holdfast.cluster.object.ObjectId;
-import dev.holdfast.policy.document.Nearest;
+import dev.holdfast.policy.document.NearestWord;
 import java.util.Map;
 import java.util.Optional;
 
@@ -31,7 +31,7 @@ final class MisspeltKinds {
      * The type that an unread object was probably meant to have. Other groups may have any kind.
      */
     static Optional<String> meant(ObjectId id) {
-        return Nearest.to(id.kind(), READ.keySet())
+        return NearestWord.to(id.kind(), READ.keySet())
                 // CSINode is no Node.
                 .filter(kind ->
                         READ.containsValue(id.group())

@@ -1,6 +1,6 @@
 package dev.holdfast.cluster;
 
-import dev.holdfast.cluster.document.Traced;
+import dev.holdfast.cluster.document.TracedTree;
 import dev.holdfast.cluster.object.ObservedObject;
 import dev.holdfast.cluster.storage.StorageProfile;
 import dev.holdfast.policy.WellKnown;
@@ -33,13 +33,14 @@ final class ReadFields {
         this.profiles = profiles;
     }
 
-    /** The copy of an object that said this; empty if it says nothing. */
-    Map<String, Object> of(Traced object, ObservedObject fact) {
+    /** The fields that the readers used; empty if it says nothing. */
+    Map<String, Object> of(TracedTree object, ObservedObject fact) {
         switch (fact) {
             case ObservedObject.OfStorage(var facts) when facts.isEmpty() -> {
                 return Map.of();
             }
-            case ObservedObject.OfReport _ -> object.at(ValuePath.of("spec")).forEach(Traced::keep);
+            case ObservedObject.OfReport _ ->
+                    object.at(ValuePath.of("spec")).forEach(TracedTree::keep);
             case ObservedObject.OfPod _ -> keepNames(object, "spec");
             case ObservedObject.OfStatefulSet _ -> keepNames(object, "spec.template.spec");
             default -> {}
@@ -62,8 +63,8 @@ final class ReadFields {
     }
 
     /** People tell containers by their names. */
-    private static void keepNames(Traced object, String spec) {
-        object.at(ValuePath.of(spec + ".containers[name].name")).forEach(Traced::keep);
+    private static void keepNames(TracedTree object, String spec) {
+        object.at(ValuePath.of(spec + ".containers[name].name")).forEach(TracedTree::keep);
     }
 
     private static void pod(Map<String, Object> pod) {

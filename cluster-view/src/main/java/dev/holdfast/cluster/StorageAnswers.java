@@ -1,8 +1,8 @@
 package dev.holdfast.cluster;
 
 import dev.holdfast.cluster.object.ObjectId;
-import dev.holdfast.cluster.storage.Rest;
 import dev.holdfast.cluster.storage.RestReader;
+import dev.holdfast.cluster.storage.RestRequests;
 import dev.holdfast.cluster.storage.StorageProfile;
 import dev.holdfast.policy.DataPlacementPolicy;
 import java.util.HashMap;
@@ -22,13 +22,15 @@ final class StorageAnswers {
     static final String KIND = "StorageAnswer";
 
     private final List<StorageProfile> profiles;
-    private final Consumer<Finding> errors;
-    private final Consumer<Finding> warnings;
+    private final Consumer<DumpFinding> errors;
+    private final Consumer<DumpFinding> warnings;
     private final Map<String, Map<String, Map<String, Map<?, ?>>>> answers = new TreeMap<>();
     private final Map<String, String> files = new HashMap<>();
 
     StorageAnswers(
-            List<StorageProfile> profiles, Consumer<Finding> errors, Consumer<Finding> warnings) {
+            List<StorageProfile> profiles,
+            Consumer<DumpFinding> errors,
+            Consumer<DumpFinding> warnings) {
         this.profiles = profiles;
         this.errors = errors;
         this.warnings = warnings;
@@ -44,13 +46,13 @@ final class StorageAnswers {
         String request = String.valueOf(object.get("request"));
         String name = KIND + " " + source + " " + request;
         @Nullable Object answer = object.get("answer");
-        Optional<Rest.Request> asked = request(source, request);
+        Optional<RestRequests.Request> asked = request(source, request);
         if (asked.isEmpty() || answer == null) {
             String message =
                     answer == null
                             ? "answer: the body of the answer is needed"
                             : "source and request: no profile has them";
-            errors.accept(new Finding(file, line, name, "", message));
+            errors.accept(new DumpFinding(file, line, name, "", message));
             return;
         }
         try {
@@ -58,15 +60,17 @@ final class StorageAnswers {
             if (answers.computeIfAbsent(source, _ -> new HashMap<>()).put(request, objects)
                     != null) {
                 errors.accept(
-                        new Finding(file, line, name, "", "is there twice; all pages go into one"));
+                        new DumpFinding(
+                                file, line, name, "", "is there twice; all pages go into one"));
             }
             files.put(source, file);
         } catch (IllegalArgumentException e) {
-            errors.accept(new Finding(file, line, name, "answer", String.valueOf(e.getMessage())));
+            errors.accept(
+                    new DumpFinding(file, line, name, "answer", String.valueOf(e.getMessage())));
         }
     }
 
-    private Optional<Rest.Request> request(String source, String request) {
+    private Optional<RestRequests.Request> request(String source, String request) {
         return profile(source).flatMap(StorageProfile::rest).stream()
                 .flatMap(rest -> rest.requests().stream())
                 .filter(each -> each.name().equals(request))
@@ -78,13 +82,13 @@ final class StorageAnswers {
     }
 
     /** Enters what all answers say together. */
-    void putInto(Assembly assembly) {
+    void putInto(ViewAssembly assembly) {
         answers.forEach((source, answered) -> {
             StorageProfile profile = profile(source).orElseThrow();
-            for (Rest.Request request : profile.rest().orElseThrow().requests()) {
+            for (RestRequests.Request request : profile.rest().orElseThrow().requests()) {
                 if (!answered.containsKey(request.name())) {
                     warnings.accept(
-                            new Finding(
+                            new DumpFinding(
                                     files.getOrDefault(source, ""),
                                     0,
                                     KIND + " " + source,

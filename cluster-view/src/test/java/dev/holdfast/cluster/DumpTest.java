@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.holdfast.cluster.document.Documents;
-import dev.holdfast.cluster.document.Unread;
+import dev.holdfast.cluster.document.DocumentReader;
+import dev.holdfast.cluster.document.UnreadFields;
 import dev.holdfast.cluster.document.UnreadableDocumentException;
 import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.view.ClusterView;
@@ -72,7 +72,7 @@ class DumpTest {
         for (Path golden : Cases.all()) {
             objects.addAll(Cases.objects(golden));
         }
-        Documents.read(
+        DocumentReader.read(
                 Path.of("../app/src/test/resources/clusters/portworx-in-tree/csi.json"),
                 Long.MAX_VALUE,
                 (object, _, _) -> objects.add(object));
@@ -91,7 +91,8 @@ class DumpTest {
     }
 
     /** A copy that notes which unread fields are asked for, whether it has them or not. */
-    private static Map<String, Object> watched(Map<?, ?> object, Unread unread, Set<Object> asked) {
+    private static Map<String, Object> watched(
+            Map<?, ?> object, UnreadFields unread, Set<Object> asked) {
         Map<String, Object> copy =
                 new HashMap<>() {
                     @Override
@@ -107,7 +108,7 @@ class DumpTest {
         return copy;
     }
 
-    private static Object watchedValue(Object value, Unread unread, Set<Object> asked) {
+    private static Object watchedValue(Object value, UnreadFields unread, Set<Object> asked) {
         if (value instanceof List<?> items) {
             return items.stream().map(item -> watchedValue(item, unread, asked)).toList();
         }

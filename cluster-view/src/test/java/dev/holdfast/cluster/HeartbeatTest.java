@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.cluster.object.ObjectReader;
 import dev.holdfast.cluster.storage.CopyIndex.Trust;
-import dev.holdfast.cluster.storage.Profiles;
 import dev.holdfast.cluster.storage.StorageProfile;
+import dev.holdfast.cluster.storage.StorageProfiles;
 import dev.holdfast.cluster.storage.StorageReader;
 import java.time.Duration;
 import java.util.List;
@@ -21,12 +21,12 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
 class HeartbeatTest {
     private static final YAMLMapper YAML = new YAMLMapper();
     private static final StorageProfile AZURE =
-            Profiles.builtIn().stream()
+            StorageProfiles.builtIn().stream()
                     .filter(profile -> profile.name().equals("azure-disk-v2"))
                     .findFirst()
                     .orElseThrow();
 
-    private final Assembly assembly = new Assembly(List.of(AZURE), _ -> {});
+    private final ViewAssembly assembly = new ViewAssembly(List.of(AZURE), _ -> {});
     private final ObjectReader reader = new ObjectReader(new StorageReader(List.of(AZURE)));
 
     @BeforeEach

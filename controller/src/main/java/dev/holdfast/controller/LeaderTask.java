@@ -26,12 +26,19 @@ public interface LeaderTask extends AutoCloseable {
             Set<String> objects,
             Set<String> busy,
             Set<String> reports) {
+        /** The namespaces in which anything but a report has changed. */
+        public Set<String> namespaces() {
+            Set<String> all = new LinkedHashSet<>(objects);
+            all.addAll(busy);
+            return all;
+        }
+
         /** The keys of the policies that any of it concerns, also of those that are gone. */
         public Set<String> policies() {
             Set<String> keys = new LinkedHashSet<>();
             for (ClusterView view : List.of(before, now)) {
                 Stream.concat(
-                                Stream.concat(objects.stream(), busy.stream())
+                                namespaces().stream()
                                         .flatMap(namespace -> view.policies(namespace).stream()),
                                 reports.stream().flatMap(report -> policiesOf(view, report)))
                         .forEach(members -> keys.add(members.policy().key()));
@@ -69,6 +76,11 @@ public interface LeaderTask extends AutoCloseable {
 
     /** Called in place of {@link #lead} while this instance does not lead. */
     default void follow(ClusterView view) {}
+
+    /** Whether {@link #lead} has left work, so that it is to be called again soon. */
+    default boolean hasWork() {
+        return false;
+    }
 
     @Override
     default void close() {}

@@ -90,7 +90,9 @@ public final class LeaderWork implements ViewListener, AutoCloseable {
     }
 
     private void round() throws InterruptedException {
-        if (news.tryAcquire(TICK.toMillis(), TimeUnit.MILLISECONDS)) {
+        if (news.tryAcquire(
+                tasks.stream().anyMatch(LeaderTask::hasWork) ? 0 : TICK.toMillis(),
+                TimeUnit.MILLISECONDS)) {
             news.drainPermits();
         }
         ClusterView view;

@@ -1,16 +1,17 @@
 package dev.holdfast.controller;
 
+import dev.holdfast.kube.PodPatch;
+import dev.holdfast.kube.PodRef;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.view.PodState;
-import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.net.HttpURLConnection;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,15 +54,19 @@ public final class WaitingPods {
                 return Outcome.NOT_WAITING;
             }
             Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
-            new PodPatch(client, pod)
-                    .metadata(
-                            new ObjectMetaBuilder()
-                                    .withResourceVersion(read.getMetadata().getResourceVersion())
-                                    .addToAnnotations(WellKnown.COPIES_CHANGED_AT, now.toString())
-                                    .build());
-            return Outcome.WRITTEN;
+            return switch (new PodPatch(PodRef.of(pod))
+                    .ifVersion(read.getMetadata().getResourceVersion())
+                    .annotation(WellKnown.COPIES_CHANGED_AT, Optional.of(now.toString()))
+                    .apply(client)) {
+                case WRITTEN -> Outcome.WRITTEN;
+                case GONE -> Outcome.NOT_WAITING;
+                case CHANGED -> Outcome.FAILED;
+            };
         } catch (KubernetesClientException e) {
-            return failed("wake", pod, e);
+            LOG.atWarn()
+                    .addKeyValue("pod", pod.key())
+                    .log("could not wake a waiting pod: {}", e.getMessage());
+            return Outcome.FAILED;
         }
     }
 
@@ -71,17 +76,5 @@ public final class WaitingPods {
                 && pod.getSpec().getNodeName() == null
                 && pod.getMetadata().getDeletionTimestamp() == null
                 && (gates == null || gates.isEmpty());
-    }
-
-    private static Outcome failed(String what, PodState pod, KubernetesClientException e) {
-        if (e.getCode() == HttpURLConnection.HTTP_NOT_FOUND) {
-            return Outcome.NOT_WAITING;
-        }
-        if (e.getCode() != HttpURLConnection.HTTP_CONFLICT) {
-            LOG.atWarn()
-                    .addKeyValue("pod", pod.key())
-                    .log("could not {} a waiting pod: {}", what, e.getMessage());
-        }
-        return Outcome.FAILED;
     }
 }

@@ -1,7 +1,7 @@
 package dev.holdfast.controller;
 
 import dev.holdfast.policy.Amount;
-import dev.holdfast.policy.document.Decoded;
+import dev.holdfast.policy.document.DecodedPolicy;
 import dev.holdfast.policy.document.PolicyDecoder;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClaimState;
@@ -60,8 +60,8 @@ public final class Scene {
                     %s
                 """
                         .formatted(enforcement, role);
-        Decoded decoded = PolicyDecoder.decode(YAML.readValue(text, Map.class));
-        return new Change.PolicyPut(((Decoded.Ok) decoded).policy());
+        DecodedPolicy decoded = PolicyDecoder.decode(YAML.readValue(text, Map.class));
+        return new Change.PolicyPut(((DecodedPolicy.Ok) decoded).policy());
     }
 
     /** A member with a claim of its own, bound to the volume {@code pv-NAME}; bound when placed. */

@@ -88,9 +88,9 @@ final class WaitingPodsIT {
                 .asString()
                 .isEqualToIgnoringWhitespace(
                         """
-                        {"apiVersion": "v1", "kind": "Pod", "metadata": {"annotations":
+                        {"metadata": {"annotations":
                          {"holdfast.dev/copies-changed-at": "2026-01-02T03:04:05.006Z"},
-                         "resourceVersion": "7"}}
+                         "resourceVersion": "7", "uid": "uid-db-0"}}
                         """);
 
         patchStatus = 409;

@@ -1,11 +1,10 @@
 package dev.holdfast.dryrun;
 
 import dev.holdfast.dryrun.Unanswerable.Cause;
-import dev.holdfast.policy.document.Nearest;
+import dev.holdfast.policy.document.NearestWord;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
-import dev.holdfast.whatif.WhatIf;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -85,7 +84,7 @@ public final class NodeChoice {
             }
             return names;
         }
-        List<NodeState> nodes = WhatIf.nodes(view);
+        List<NodeState> nodes = view.nodes();
         List<String> chosen = present(view);
         if (chosen.isEmpty()) {
             throw new Unanswerable(
@@ -97,7 +96,7 @@ public final class NodeChoice {
 
     /** Those of the nodes that are there, sorted; perhaps none. */
     public List<String> present(ClusterView view) {
-        return WhatIf.nodes(view).stream()
+        return view.nodes().stream()
                 .filter(node -> selector.map(it -> it.matches(node.labels())).orElse(true))
                 .map(NodeState::name)
                 .filter(name -> names.isEmpty() || Collections.binarySearch(names, name) >= 0)
@@ -117,7 +116,7 @@ public final class NodeChoice {
      */
     static String noSuch(List<String> unknown, ClusterView view, String otherwise) {
         String first = unknown.getFirst();
-        List<String> known = WhatIf.nodes(view).stream().map(NodeState::name).toList();
+        List<String> known = view.nodes().stream().map(NodeState::name).toList();
         String hint;
         if (first.contains("=")) {
             hint = "a selector needs -l";
@@ -146,7 +145,9 @@ public final class NodeChoice {
                 .filter(each -> each.startsWith(name + "."))
                 .findFirst()
                 .or(() ->
-                        name.length() > LONGEST_NAME ? Optional.empty() : Nearest.to(name, known));
+                        name.length() > LONGEST_NAME
+                                ? Optional.empty()
+                                : NearestWord.to(name, known));
     }
 
     private static String noMatch(SelectorText selector, List<NodeState> nodes) {
@@ -168,7 +169,7 @@ public final class NodeChoice {
                 .filter(each -> each.endsWith("/" + key))
                 // The label of today before its forerunner, failure-domain.beta.kubernetes.io/zone.
                 .reduce((_, later) -> later)
-                .or(() -> Nearest.to(key, known))
+                .or(() -> NearestWord.to(key, known))
                 .map(near -> "did you mean the label " + near + "?")
                 .orElse("none has the label " + key);
     }

@@ -5,20 +5,23 @@ import dev.holdfast.dryrun.advice.AdviceJson;
 import dev.holdfast.dryrun.advice.AdviceText;
 import dev.holdfast.dryrun.drain.DrainCheck;
 import dev.holdfast.dryrun.drain.DrainCheckJson;
-import dev.holdfast.dryrun.drain.NodeTable;
-import dev.holdfast.dryrun.drain.NodeTableJson;
+import dev.holdfast.dryrun.drain.DrainCheckText;
+import dev.holdfast.dryrun.drain.DrainTable;
+import dev.holdfast.dryrun.drain.DrainTableJson;
 import dev.holdfast.dryrun.lint.Lint;
 import dev.holdfast.dryrun.plan.AnswerFields;
 import dev.holdfast.dryrun.plan.PlacementReview;
 import dev.holdfast.dryrun.plan.PlacementText;
-import dev.holdfast.dryrun.situation.Coverage;
+import dev.holdfast.dryrun.situation.NamespaceScope;
 import dev.holdfast.dryrun.survive.FailOn;
 import dev.holdfast.dryrun.survive.Survive;
+import dev.holdfast.dryrun.survive.SurviveBrief;
 import dev.holdfast.dryrun.survive.SurviveJson;
 import dev.holdfast.dryrun.survive.SurviveJunit;
 import dev.holdfast.dryrun.survive.SurviveText;
 import dev.holdfast.dryrun.text.Lines;
 import dev.holdfast.dryrun.waves.Waves;
+import dev.holdfast.dryrun.waves.WavesBrief;
 import dev.holdfast.dryrun.waves.WavesJson;
 import dev.holdfast.dryrun.why.Why;
 import dev.holdfast.dryrun.why.WhyJson;
@@ -33,6 +36,8 @@ import java.util.stream.Collectors;
  * An answer in all its forms, for the command line and the API alike. Only the form that is printed
  * is made.
  *
+ * @param text what people get by default
+ * @param wholeText what they get with {@code --verbose}
  * @param findings what is doubtful about the policies
  * @param verdict of a question that asks yes or no; {@code HOLD} for the others
  * @param junit makes the report, where the answer has one
@@ -40,32 +45,41 @@ import java.util.stream.Collectors;
 public record Printout(
         Supplier<?> json,
         Supplier<Lines> text,
+        Supplier<Lines> wholeText,
         Lint findings,
         Result verdict,
         Optional<Supplier<String>> junit) {
     /** An answer without a JUnit report. */
     public Printout(Supplier<?> json, Supplier<Lines> text, Lint findings, Result verdict) {
-        this(json, text, findings, verdict, Optional.empty());
+        this(json, text, text, findings, verdict, Optional.empty());
     }
 
-    /** The answer of {@code survive}. */
-    public static Printout of(Survive answer, Set<Survive.Detail> details) {
-        return of(answer, details, Coverage.ALL, FailOn.none);
+    /** The same answer, whose text leaves nothing out. */
+    public Printout verbose() {
+        return new Printout(json, wholeText, wholeText, findings, verdict, junit);
     }
 
-    /** The same where it may cover only some namespaces, and may fail a job. */
+    /** The answer of {@code survive}. It may cover only some namespaces, and may fail a job. */
     public static Printout of(
-            Survive answer, Set<Survive.Detail> details, Coverage coverage, FailOn failOn) {
+            Survive answer, Set<Survive.Detail> details, NamespaceScope coverage, FailOn failOn) {
         Result result = answer.result();
+        Supplier<Lines> whole =
+                () -> withHint(withNote(SurviveText.of(answer, details), coverage), details);
         return new Printout(
                 () -> SurviveJson.of(answer).in(coverage),
-                () -> withHint(withNote(SurviveText.of(answer, details), coverage), details),
+                () ->
+                        details.isEmpty() && answer.summary().databases().size() > 1
+                                ? whole.get()
+                                        .orIfTooLong(
+                                                () -> withNote(SurviveBrief.of(answer), coverage))
+                                : whole.get(),
+                whole,
                 answer.findings(),
                 failOn.fails(result) ? result : Result.HOLD,
                 Optional.of(() -> SurviveJunit.of(answer, coverage, failOn)));
     }
 
-    private static Lines withNote(Lines text, Coverage coverage) {
+    private static Lines withNote(Lines text, NamespaceScope coverage) {
         return coverage.note().map(note -> text.gap().add("", note)).orElse(text);
     }
 
@@ -82,7 +96,7 @@ public record Printout(
     }
 
     /** The answer of {@code advise}. */
-    public static Printout of(Advice answer, Lint findings, Coverage coverage) {
+    public static Printout of(Advice answer, Lint findings, NamespaceScope coverage) {
         return new Printout(
                 () -> AdviceJson.of(answer).in(coverage),
                 () -> withNote(AdviceText.of(answer), coverage),
@@ -94,21 +108,31 @@ public record Printout(
     public static Printout of(DrainCheck answer) {
         return new Printout(
                 () -> DrainCheckJson.of(answer),
+                () -> DrainCheckText.of(answer, false),
+                () -> DrainCheckText.of(answer, true),
+                answer.findings(),
+                answer.verdict(),
+                Optional.empty());
+    }
+
+    /** The answer of {@code drain-check} without a node. */
+    public static Printout of(DrainTable answer) {
+        return new Printout(
+                () -> DrainTableJson.of(answer),
                 answer::lines,
                 answer.findings(),
                 answer.verdict());
     }
 
-    /** The answer of {@code drain-check} without a node. */
-    public static Printout of(NodeTable answer) {
-        return new Printout(
-                () -> NodeTableJson.of(answer), answer::lines, answer.findings(), answer.verdict());
-    }
-
     /** The answer of {@code waves}. */
     public static Printout of(Waves answer) {
         return new Printout(
-                () -> WavesJson.of(answer), answer::lines, new Lint(List.of()), answer.verdict());
+                () -> WavesJson.of(answer),
+                () -> answer.lines().orIfTooLong(() -> WavesBrief.of(answer)),
+                answer::lines,
+                new Lint(List.of()),
+                answer.verdict(),
+                Optional.empty());
     }
 
     /** The answer of {@code plan}. */
@@ -130,7 +154,7 @@ public record Printout(
     }
 
     /** The answer itself, with the end of its last line. Only a table can be coloured. */
-    public String in(Format format, boolean coloured) {
+    public String in(OutputFormat format, boolean coloured) {
         return switch (format) {
             case table -> coloured ? text.get().coloured() : text.get().text();
             case junit -> junit.orElseThrow().get();
@@ -139,8 +163,8 @@ public record Printout(
     }
 
     /** A line for each finding that the answer does not hold in this format. */
-    public String warnings(Format format) {
-        return format != Format.table
+    public String warnings(OutputFormat format) {
+        return format != OutputFormat.table
                 ? ""
                 : findings.items().stream()
                         .map(item ->

@@ -2,9 +2,9 @@ package dev.holdfast.dryrun;
 
 import dev.holdfast.dryrun.Unanswerable.Cause;
 import dev.holdfast.dryrun.advice.Advice;
-import dev.holdfast.dryrun.advice.Budget;
+import dev.holdfast.dryrun.advice.SearchDeadline;
 import dev.holdfast.dryrun.drain.DrainCheck;
-import dev.holdfast.dryrun.drain.NodeTable;
+import dev.holdfast.dryrun.drain.DrainTable;
 import dev.holdfast.dryrun.lint.Lint;
 import dev.holdfast.dryrun.overview.Overview;
 import dev.holdfast.dryrun.plan.Manifests;
@@ -16,23 +16,23 @@ import dev.holdfast.dryrun.waves.WaveOptions;
 import dev.holdfast.dryrun.waves.Waves;
 import dev.holdfast.dryrun.why.Why;
 import dev.holdfast.eviction.StorageNode;
-import dev.holdfast.move.check.Decision;
+import dev.holdfast.fit.NodeFit;
 import dev.holdfast.move.check.MoveCheck;
+import dev.holdfast.move.check.MoveDecision;
 import dev.holdfast.move.check.ParkCheck;
 import dev.holdfast.policy.PolicySpec.Enforcement;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.presets.discovery.Evidence;
-import dev.holdfast.presets.facts.Consent;
+import dev.holdfast.presets.facts.DrainConsent;
 import dev.holdfast.presets.generate.Init;
 import dev.holdfast.presets.recognition.EmbeddedEtcd;
 import dev.holdfast.status.Survival;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.ClusterView;
-import dev.holdfast.view.Need;
+import dev.holdfast.view.DatabaseNeed;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
-import dev.holdfast.whatif.NodeRoom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -54,6 +54,9 @@ public final class Questions {
 
     private static final String OTHER_NAMESPACES =
             "pods of other namespaces may be missing: the state has none of kube-system; make a dump with kubectl get -A, or run holdfast drain-check on the cluster itself";
+
+    private static final String NOT_ASKED =
+            "pods of other namespaces may be missing: only some namespaces were read; add -A";
 
     private static final String SOME_NAMESPACES =
             "pods of other namespaces may be missing: only some namespaces were read; make a dump with kubectl get -A, or run holdfast drain-check on the cluster itself";
@@ -101,7 +104,7 @@ public final class Questions {
     }
 
     /** The same questions, for a drain that accepts these risks. */
-    public Questions accepting(Consent consent) {
+    public Questions accepting(DrainConsent consent) {
         return consent.equals(situation.judging().consent())
                 ? this
                 : about(situation.accepting(consent));
@@ -210,13 +213,13 @@ public final class Questions {
      * @param trustsNewVolumes whether members whose volumes are less than a day old have all the
      *     data
      */
-    public Decision move(PodName pod, Decision.Aim aim, boolean trustsNewVolumes)
+    public MoveDecision move(PodName pod, MoveDecision.Aim aim, boolean trustsNewVolumes)
             throws Unanswerable {
         requireComplete(unreadAbout(pod));
         ClusterView view = databases().view();
         return new MoveCheck(
                         view,
-                        new NodeRoom(view),
+                        new NodeFit(view),
                         situation.budgets(),
                         situation.now(),
                         trustsNewVolumes)
@@ -224,7 +227,7 @@ public final class Questions {
     }
 
     /** Whether a member may be parked. */
-    public Decision park(PodName pod) throws Unanswerable {
+    public MoveDecision park(PodName pod) throws Unanswerable {
         requireComplete(unreadAbout(pod));
         return ParkCheck.of(databases().view(), situation.budgets(), pod(pod), situation.now());
     }
@@ -264,11 +267,11 @@ public final class Questions {
     }
 
     /** Whether each node may be drained while all others stay. */
-    public NodeTable drainEach(boolean replace) {
+    public DrainTable drainEach(boolean replace) {
         Map<String, DrainCheck> checks = DrainCheck.ofNodes(situation, databases(), replace);
         List<String> causes = causesForNodes();
         checks.replaceAll((_, check) -> check.knowingLess(causes));
-        return NodeTable.of(situation.view(), checks, replace);
+        return DrainTable.of(situation.view(), checks, replace);
     }
 
     /** The fewest sets that were found in which some nodes can be drained. */
@@ -308,15 +311,18 @@ public final class Questions {
         return situation.unreadableAbout(key).isEmpty();
     }
 
-    private Budget budget() {
-        return Budget.of(FOR_ADVICE, clock);
+    private SearchDeadline budget() {
+        return SearchDeadline.of(FOR_ADVICE, clock);
     }
 
     /** A node has pods of any namespace. */
     private List<String> causesForNodes() {
         List<String> causes = new ArrayList<>(situation.causes());
         if (!situation.everyPod()) {
-            String ofADump = situation.view().hasEveryPod() ? SOME_NAMESPACES : OTHER_NAMESPACES;
+            String ofADump =
+                    situation.coverage().asked()
+                            ? NOT_ASKED
+                            : situation.view().hasEveryPod() ? SOME_NAMESPACES : OTHER_NAMESPACES;
             causes.add(whyPodsAreMissing == null ? ofADump : whyPodsAreMissing);
         }
         return causes;
@@ -325,7 +331,7 @@ public final class Questions {
     /** What could not be read of a pod's namespace, and of the databases that its own needs. */
     private List<Unread> unreadAbout(PodName name) {
         ClusterView view = databases().view();
-        List<Need> needs =
+        List<DatabaseNeed> needs =
                 Optional.ofNullable(view.pod(name.namespace(), name.name())).stream()
                         .flatMap(pod -> view.policiesOf(pod).stream())
                         .flatMap(policy -> databases().needs(policy.policy().key()).stream())

@@ -3,7 +3,7 @@ package dev.holdfast.dryrun;
 import dev.holdfast.dryrun.Unanswerable.Cause;
 import dev.holdfast.policy.LabelSelector.Operator;
 import dev.holdfast.policy.LabelSelector.Requirement;
-import dev.holdfast.policy.check.Labels;
+import dev.holdfast.policy.check.LabelSyntax;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -104,7 +104,7 @@ final class SelectorText {
             String key, Operator operator, List<String> values) throws Unanswerable {
         addKey(key);
         for (String value : values) {
-            if (!Labels.isValue(value)) {
+            if (!LabelSyntax.isValue(value)) {
                 throw wrong("'%s' cannot be the value of a label".formatted(value));
             }
         }
@@ -134,7 +134,7 @@ final class SelectorText {
     }
 
     private void addKey(String key) throws Unanswerable {
-        if (!Labels.isKey(key)) {
+        if (!LabelSyntax.isKey(key)) {
             throw wrong(
                     key.isEmpty()
                             ? "the key of a label is missing"

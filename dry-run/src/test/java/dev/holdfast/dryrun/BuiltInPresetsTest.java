@@ -11,13 +11,13 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.holdfast.dryrun.lint.Lint;
 import dev.holdfast.policy.document.Committed;
-import dev.holdfast.policy.document.Decoded;
+import dev.holdfast.policy.document.DecodedPolicy;
 import dev.holdfast.policy.document.PolicyDecoder;
 import dev.holdfast.presets.PresetCheck;
 import dev.holdfast.presets.Presets;
 import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.presets.format.Preset;
-import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.presets.generate.Init;
 import dev.holdfast.presets.testkit.PresetExamples.Example;
 import dev.holdfast.reason.Severity;
@@ -41,7 +41,8 @@ final class BuiltInPresetsTest {
     @ParameterizedTest
     @MethodSource("dev.holdfast.presets.testkit.PresetExamples#examples")
     void aDatabaseIsKnownByItsLabelsAndJudged(Example example) {
-        Databases databases = Databases.of(cluster(example), Presets.builtIn(), Resources.NONE);
+        Databases databases =
+                Databases.of(cluster(example), Presets.builtIn(), PresetResources.NONE);
 
         assertThat(databases.known().values())
                 .extracting(Databases.Known::database)
@@ -59,13 +60,14 @@ final class BuiltInPresetsTest {
     void thePrintedPolicyIsAcceptedWhereTheDatabaseRuns(Example example) {
         ClusterView view = cluster(example);
         String printed =
-                Init.of(Databases.of(view, Presets.builtIn(), Resources.NONE), _ -> true).text();
+                Init.of(Databases.of(view, Presets.builtIn(), PresetResources.NONE), _ -> true)
+                        .text();
 
         assertThat(printed.lines()).allMatch(line -> line.length() <= 100);
         Map<String, Object> document = YAML.readValue(printed, new TypeReference<>() {});
         assertThat(PolicyDecoder.decode(document))
                 .isInstanceOfSatisfying(
-                        Decoded.Ok.class,
+                        DecodedPolicy.Ok.class,
                         ok -> {
                             ClusterView applied = view.apply(new Change.PolicyPut(ok.policy()));
                             Lint lint = Lint.of(Databases.without(applied));
@@ -73,7 +75,10 @@ final class BuiltInPresetsTest {
                                     .as(printed + lint.lines().text())
                                     .isZero();
                             assertThat(
-                                            Databases.of(applied, Presets.builtIn(), Resources.NONE)
+                                            Databases.of(
+                                                            applied,
+                                                            Presets.builtIn(),
+                                                            PresetResources.NONE)
                                                     .known())
                                     .isEmpty();
                         });
@@ -92,8 +97,10 @@ final class BuiltInPresetsTest {
     })
     void thePagesShowThePoliciesOfThePresets(String page, String preset) throws IOException {
         Example example = example(preset);
-        Resources resources =
-                example.resource() == null ? Resources.NONE : having(example, example.resource());
+        PresetResources resources =
+                example.resource() == null
+                        ? PresetResources.NONE
+                        : having(example, example.resource());
         String policy =
                 Init.of(Databases.of(cluster(example), Presets.builtIn(), resources), _ -> true)
                         .text();

@@ -3,14 +3,15 @@ package dev.holdfast.dryrun;
 import static dev.holdfast.testkit.Answers.NOW;
 
 import dev.holdfast.dryrun.advice.Advice;
-import dev.holdfast.dryrun.advice.Budget;
+import dev.holdfast.dryrun.advice.SearchDeadline;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.dryrun.survive.Survive;
+import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.policy.Role;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.presets.Presets;
 import dev.holdfast.presets.discovery.Databases;
-import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.presets.testkit.ProtectedNamespace;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Change;
@@ -38,13 +39,18 @@ public final class Examples {
     /** Survive with as much time for advice as it takes. */
     public static Survive survive(SmallCluster cluster) {
         return Survive.of(
-                Databases.without(cluster.view()), NOW, Budget.of(Duration.ofSeconds(1), () -> 0));
+                _ -> true,
+                Databases.without(cluster.view()),
+                DisruptionBudgets.NONE,
+                NOW,
+                SearchDeadline.of(Duration.ofSeconds(1), () -> 0));
     }
 
     /** The fields of an answer, as a program reads them. */
     public static Map<String, Object> fields(Object json) {
         return new JsonMapper()
-                .readValue(Format.json.write(json), new TypeReference<Map<String, Object>>() {});
+                .readValue(
+                        OutputFormat.json.write(json), new TypeReference<Map<String, Object>>() {});
     }
 
     /** The advice for the only role. */
@@ -76,7 +82,7 @@ public final class Examples {
 
     /** All of a cluster, without presets and budgets. */
     public static Situation situation(SmallCluster cluster) {
-        return new Situation(cluster.view(), List.of(), Resources.NONE, NOW, true, List.of());
+        return new Situation(cluster.view(), List.of(), PresetResources.NONE, NOW, true, List.of());
     }
 
     /** What people would ask about a protected namespace. */

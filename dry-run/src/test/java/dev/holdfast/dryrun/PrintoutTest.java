@@ -4,9 +4,11 @@ import static dev.holdfast.testkit.Answers.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdfast.dryrun.situation.NamespaceScope;
 import dev.holdfast.dryrun.situation.Situation;
+import dev.holdfast.dryrun.survive.FailOn;
 import dev.holdfast.dryrun.text.Lines;
-import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.testkit.SmallCluster;
 import java.util.List;
 import java.util.Map;
@@ -28,13 +30,20 @@ final class PrintoutTest {
                                 "replication: {factor: 3}, survive: [{lose: {zone: 1}}, {lose: {node: 1}}]")
                         .db("db-0@a1", "db-1@a2", "db-2@b1");
         return new Questions(
-                new Situation(cluster.view(), List.of(), Resources.NONE, NOW, everyPod, List.of()),
+                new Situation(
+                        cluster.view(), List.of(), PresetResources.NONE, NOW, everyPod, List.of()),
                 () -> 0);
     }
 
     @Test
     void eachVerdictOfATableGetsItsColour() throws Unanswerable {
-        assertThat(coloured(Printout.of(questions(true).survive(""), Set.of())))
+        assertThat(
+                        coloured(
+                                Printout.of(
+                                        questions(true).survive(""),
+                                        Set.of(),
+                                        NamespaceScope.ALL,
+                                        FailOn.none)))
                 .containsExactly("red: NO", "green: yes");
     }
 
@@ -72,9 +81,9 @@ final class PrintoutTest {
 
     /** Also checks that the words stay. */
     private static List<String> coloured(Printout answer) {
-        String text = answer.in(Format.table, true);
+        String text = answer.in(OutputFormat.table, true);
         assertThat(COLOURED.matcher(text).replaceAll("$2"))
-                .isEqualTo(answer.in(Format.table, false));
+                .isEqualTo(answer.in(OutputFormat.table, false));
         return COLOURED.matcher(text)
                 .results()
                 .map(one -> COLOURS.get(one.group(1)) + ": " + one.group(2))

@@ -3,16 +3,19 @@ package dev.holdfast.dryrun;
 import static dev.holdfast.testkit.Answers.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.dryrun.advice.Removal;
+import dev.holdfast.dryrun.advice.MemberRemoval;
+import dev.holdfast.dryrun.drain.DrainCheckText;
 import dev.holdfast.dryrun.plan.Manifests;
 import dev.holdfast.dryrun.plan.PlacementReview;
+import dev.holdfast.dryrun.situation.NamespaceScope;
 import dev.holdfast.dryrun.situation.Situation;
+import dev.holdfast.dryrun.survive.FailOn;
 import dev.holdfast.policy.PolicySpec.Enforcement;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.presets.Presets;
 import dev.holdfast.presets.discovery.Evidence;
 import dev.holdfast.presets.discovery.ReportUse;
-import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Software;
 import java.util.List;
@@ -34,7 +37,7 @@ final class ReportedAnswersTest {
     private static final String THREE = "replication: {factor: 3}, survive: [{lose: {zone: 1}}]";
 
     private final SmallCluster cluster = new SmallCluster("db").nodes("a1", "a2", "b1", "c1");
-    private Resources resources = Resources.NONE;
+    private PresetResources resources = PresetResources.NONE;
 
     /** Members with local volumes. */
     private void members(Map<String, String> labels, String... nodes) {
@@ -74,12 +77,13 @@ final class ReportedAnswersTest {
         return questions().survive("").result();
     }
 
-    private String printed(Format format) throws Unanswerable {
-        return Printout.of(questions().survive(""), Set.of()).in(format, false);
+    private String printed(OutputFormat format) throws Unanswerable {
+        return Printout.of(questions().survive(""), Set.of(), NamespaceScope.ALL, FailOn.none)
+                .in(format, false);
     }
 
     private String text() throws Unanswerable {
-        return printed(Format.table).replaceAll("\\s+", " ");
+        return printed(OutputFormat.table).replaceAll("\\s+", " ");
     }
 
     private PlacementReview.Status lose(String zone) {
@@ -109,13 +113,13 @@ final class ReportedAnswersTest {
                         "Evidence: reported. Report db/r is 12 s old. Not revealed: Repairs.",
                         "change topic orders in the database")
                 .doesNotContain("To fix");
-        assertThat(printed(Format.table).lines()).allMatch(line -> line.length() <= 80);
-        assertThat(printed(Format.json)).contains("\"ageSeconds\" : 12");
+        assertThat(printed(OutputFormat.table).lines()).allMatch(line -> line.length() <= 80);
+        assertThat(printed(OutputFormat.json)).contains("\"ageSeconds\" : 12");
         assertThat(lose("c").summary()).startsWith("No").contains("topic orders has one copy");
         assertThat(lose("a").evidence()).contains("reported");
         assertThat(questions().advise().roles().getFirst().removal())
-                .filteredOn(Removal::losesData)
-                .map(Removal::member)
+                .filteredOn(MemberRemoval::losesData)
+                .map(MemberRemoval::member)
                 .containsExactly("db-2");
     }
 
@@ -124,7 +128,8 @@ final class ReportedAnswersTest {
         members(RABBIT, "a1", "b1", "c1");
         report(600, ALL);
         assertThat(survives()).isEqualTo(Result.UNKNOWN);
-        assertThat(text()).contains("Report db/r is 10 min old. Only its noes count: it is stale.");
+        assertThat(text())
+                .contains("Report db/r is 10 min old. It can refuse, but not allow: it is stale.");
 
         report(600, ONE_COPY);
         assertThat(survives()).isEqualTo(Result.FAIL);
@@ -136,11 +141,12 @@ final class ReportedAnswersTest {
         members(RABBIT, "a1", "b1", "c1");
         report(1, "current: true", "failure: wrong password, groups: [" + ALL + "]");
         assertThat(text())
-                .contains("Only its noes count: the database could not be asked: wrong password.");
+                .contains(
+                        "It can refuse, but not allow: the database could not be asked: wrong password.");
 
         members(RABBIT, "a1", "b1", "c1", "a2");
         report(1, ALL);
-        assertThat(text()).contains("Only its noes count: it does not name db-3.");
+        assertThat(text()).contains("It can refuse, but not allow: it does not name db-3.");
     }
 
     @Test
@@ -244,7 +250,7 @@ final class ReportedAnswersTest {
                 .contains("db-1 is 53 MB behind", "To fix it: wait until db-1 has caught up");
 
         cluster.change("db-1", pod -> pod.ready = false);
-        assertThat(text()).contains("To fix it: make db-1 Ready again");
+        assertThat(text()).contains("To fix it: repair db-1");
     }
 
     @Test
@@ -280,7 +286,7 @@ final class ReportedAnswersTest {
                                                         "spec",
                                                         Map.of("kafka", Map.of("config", config))))
                                         : Map.of());
-        assertThat(text()).contains("consumer-offsets", "Ready members are taken as caught up.");
+        assertThat(text()).contains("consumer-offsets", "Ready members are assumed to be in sync.");
         report(1, ONE_COPY);
 
         assertThat(questions().survive("").roles()).hasSize(1);
@@ -292,7 +298,8 @@ final class ReportedAnswersTest {
     @Test
     void aNewerReportThatSaysTheSameIsNoNewsForAWatch() throws Unanswerable {
         withPolicy();
-        for (Format format : List.of(Format.table, Format.json, Format.yaml)) {
+        for (OutputFormat format :
+                List.of(OutputFormat.table, OutputFormat.json, OutputFormat.yaml)) {
             report(3, ALL);
             String before = ReportUse.timeless(printed(format));
             report(40, ALL);
@@ -311,10 +318,10 @@ final class ReportedAnswersTest {
                 "unseen: [\"<i>\\e[0m\"], groups: [{name: \"<b>&$(id)%s\\e[2J\\nx\", members: [db-2], read: 1, write: 1}]");
 
         assertThat(text()).contains("<b>&$(id)%s").doesNotContain("\u001b");
-        assertThat(printed(Format.junit))
+        assertThat(printed(OutputFormat.junit))
                 .contains("&#60;b&#62;&#38;$(id)")
                 .doesNotContain("<b>", "<i>", "\u001b");
-        assertThat(questions().drain("c1").lines().text())
+        assertThat(DrainCheckText.of(questions().drain("c1"), true).text())
                 .contains("$(id)%s")
                 .doesNotContain("\u001b");
     }
@@ -324,7 +331,7 @@ final class ReportedAnswersTest {
         withPolicy();
         report(1, "current: true", "failure: the login is refused");
 
-        assertThat(questions().drain("a1").lines().text().replaceAll("\\s+", " "))
+        assertThat(DrainCheckText.of(questions().drain("a1"), true).text().replaceAll("\\s+", " "))
                 .matches("Report db/r .*the login is refused.* a1 may be drained.*");
     }
 }

@@ -52,8 +52,8 @@ public final class Guard {
 
     private final CurrentState current;
     private final InstantSource time;
-    private final Turn turn;
-    private final Queues queues;
+    private final GuardTurn turn;
+    private final PolicyQueues queues;
     private final Semaphore searches = new Semaphore(SEARCHES);
 
     /**
@@ -70,9 +70,9 @@ public final class Guard {
             Executor threads) {
         this.current = current;
         this.time = time;
-        this.turn = new Turn(current, time);
+        this.turn = new GuardTurn(current, time);
         this.queues =
-                new Queues(
+                new PolicyQueues(
                         calls -> turn.take(calls, newest.apply(calls.getLast().view())),
                         threads,
                         time);
@@ -103,16 +103,17 @@ public final class Guard {
         List<PolicyMembers> policies = Eviction.enforcing(view, pod);
         return policies.isEmpty()
                 ? completedFuture(new Verdict.Allowed(pod, "", List.of()))
-                : queues.add(new Call(new Call.Bind(name, uid, node), view, policies));
+                : queues.add(new GuardCall(new GuardCall.Bind(name, uid, node), view, policies));
     }
 
-    /** The API server itself refuses the binding of a pod that was made anew, or is bound. */
+    /** The API server itself refuses the binding of a pod that was recreated, or is bound. */
     static boolean waitsForBinding(PodState pod, String uid) {
         return pod.node().isEmpty() && (uid.isEmpty() || pod.uid().equals(uid));
     }
 
     /** Whether the volume of a claim may get a place now. */
-    public CompletableFuture<Verdict> choose(ClusterView view, Choice choice) throws IOException {
+    public CompletableFuture<Verdict> choose(ClusterView view, VolumeChoice choice)
+            throws IOException {
         @Nullable VolumeState volume = view.volume(choice.volume());
         if (volume != null && volume.affinity().isEmpty()) {
             return completedFuture(new Verdict.NotAsked());
@@ -142,17 +143,18 @@ public final class Guard {
             }
             if (!view.placing(pod).isEmpty()) {
                 return queues.add(
-                        new Call(new Call.Choose(pod.name(), choice), view, view.placing(pod)));
+                        new GuardCall(
+                                new GuardCall.Choose(pod.name(), choice), view, view.placing(pod)));
             }
         }
         return completedFuture(
                 pods.isEmpty() && hasMembersLabels(view, choice)
-                        ? Placings.noPod(choice)
+                        ? BindingDecisions.noPod(choice)
                         : new Verdict.NotAsked());
     }
 
     /** The pods of a claim that the view has, those that wait first; or that it expects. */
-    private static List<PodState> podsOf(ClusterView view, Choice choice) {
+    private static List<PodState> podsOf(ClusterView view, VolumeChoice choice) {
         List<PodState> pods =
                 view.podsOf(choice.namespace(), choice.claim()).stream()
                         .map(name -> view.pod(choice.namespace(), name))
@@ -164,7 +166,7 @@ public final class Guard {
                 : pods;
     }
 
-    private static boolean hasMembersLabels(ClusterView view, Choice choice) {
+    private static boolean hasMembersLabels(ClusterView view, VolumeChoice choice) {
         @Nullable ClaimState claim = view.claim(choice.namespace(), choice.claim());
         return claim != null
                 && view.policies(choice.namespace()).stream()
@@ -271,7 +273,7 @@ public final class Guard {
             ClusterView view,
             Optional<CurrentPod> found,
             boolean dryRun,
-            Function<Call, CompletableFuture<Verdict>> decide) {
+            Function<GuardCall, CompletableFuture<Verdict>> decide) {
         if (found.isEmpty()) {
             return completedFuture(new Verdict.NotAsked());
         }
@@ -285,7 +287,7 @@ public final class Guard {
             return completedFuture(warned(departure, view, pod, time.instant()));
         }
         return decide.apply(
-                new Call(new Call.Leave(departure, found.get(), dryRun), view, policies));
+                new GuardCall(new GuardCall.Leave(departure, found.get(), dryRun), view, policies));
     }
 
     /**
@@ -325,7 +327,7 @@ public final class Guard {
                 List.of(
                         Reason.of(
                                 ReasonCode.POLICY_PENDING,
-                                "a policy of this namespace is not known well enough yet",
+                                "a policy of this namespace is not fully loaded yet",
                                 "try again")));
     }
 }

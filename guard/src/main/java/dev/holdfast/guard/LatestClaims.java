@@ -2,7 +2,7 @@ package dev.holdfast.guard;
 
 import dev.holdfast.guard.CurrentState.CurrentClaim;
 import dev.holdfast.placement.AbsentMembers;
-import dev.holdfast.replica.Nodes;
+import dev.holdfast.replica.UsableNodes;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
@@ -159,7 +159,7 @@ final class LatestClaims {
         return pod != null
                 && pod.node()
                         .map(view::node)
-                        .filter(node -> !Nodes.attaches(view, pod, node))
+                        .filter(node -> !UsableNodes.attaches(view, pod, node))
                         .isPresent();
     }
 

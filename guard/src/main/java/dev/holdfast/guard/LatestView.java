@@ -211,7 +211,7 @@ final class LatestView {
     private void correct(LedgerDraft ledger, String name, Ledger.Entry entry) {
         @Nullable PodState pod = view.pod(ledger.stored().namespace(), name);
         if (pod == null || !pod.uid().equals(entry.uid())) {
-            // In a full ledger a member that was made anew keeps its room.
+            // In a full ledger a member that was recreated keeps its room.
             if (pod == null || !pod.isPending() || !ledger.isFull()) {
                 ledger.forgetMember(name);
             }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Members that were let onto nodes a moment ago, by any instance, and that the watch of pods may
- * not show there yet. kube-scheduler is not to be offered their places: the binding hook would
+ * not show there yet. kube-scheduler is not to be offered their places: the binding webhook would
  * refuse the next member there, and kube-scheduler would wait for a second or more before it tries
  * again.
  *
@@ -54,7 +54,7 @@ public final class RecentBindings implements UnaryOperator<ClusterView> {
 
     /** The view with these members where they were let, as if the nodes were held for them. */
     @Override
-    @SuppressWarnings("ReferenceEquality") // The very same objects, or it is made anew.
+    @SuppressWarnings("ReferenceEquality") // The very same objects, or it is recreated.
     public ClusterView apply(ClusterView view) {
         Recent now = recent;
         if (!time.instant().isBefore(now.until)) {

@@ -1,9 +1,9 @@
 package dev.holdfast.guard;
 
-import dev.holdfast.eviction.Caller;
+import dev.holdfast.eviction.EvictionCaller;
 import dev.holdfast.eviction.Restart;
 import dev.holdfast.guard.CurrentState.CurrentPod;
-import dev.holdfast.guard.Owners.Owner;
+import dev.holdfast.guard.MemberOwners.Owner;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import java.io.IOException;
@@ -14,10 +14,10 @@ import java.util.concurrent.CompletableFuture;
 public final class Restarts {
     private final Guard guard;
     private final CurrentState current;
-    private final Owners owners;
+    private final MemberOwners owners;
 
     /** Reads there, and asks this guard. */
-    public Restarts(Guard guard, CurrentState current, Owners owners) {
+    public Restarts(Guard guard, CurrentState current, MemberOwners owners) {
         this.guard = guard;
         this.current = current;
         this.owners = owners;
@@ -29,7 +29,7 @@ public final class Restarts {
      * @param dryRun leaves no trace
      */
     public CompletableFuture<Verdict> judge(
-            ClusterView view, String namespace, String name, Caller caller, boolean dryRun)
+            ClusterView view, String namespace, String name, EvictionCaller caller, boolean dryRun)
             throws IOException {
         Optional<PodState> pod = current.pod(namespace, name).map(CurrentPod::pod);
         return pod.isPresent() && isRestart(view, pod.get(), caller)
@@ -37,7 +37,8 @@ public final class Restarts {
                 : CompletableFuture.completedFuture(new Verdict.NotAsked());
     }
 
-    private boolean isRestart(ClusterView view, PodState pod, Caller caller) throws IOException {
+    private boolean isRestart(ClusterView view, PodState pod, EvictionCaller caller)
+            throws IOException {
         if (!Restart.isPossible(view, pod, caller)) {
             return false;
         }

@@ -1,13 +1,13 @@
 package dev.holdfast.guard;
 
-import dev.holdfast.eviction.Caller;
 import dev.holdfast.eviction.Eviction;
 import dev.holdfast.eviction.EvictionAnswer;
+import dev.holdfast.eviction.EvictionCaller;
 import dev.holdfast.eviction.Exemption;
 import dev.holdfast.eviction.ScaleDown;
 import dev.holdfast.eviction.StorageDrain;
 import dev.holdfast.guard.CurrentState.CurrentPod;
-import dev.holdfast.guard.Owners.Owner;
+import dev.holdfast.guard.MemberOwners.Owner;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.view.Change;
@@ -28,10 +28,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ScaleDowns {
     private final CurrentState current;
-    private final Owners owners;
+    private final MemberOwners owners;
 
     /** Reads there. */
-    public ScaleDowns(CurrentState current, Owners owners) {
+    public ScaleDowns(CurrentState current, MemberOwners owners) {
         this.current = current;
         this.owners = owners;
     }
@@ -47,7 +47,7 @@ public final class ScaleDowns {
             String namespace,
             String name,
             UnaryOperator<StatefulSetState> edit,
-            Caller caller,
+            EvictionCaller caller,
             Instant now)
             throws IOException {
         @Nullable StatefulSetState seen = view.owner(namespace, name);

@@ -8,7 +8,7 @@ import dev.holdfast.view.AcceptedRisks;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.DatabaseFacts;
-import dev.holdfast.view.Need;
+import dev.holdfast.view.DatabaseNeed;
 import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.VolumeState;
@@ -36,7 +36,8 @@ final class NeededDatabasesTest {
         cluster.policy(
                 "keeper",
                 "{selector: {matchLabels: {app: keeper}}, roles: [{%s}]}".formatted(MAJORITY));
-        var found = Map.of("ns/p", List.of(new Need("Keeper", "ns/keeper", Set.of(), true)));
+        var found =
+                Map.of("ns/p", List.of(new DatabaseNeed("Keeper", "ns/keeper", Set.of(), true)));
         var needs = new DatabaseFacts.Needs(found, Map.of(), Map.of(), Map.of());
         cluster.put(
                 new Change.FactsPut(
@@ -75,6 +76,7 @@ final class NeededDatabasesTest {
                         Verdict.Refused.class,
                         refused ->
                                 assertThat(refused.reasons().getFirst().message())
-                                        .contains("cannot spare node c2", "it is fenced"));
+                                        .contains(
+                                                "would not work without node c2", "it is fenced"));
     }
 }

@@ -3,8 +3,8 @@ package dev.holdfast.guard;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.eviction.Caller;
-import dev.holdfast.eviction.Operator;
+import dev.holdfast.eviction.EvictionCaller;
+import dev.holdfast.eviction.OperatorKind;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.StatefulSetState;
@@ -56,13 +56,13 @@ class RestartsTest {
         List<String> refused = new ArrayList<>();
         for (String user :
                 List.of(
-                        Caller.STATEFULSET_CONTROLLER,
-                        Caller.CONTROLLER_MANAGER,
+                        EvictionCaller.STATEFULSET_CONTROLLER,
+                        EvictionCaller.CONTROLLER_MANAGER,
                         NAMED,
                         INSTALLED,
                         OF_ANOTHER_POLICY,
                         OF_THE_SYSTEM)) {
-            Caller caller = new Caller(user, Set.of(INSTALLED));
+            EvictionCaller caller = new EvictionCaller(user, Set.of(INSTALLED));
             if (Guard.await(restarts.judge(cluster.view(), "ns", "db-2", caller, true))
                     instanceof Verdict.Refused) {
                 refused.add(user);
@@ -79,7 +79,10 @@ class RestartsTest {
     void theControllerAndTheOperatorsOfThePodsOwnPolicyAreGuarded() throws IOException {
         assertThat(refused())
                 .containsExactly(
-                        Caller.STATEFULSET_CONTROLLER, Caller.CONTROLLER_MANAGER, NAMED, INSTALLED);
+                        EvictionCaller.STATEFULSET_CONTROLLER,
+                        EvictionCaller.CONTROLLER_MANAGER,
+                        NAMED,
+                        INSTALLED);
     }
 
     @Test
@@ -107,13 +110,13 @@ class RestartsTest {
 
     @Test
     void podOfAResourceThatIsStoppedOrDeletedGoes() throws IOException {
-        owners.resource = Optional.of(new Operator.Resource(false, false, Set.of()));
+        owners.resource = Optional.of(new OperatorKind.Resource(false, false, Set.of()));
         assertThat(refused()).hasSize(4);
 
-        owners.resource = Optional.of(new Operator.Resource(false, true, Set.of()));
+        owners.resource = Optional.of(new OperatorKind.Resource(false, true, Set.of()));
         assertThat(refused()).isEmpty();
 
-        owners.resource = Optional.of(new Operator.Resource(true, false, Set.of()));
+        owners.resource = Optional.of(new OperatorKind.Resource(true, false, Set.of()));
         assertThat(refused()).isEmpty();
     }
 
@@ -129,7 +132,8 @@ class RestartsTest {
         stored(set.withReplicas(2));
 
         assertThat(refused())
-                .containsExactly(Caller.STATEFULSET_CONTROLLER, Caller.CONTROLLER_MANAGER);
+                .containsExactly(
+                        EvictionCaller.STATEFULSET_CONTROLLER, EvictionCaller.CONTROLLER_MANAGER);
     }
 
     @Test
@@ -148,6 +152,7 @@ class RestartsTest {
                         true));
 
         assertThat(refused())
-                .containsExactly(Caller.STATEFULSET_CONTROLLER, Caller.CONTROLLER_MANAGER);
+                .containsExactly(
+                        EvictionCaller.STATEFULSET_CONTROLLER, EvictionCaller.CONTROLLER_MANAGER);
     }
 }

@@ -4,9 +4,9 @@ import static dev.holdfast.guard.SharedState.NOW;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.eviction.Caller;
 import dev.holdfast.eviction.Eviction;
 import dev.holdfast.eviction.EvictionAnswer;
+import dev.holdfast.eviction.EvictionCaller;
 import dev.holdfast.eviction.EvictionResult;
 import dev.holdfast.eviction.ScaleDown;
 import dev.holdfast.eviction.StorageDrain;
@@ -172,7 +172,7 @@ class SameAnswersTest {
             for (int replicas = 0; replicas < set.replicas(); replicas++) {
                 StatefulSetState after = set.withReplicas(replicas);
                 assertSame(
-                        guard.judge(view, "ns", "db", _ -> after, Caller.PERSON, NOW),
+                        guard.judge(view, "ns", "db", _ -> after, EvictionCaller.PERSON, NOW),
                         ScaleDown.of(
                                 view,
                                 ScaleDown.Request.of(after),

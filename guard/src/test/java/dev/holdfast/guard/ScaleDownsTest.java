@@ -2,7 +2,7 @@ package dev.holdfast.guard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.eviction.Caller;
+import dev.holdfast.eviction.EvictionCaller;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
@@ -66,7 +66,7 @@ class ScaleDownsTest {
                         "ns",
                         "db",
                         set -> set.withReplicas(2),
-                        Caller.PERSON,
+                        EvictionCaller.PERSON,
                         SharedState.NOW);
     }
 }

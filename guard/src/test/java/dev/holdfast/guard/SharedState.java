@@ -263,8 +263,8 @@ class SharedState implements CurrentState {
     }
 
     /**
-     * Binds a pod as the API server does if the hook allowed it, maybe much later. It is not Ready
-     * yet.
+     * Binds a pod as the API server does if the webhook allowed it, maybe much later. It is not
+     * Ready yet.
      */
     void bind(String name, String node, Verdict verdict) {
         if (verdict
@@ -281,9 +281,9 @@ class SharedState implements CurrentState {
     }
 
     /** What a scheduler is about to write for a claim. */
-    Choice choice(String claim, Choice.Target target) {
-        String volume = target instanceof Choice.OfVolume(String name) ? name : "";
-        return new Choice(
+    VolumeChoice choice(String claim, VolumeChoice.Target target) {
+        String volume = target instanceof VolumeChoice.OfVolume(String name) ? name : "";
+        return new VolumeChoice(
                 "ns",
                 claim,
                 requireNonNull(claims.get(claim)).claim().uid(),
@@ -291,17 +291,17 @@ class SharedState implements CurrentState {
                 version(claim, volume));
     }
 
-    /** Writes a choice as the API server does unless the hook refused it, maybe much later. */
-    void write(Choice choice, Verdict verdict) {
+    /** Writes a choice as the API server does unless the webhook refused it, maybe much later. */
+    void write(VolumeChoice choice, Verdict verdict) {
         if (!(verdict instanceof Verdict.Allowed || verdict instanceof Verdict.NotAsked)) {
             return;
         }
         step();
         if (choice.version().equals(version(choice.claim(), choice.volume()))) {
             switch (choice.target()) {
-                case Choice.OfNode(String node) ->
+                case VolumeChoice.OfNode(String node) ->
                         put(requireNonNull(claims.get(choice.claim())).claim().selecting(node));
-                case Choice.OfVolume(String name) ->
+                case VolumeChoice.OfVolume(String name) ->
                         volumes.put(name, new CurrentVolume(choice.uid(), next()));
             }
         }
@@ -338,7 +338,7 @@ class SharedState implements CurrentState {
         return places;
     }
 
-    /** Deletes a pod, which nobody makes anew. */
+    /** Deletes a pod, which nobody recreates. */
     void delete(String name) {
         step();
         pods.remove(name);
@@ -346,7 +346,7 @@ class SharedState implements CurrentState {
     }
 
     /**
-     * Deletes a pod, maybe long after the hook allowed it; its controller makes it anew at once.
+     * Deletes a pod, maybe long after the webhook allowed it; its controller recreates it at once.
      */
     void remake(String name, String uid) {
         step();

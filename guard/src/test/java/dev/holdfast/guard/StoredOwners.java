@@ -1,15 +1,15 @@
 package dev.holdfast.guard;
 
-import dev.holdfast.eviction.Operator;
+import dev.holdfast.eviction.OperatorKind;
 import dev.holdfast.view.ClusterView;
 import java.util.Optional;
 
 /** An API server with the StatefulSets of a view. */
-final class StoredOwners implements Owners {
+final class StoredOwners implements MemberOwners {
     ClusterView view;
     boolean deleted;
     boolean namespaceDeleted;
-    Optional<Operator.Resource> resource = Optional.empty();
+    Optional<OperatorKind.Resource> resource = Optional.empty();
 
     StoredOwners(ClusterView view) {
         this.view = view;

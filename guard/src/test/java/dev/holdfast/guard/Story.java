@@ -70,7 +70,7 @@ record Story(
         try {
             actor.act(state, old);
         } catch (IOException _) {
-            // The API server refuses what its hook does not answer.
+            // The API server refuses what its webhook does not answer.
         }
     }
 

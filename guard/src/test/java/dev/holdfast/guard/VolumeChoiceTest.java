@@ -75,19 +75,23 @@ class VolumeChoiceTest {
     }
 
     private static Verdict ask(
-            SharedState state, ClusterView view, String claim, Choice.Target target, int second)
+            SharedState state,
+            ClusterView view,
+            String claim,
+            VolumeChoice.Target target,
+            int second)
             throws IOException {
         return Guard.await(state.guard(second).choose(view, state.choice(claim, target)));
     }
 
     private static Verdict ask(SharedState state, ClusterView view, String claim, String node)
             throws IOException {
-        return ask(state, view, claim, new Choice.OfNode(node), 0);
+        return ask(state, view, claim, new VolumeChoice.OfNode(node), 0);
     }
 
-    private static Actor choose(String pod, Choice.Target target) {
+    private static Actor choose(String pod, VolumeChoice.Target target) {
         return (state, old) -> {
-            Choice choice = state.choice("data-" + pod, target);
+            VolumeChoice choice = state.choice("data-" + pod, target);
             // kube-scheduler does not choose twice.
             if (!requireNonNull(state.view().claim("ns", choice.claim())).hasPlace()) {
                 state.write(choice, Guard.await(state.guard(0).choose(old, choice)));
@@ -96,11 +100,11 @@ class VolumeChoiceTest {
     }
 
     private static Actor provision(String pod, String node) {
-        return choose(pod, new Choice.OfNode(node));
+        return choose(pod, new VolumeChoice.OfNode(node));
     }
 
     private static Actor reserve(String pod, String volume) {
-        return choose(pod, new Choice.OfVolume(volume));
+        return choose(pod, new VolumeChoice.OfVolume(volume));
     }
 
     private static void noZoneHasTwo(SharedState state, ClusterView old) {
@@ -245,12 +249,12 @@ class VolumeChoiceTest {
     void aChoiceThatCameHoldsUntilItsClaimIsGone() throws IOException {
         SharedState state = new SharedState(THREE);
         provision("db-0", "a1").act(state, THREE);
-        assertThat(ask(state, THREE, "data-db-1", new Choice.OfNode("a2"), 86_400))
+        assertThat(ask(state, THREE, "data-db-1", new VolumeChoice.OfNode("a2"), 86_400))
                 .isInstanceOf(Verdict.Refused.class);
 
         state.put(unbound("data-db-0", "made-anew"));
 
-        assertThat(ask(state, THREE, "data-db-1", new Choice.OfNode("a2"), 86_400))
+        assertThat(ask(state, THREE, "data-db-1", new VolumeChoice.OfNode("a2"), 86_400))
                 .isInstanceOf(Verdict.Allowed.class);
     }
 
@@ -259,9 +263,9 @@ class VolumeChoiceTest {
         SharedState state = new SharedState(THREE);
         assertThat(ask(state, THREE, "data-db-0", "a1")).isInstanceOf(Verdict.Allowed.class);
 
-        assertThat(ask(state, THREE, "data-db-1", new Choice.OfNode("a2"), 119))
+        assertThat(ask(state, THREE, "data-db-1", new VolumeChoice.OfNode("a2"), 119))
                 .isInstanceOf(Verdict.Refused.class);
-        assertThat(ask(state, THREE, "data-db-1", new Choice.OfNode("a2"), 121))
+        assertThat(ask(state, THREE, "data-db-1", new VolumeChoice.OfNode("a2"), 121))
                 .isInstanceOf(Verdict.Allowed.class);
     }
 
@@ -337,7 +341,7 @@ class VolumeChoiceTest {
         assertThat(ask(state, state.view(), "data-db-1", "b1"))
                 .asString()
                 .contains("HF3002: claim data-db-0 got a node");
-        assertThat(ask(state, state.view(), "data-db-1", new Choice.OfNode("b1"), 121))
+        assertThat(ask(state, state.view(), "data-db-1", new VolumeChoice.OfNode("b1"), 121))
                 .isInstanceOf(Verdict.Allowed.class);
     }
 
@@ -359,16 +363,17 @@ class VolumeChoiceTest {
 
         assertThat(ask(state, THREE.apply(new Change.NodeGone("a1")), "data-db-1", "a2"))
                 .asString()
-                .contains("HF1012: another member was let onto node a1");
+                .contains("HF1012: another member was just placed on node a1");
     }
 
     @Test
     void aChoiceOfAnOutdatedVolumeLeavesTheEntryOfALiveOneAlone() throws IOException {
         SharedState state = new SharedState(THREE);
-        assertThat(ask(state, THREE, "data-db-0", new Choice.OfVolume("a1"), 0))
+        assertThat(ask(state, THREE, "data-db-0", new VolumeChoice.OfVolume("a1"), 0))
                 .isInstanceOf(Verdict.Allowed.class);
-        Choice outdated =
-                new Choice("ns", "data-db-0", "data-db-0", new Choice.OfVolume("a1"), "0");
+        VolumeChoice outdated =
+                new VolumeChoice(
+                        "ns", "data-db-0", "data-db-0", new VolumeChoice.OfVolume("a1"), "0");
 
         assertThat(Guard.await(state.guard(0).choose(THREE, outdated)))
                 .isInstanceOf(Verdict.Busy.class);

@@ -64,7 +64,7 @@ public final class ControlPlane {
      * @param replaced whether their nodes never come back
      */
     static void judge(
-            ClusterView view, List<PodState> voters, boolean replaced, Findings findings) {
+            ClusterView view, List<PodState> voters, boolean replaced, EvictionFindings findings) {
         List<String> all =
                 nodes(
                         view.pods(NAMESPACE, new LabelSelector(LABELS, List.of())).stream()
@@ -102,7 +102,7 @@ public final class ControlPlane {
         }
     }
 
-    private static void refuse(Findings findings, String what, Remedy remedy) {
+    private static void refuse(EvictionFindings findings, String what, Remedy remedy) {
         findings.refused(
                 ReasonCode.QUORUM_LOST,
                 ETCD + " " + what,

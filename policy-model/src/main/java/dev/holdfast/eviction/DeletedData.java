@@ -84,7 +84,7 @@ record DeletedData(GroupState state) {
     }
 
     /** Says what the deletion of the data of pods that {@link #mayHaveLostCopy} does. */
-    void judgeLostCopies(List<PodState> pods, Findings findings) {
+    void judgeLostCopies(List<PodState> pods, EvictionFindings findings) {
         List<String> names = pods.stream().map(PodState::name).sorted().toList();
         findings.unknown(
                 "whether %s keeps its data is unknown: %s may have the last copy%s"
@@ -120,7 +120,7 @@ record DeletedData(GroupState state) {
     }
 
     /** Says what the deletion of these members' data does. */
-    void judge(List<PodState> deleted, Findings findings) {
+    void judge(List<PodState> deleted, EvictionFindings findings) {
         String group = state.name();
         GroupBounds after = without(deleted);
         String names = Wording.names(deleted.stream().map(PodState::key).sorted().toList());
@@ -156,7 +156,7 @@ record DeletedData(GroupState state) {
         }
     }
 
-    private void unknown(String goes, GroupBounds after, Findings findings) {
+    private void unknown(String goes, GroupBounds after, EvictionFindings findings) {
         findings.unknown(
                 "whether %s keeps its data is unknown: %s; %s"
                         .formatted(state.name(), goes, String.join("; ", after.unknown())),
@@ -178,7 +178,7 @@ record DeletedData(GroupState state) {
         return ways.contains(Result.UNKNOWN) ? Result.UNKNOWN : Result.FAIL;
     }
 
-    private void judgeLostQuorum(List<PodState> deleted, String goes, Findings findings) {
+    private void judgeLostQuorum(List<PodState> deleted, String goes, EvictionFindings findings) {
         String loss =
                 "%s may lose acknowledged writes: %s, and the other members are no quorum"
                         .formatted(state.name(), goes);
@@ -230,7 +230,7 @@ record DeletedData(GroupState state) {
                 ? Optional.of(
                         new RiskRemedy.AcceptLossWithNode(
                                 deleted.stream()
-                                        .map(Pauses::nameForLoss)
+                                        .map(AcceptedPauses::nameForLoss)
                                         .distinct()
                                         .sorted()
                                         .toList()))
@@ -254,7 +254,7 @@ record DeletedData(GroupState state) {
         if (isInMemory()
                 && state.reported().filter(it -> !it.group().countsForGoals()).isPresent()) {
             return new Remedy.InWords(
-                    "fail over to another member first, or store the data on disk");
+                    "store the data on a PersistentVolume, or fail over first if the database has another member");
         }
         if (down.isEmpty() && isInMemory()) {
             return new Remedy.InWords(
@@ -307,7 +307,7 @@ record DeletedData(GroupState state) {
         return state.context().isUp(pod) && !state.settling().names().contains(pod.name());
     }
 
-    /** Without a claim that stays, a member that is down may have started anew. */
+    /** Without a claim that stays, a member that is down may have started again. */
     private boolean hasOwnVolume(PodState pod) {
         return state.context().firstRole(pod).volume().opaque()
                 ? !goesWithNode(pod)

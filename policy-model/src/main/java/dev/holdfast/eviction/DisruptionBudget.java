@@ -1,7 +1,7 @@
 package dev.holdfast.eviction;
 
 import dev.holdfast.policy.LabelSelector;
-import dev.holdfast.policy.check.Labels;
+import dev.holdfast.policy.check.LabelSyntax;
 import dev.holdfast.reason.BudgetRemedy;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ReasonCode;
@@ -75,7 +75,9 @@ public record DisruptionBudget(
      * themselves.
      */
     public boolean isOfOperator(PodState pod) {
-        return owned || selector.keys().stream().anyMatch(Labels::changes) || isMadeByOperator(pod);
+        return owned
+                || selector.keys().stream().anyMatch(LabelSyntax::changes)
+                || isMadeByOperator(pod);
     }
 
     private static boolean isMadeByOperator(PodState pod) {

@@ -9,6 +9,7 @@ import dev.holdfast.replica.ReportedGroup;
 import dev.holdfast.replica.RoleContext;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.StatefulSetState;
 import dev.holdfast.view.Topology;
@@ -43,7 +44,7 @@ final class DownMembers {
     private final RoleContext context;
     private final List<PodState> members;
     private final Collection<PodState> missing;
-    private final Settling settling;
+    private final SettlingMembers settling;
     private final List<String> reportedMissing;
 
     /** By name, in the order of the members. */
@@ -192,7 +193,19 @@ final class DownMembers {
                             .<Remedy>map(node -> new Remedy.UncordonFor(names, node))
                             .or(() -> MoveRemedies.newClaimsFor(context.view(), pods))
                             .or(() -> onlyClaims(pods))
-                            .orElse(new Remedy.WaitForMembers(names));
+                            .orElse(
+                                    new Remedy.WaitForMembers(
+                                            names,
+                                            pods.stream()
+                                                    .flatMap(pod ->
+                                                            pod
+                                                                    .node()
+                                                                    .map(context.view()::node)
+                                                                    .stream())
+                                                    .filter(node -> !node.ready())
+                                                    .map(NodeState::name)
+                                                    .distinct()
+                                                    .toList()));
             case HEALTH -> new Remedy.WaitForHealth(names);
             case PARKED -> new Remedy.Unpark(pods.getFirst().namespace(), names);
             case TOO_FEW -> new Remedy.AddMembers(absentMembers());

@@ -82,7 +82,7 @@ public final class Eviction {
             Instant now,
             Back back,
             Optional<Predicate<String>> replaced) {
-        Findings findings = new Findings();
+        EvictionFindings findings = new EvictionFindings();
         Consumer<GroupState> judge =
                 group -> new GroupEviction(group.replacing(replaced), back, findings).remove(pods);
         Map<List<Object>, JudgedGroups> roles = new HashMap<>();

@@ -13,8 +13,8 @@ import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.reason.Remedy;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.replica.GroupBounds;
-import dev.holdfast.replica.Nodes;
 import dev.holdfast.replica.RoleContext;
+import dev.holdfast.replica.UsableNodes;
 import dev.holdfast.view.PodState;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -37,10 +37,10 @@ final class GroupEviction {
     private final RoleContext context;
     private final List<PodState> members;
     private final GroupRemedies remedies;
-    private final Findings answer;
+    private final EvictionFindings answer;
 
     /** What the arithmetic finds for this group, before the role's doubt. */
-    private final Findings findings = new Findings();
+    private final EvictionFindings findings = new EvictionFindings();
 
     private final Back back;
 
@@ -55,7 +55,7 @@ final class GroupEviction {
         NEVER
     }
 
-    GroupEviction(GroupState state, Back back, Findings answer) {
+    GroupEviction(GroupState state, Back back, EvictionFindings answer) {
         this.state = state;
         this.context = state.context();
         this.members = state.members();
@@ -163,12 +163,12 @@ final class GroupEviction {
                         .filter(pod ->
                                 members.size() == 1
                                         && context.role().replication().factor() == 1
-                                        && Pauses.endsWithReturn(state, pod));
-        if (only.filter(pod -> Pauses.isAccepted(state, pod)).isPresent()) {
+                                        && AcceptedPauses.endsWithReturn(state, pod));
+        if (only.filter(pod -> AcceptedPauses.isAccepted(state, pod)).isPresent()) {
             findings.warn(outage(gone, ACCEPTED, List.of()));
         } else {
             judge(gone);
-            only.ifPresent(pod -> findings.suggest(Pauses.remedy(context.view(), pod)));
+            only.ifPresent(pod -> findings.suggest(AcceptedPauses.remedy(context.view(), pod)));
         }
         answer(gone);
     }
@@ -212,13 +212,14 @@ final class GroupEviction {
     private boolean keepQuorum(
             Set<String> gone, GroupBounds after, QuorumNeeds needs, int size, String because) {
         Map<Integer, List<Operation>> lost = new LinkedHashMap<>();
+        Map<Set<String>, List<Operation>> stopped = new LinkedHashMap<>();
         for (Operation operation : READ_AND_WRITE) {
             Set<String> needed = state.indispensable(gone, operation, needs, size);
             if (needed.isEmpty()) {
                 keep(operation, after, lost);
                 continue;
             }
-            stop(needed, operation, state.down(gone, after).names());
+            stopped.computeIfAbsent(needed, _ -> new ArrayList<>()).add(operation);
             // Once those are back, the operation must do without the rest.
             Set<String> rest = new TreeSet<>(gone);
             rest.removeAll(needed);
@@ -226,6 +227,8 @@ final class GroupEviction {
                 keep(operation, state.bounds(rest, Optional.of(needs)), lost);
             }
         }
+        stopped.forEach(
+                (needed, operations) -> stop(needed, operations, state.down(gone, after).names()));
         lost.forEach((lacking, operations) -> {
             DownMembers down = state.down(gone, after);
             findings.refused(
@@ -233,9 +236,7 @@ final class GroupEviction {
                     "%s would lose %s: %s short%s%s"
                             .formatted(
                                     state.name(),
-                                    operations.stream()
-                                            .map(operation -> operation + "s")
-                                            .collect(Collectors.joining(" and ")),
+                                    named(operations),
                                     lacking == 1 ? "1 member" : lacking + " members",
                                     list(". Already down: ", down.names()),
                                     because + state.facts()),
@@ -244,15 +245,22 @@ final class GroupEviction {
         return lost.isEmpty();
     }
 
-    /** An operation stops until the members that it needs are back, wherever that is. */
-    private void stop(Set<String> needed, Operation operation, List<String> others) {
+    private static String named(List<Operation> operations) {
+        return operations.stream()
+                .map(operation -> operation + "s")
+                .collect(Collectors.joining(" and "));
+    }
+
+    /** Operations stop until the members that they need are back, wherever that is. */
+    private void stop(Set<String> needed, List<Operation> operations, List<String> others) {
         Set<String> here = new TreeSet<>();
         Set<String> moving = new TreeSet<>();
         for (PodState pod : members) {
             if (needed.contains(pod.name())) {
                 boolean restarts =
                         back == Back.HERE
-                                && (pod.claims().isEmpty() || !Nodes.keepsDataAtHome(context, pod));
+                                && (pod.claims().isEmpty()
+                                        || !UsableNodes.keepsDataAtHome(context, pod));
                 (restarts || staysWithNode(pod) ? here : moving).add(pod.name());
             }
         }
@@ -261,7 +269,7 @@ final class GroupEviction {
             findings.warn(outage(here, when, others));
         }
         if (!moving.isEmpty()) {
-            moveAway(moving, operation, others);
+            moveAway(moving, operations, others);
         }
     }
 
@@ -291,7 +299,7 @@ final class GroupEviction {
     }
 
     /** An operation that needs the whole group stops until the members run again elsewhere. */
-    private void moveAway(Set<String> all, Operation operation, List<String> others) {
+    private void moveAway(Set<String> all, List<Operation> operations, List<String> others) {
         Result result = Result.HOLD;
         List<String> unknown = new ArrayList<>();
         List<PodState> going = new ArrayList<>();
@@ -300,7 +308,7 @@ final class GroupEviction {
         for (PodState pod : members.stream().filter(each -> all.contains(each.name())).toList()) {
             GroupBounds alone = GroupBounds.of(context, builder -> builder.addMovable(pod));
             Result one = alone.restarts();
-            if (one != Result.HOLD && mayPause() && Pauses.isAccepted(state, pod)) {
+            if (one != Result.HOLD && mayPause() && AcceptedPauses.isAccepted(state, pod)) {
                 findings.warn(outage(Set.of(pod.name()), ACCEPTED, others));
                 continue;
             }
@@ -312,9 +320,9 @@ final class GroupEviction {
             }
             if (one != Result.HOLD
                     && mayPause()
-                    && Pauses.endsWithReturn(state, pod)
+                    && AcceptedPauses.endsWithReturn(state, pod)
                     && needsOwnConsent(pod)) {
-                pauses.add(Pauses.remedy(context.view(), pod));
+                pauses.add(AcceptedPauses.remedy(context.view(), pod));
             }
         }
         if (going.isEmpty()) {
@@ -330,7 +338,7 @@ final class GroupEviction {
                         context.role().doubtOf(Result.FAIL).filter(_ -> state.reported().isEmpty());
                 if (back == Back.NEVER && doubt.isPresent()) {
                     // A scale-down turns a warning into a no.
-                    findings.unknown(Findings.perhaps(outage, doubt.get()), List.of());
+                    findings.unknown(EvictionFindings.perhaps(outage, doubt.get()), List.of());
                 } else {
                     findings.warn(outage);
                 }
@@ -338,14 +346,14 @@ final class GroupEviction {
             case FAIL ->
                     findings.refused(
                             ReasonCode.QUORUM_LOST,
-                            "%s would lose %ss: it needs all its members, and %s cannot %s another node%s"
+                            "%s would lose %s: it needs all its members, and %s cannot %s another node%s"
                                     .formatted(
                                             state.name(),
-                                            operation,
+                                            named(operations),
                                             names,
                                             going.stream()
                                                             .allMatch(pod ->
-                                                                    Nodes.keepsDataAtHome(
+                                                                    UsableNodes.keepsDataAtHome(
                                                                             context, pod))
                                                     ? "take the data to"
                                                     : "run on",

@@ -37,7 +37,7 @@ record GroupState(
         String group,
         List<PodState> members,
         Collection<PodState> missing,
-        Settling settling,
+        SettlingMembers settling,
         Optional<String> storage,
         Optional<ReportedGroup> reported,
         Optional<Uncertainty> lack,
@@ -62,7 +62,7 @@ record GroupState(
                                 ExpectedMembers.of(
                                         context.view(), context.policy(), context.roleIndex()))
                         : List.of(),
-                new Settling(context.role().disruption(), members, now),
+                new SettlingMembers(context.role().disruption(), members, now),
                 storage,
                 Optional.empty(),
                 lack,
@@ -76,7 +76,7 @@ record GroupState(
                 group.name(),
                 group.members(),
                 List.of(),
-                new Settling(context.role().disruption(), group.members(), now),
+                new SettlingMembers(context.role().disruption(), group.members(), now),
                 storage,
                 Optional.of(group),
                 Optional.empty(),

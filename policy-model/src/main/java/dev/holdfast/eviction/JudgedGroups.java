@@ -19,7 +19,7 @@ final class JudgedGroups {
     private final RoleReports reports;
     private final Instant now;
     private final Optional<String> storage;
-    private final Findings findings;
+    private final EvictionFindings findings;
     private final Consumer<GroupState> judge;
     private final Set<String> done = new HashSet<>();
 
@@ -33,7 +33,7 @@ final class JudgedGroups {
             int role,
             Instant now,
             Optional<String> storage,
-            Findings findings,
+            EvictionFindings findings,
             Consumer<GroupState> judge) {
         this.context = RoleContext.disrupting(view.at(now), policy, role);
         this.reports = new RoleReports(context);

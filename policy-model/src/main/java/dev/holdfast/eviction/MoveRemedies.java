@@ -3,8 +3,8 @@ package dev.holdfast.eviction;
 import dev.holdfast.policy.Role;
 import dev.holdfast.reason.Remedy;
 import dev.holdfast.replica.DataVolume;
-import dev.holdfast.replica.Nodes;
 import dev.holdfast.replica.RoleContext;
+import dev.holdfast.replica.UsableNodes;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.NodeState;
@@ -20,7 +20,7 @@ final class MoveRemedies {
     private MoveRemedies() {}
 
     static List<Remedy> of(RoleContext context, PodState pod) {
-        if (Nodes.keepsDataAtHome(context, pod)) {
+        if (UsableNodes.keepsDataAtHome(context, pod)) {
             // No exemption is offered: the eviction would delete the data.
             return List.of(
                     pod.needs().notModelled().contains(PodNeeds.HOST_DATA)
@@ -42,7 +42,7 @@ final class MoveRemedies {
                 return new Remedy.CopyVolumes(home, List.of(pod.name()));
             }
         }
-        List<NodeAffinity> affinities = Nodes.volumeAffinities(view, pod);
+        List<NodeAffinity> affinities = UsableNodes.volumeAffinities(view, pod);
         if (affinities.stream().anyMatch(affinity -> isLocal(view, affinity))) {
             return new Remedy.MoveVolume(pod.name());
         }
@@ -67,7 +67,7 @@ final class MoveRemedies {
 
     /** A node to uncordon for a pending member, if its volumes allow no node that is open. */
     static Optional<String> cordonedFor(ClusterView view, PodState pod) {
-        List<NodeAffinity> affinities = Nodes.volumeAffinities(view, pod);
+        List<NodeAffinity> affinities = UsableNodes.volumeAffinities(view, pod);
         if (!pod.isPending() || affinities.isEmpty()) {
             return Optional.empty();
         }
@@ -119,6 +119,6 @@ final class MoveRemedies {
         return node.ready()
                 && !node.schedulable()
                 && pod.constraints().affinity().matches(node)
-                && Nodes.attaches(view, pod, node);
+                && UsableNodes.attaches(view, pod, node);
     }
 }

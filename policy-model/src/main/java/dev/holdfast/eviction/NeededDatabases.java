@@ -6,13 +6,13 @@ import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.reason.Remedy;
 import dev.holdfast.replica.RoleContext;
-import dev.holdfast.status.Health;
-import dev.holdfast.status.Remaining;
-import dev.holdfast.status.Stopped;
+import dev.holdfast.status.DatabaseHealth;
+import dev.holdfast.status.RemainingService;
+import dev.holdfast.status.StoppedDatabase;
 import dev.holdfast.status.Survival;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.ClusterView;
-import dev.holdfast.view.Need;
+import dev.holdfast.view.DatabaseNeed;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
@@ -31,8 +31,8 @@ final class NeededDatabases {
     private NeededDatabases() {}
 
     /** A needed database that is down now, or may be. */
-    record Trouble(Need need, Health health) {
-        /** A clause that begins with {@link Need#text}. */
+    record Trouble(DatabaseNeed need, DatabaseHealth health) {
+        /** A clause that begins with {@link DatabaseNeed#text}. */
         String text() {
             return health.result() == Result.FAIL
                     ? health.text() + " now"
@@ -47,8 +47,8 @@ final class NeededDatabases {
     /** Those of a role's database. */
     static List<Trouble> notWorking(RoleContext role) {
         ClusterView view = role.view();
-        return Need.allOf(view, role.policy().policy().key()).stream()
-                .map(need -> new Trouble(need, Remaining.NOW.of(view, need)))
+        return DatabaseNeed.allOf(view, role.policy().policy().key()).stream()
+                .map(need -> new Trouble(need, RemainingService.NOW.of(view, need)))
                 .filter(trouble ->
                         trouble.health.result() == Result.FAIL
                                 || (trouble.health.result() == Result.UNKNOWN
@@ -60,7 +60,7 @@ final class NeededDatabases {
      * Whatever its quorum is, a database works while all its members serve and nothing says
      * otherwise.
      */
-    private static boolean isWhole(ClusterView view, Need need) {
+    private static boolean isWhole(ClusterView view, DatabaseNeed need) {
         List<RoleContext> roles = roles(view, need);
         return !roles.isEmpty()
                 && roles.stream()
@@ -75,7 +75,7 @@ final class NeededDatabases {
     }
 
     /** Adds what they have against members that serve, and are to stop. */
-    static void judge(RoleContext role, Set<String> gone, Findings findings) {
+    static void judge(RoleContext role, Set<String> gone, EvictionFindings findings) {
         String policy = role.policy().policy().key();
         for (Trouble trouble : notWorking(role)) {
             if (isDownForGood(role, trouble.need)) {
@@ -89,9 +89,11 @@ final class NeededDatabases {
     }
 
     /** It is stopped, or its members that are down have been so for longer than {@code maxWait}. */
-    private static boolean isDownForGood(RoleContext needing, Need need) {
+    private static boolean isDownForGood(RoleContext needing, DatabaseNeed need) {
         ClusterView view = needing.view().judging(need);
-        if (view.policy(need.policy()).flatMap(policy -> Stopped.of(view, policy)).isPresent()) {
+        if (view.policy(need.policy())
+                .flatMap(policy -> StoppedDatabase.of(view, policy))
+                .isPresent()) {
             return true;
         }
         long limit =
@@ -124,10 +126,10 @@ final class NeededDatabases {
      * likely a part of a drain, which either cannot end or stops this database too.
      */
     static EvictionAnswer onSameNode(ClusterView view, PodState pod, Instant now) {
-        Findings findings = new Findings();
+        EvictionFindings findings = new EvictionFindings();
         for (PolicyMembers policy : view.policiesOf(pod)) {
             String key = policy.policy().key();
-            for (Need need : Need.allOf(view, key)) {
+            for (DatabaseNeed need : DatabaseNeed.allOf(view, key)) {
                 if (need.sure()
                         && policy.rolesOf(pod).stream()
                                 .anyMatch(role -> RoleContext.now(view, policy, role).isUp(pod))) {
@@ -136,7 +138,7 @@ final class NeededDatabases {
                         remedies.add(new Remedy.Exempt(pod.namespace(), pod.name()));
                         findings.refused(
                                 reason.code(),
-                                "%s: %s, which cannot spare node %s: %s"
+                                "%s: %s, which would not work without node %s: %s"
                                         .formatted(
                                                 key,
                                                 need.text(),
@@ -150,7 +152,8 @@ final class NeededDatabases {
         return findings.answer();
     }
 
-    private static List<Reason> against(ClusterView view, Need need, PodState pod, Instant now) {
+    private static List<Reason> against(
+            ClusterView view, DatabaseNeed need, PodState pod, Instant now) {
         List<PodState> there =
                 roles(view, need).stream()
                         .flatMap(role -> role.members().all().values().stream())
@@ -163,10 +166,10 @@ final class NeededDatabases {
                 .toList();
     }
 
-    private static List<RoleContext> roles(ClusterView view, Need need) {
+    private static List<RoleContext> roles(ClusterView view, DatabaseNeed need) {
         return view.policy(need.policy()).stream()
                 .flatMap(policy ->
-                        Remaining.neededRoles(view, policy, need)
+                        RemainingService.neededRoles(view, policy, need)
                                 .mapToObj(role -> RoleContext.now(view, policy, role)))
                 .toList();
     }

@@ -38,7 +38,7 @@ public final class NewVolumes {
                                 role,
                                 now,
                                 Optional.empty(),
-                                new Findings(),
+                                new EvictionFindings(),
                                 group -> names.addAll(onlyOtherCopies(group, pod, now)))
                         .of(pod);
             }

@@ -121,7 +121,7 @@ final class OtherVolumes {
 
     /** Whether these volumes can do without their copies on a node. */
     EvictionAnswer without(String node, Predicate<VolumeState> concerned) {
-        Findings findings = new Findings();
+        EvictionFindings findings = new EvictionFindings();
         for (Used used : needing.getOrDefault(node, List.of())) {
             if (concerned.test(used.volume)
                     && used.volume.copies() instanceof Listed listed
@@ -158,7 +158,7 @@ final class OtherVolumes {
                                                                 && data.goesWith(pod)));
     }
 
-    private void judge(Used used, Listed listed, String node, Findings findings) {
+    private void judge(Used used, Listed listed, String node, EvictionFindings findings) {
         List<Copy> elsewhere =
                 listed.copies().stream()
                         .filter(copy ->
@@ -192,7 +192,7 @@ final class OtherVolumes {
         }
     }
 
-    private void judgeVote(Used used, String node, Findings findings) {
+    private void judgeVote(Used used, String node, EvictionFindings findings) {
         StorageSystemState system = Objects.requireNonNull(view.storageSystemOf(used.volume));
         if (!system.neededVoters(view).contains(node)) {
             return;

@@ -40,7 +40,7 @@ public final class Parking {
                                 statefulSet
                                         + " starts its pods in order: without this member all"
                                         + " after it would stay away, too",
-                                "create the StatefulSet anew with podManagementPolicy: Parallel"));
+                                "recreate the StatefulSet with podManagementPolicy: Parallel"));
             }
             if (Role.Members.of(ordinals).isEmpty()) {
                 return Optional.of(
@@ -140,7 +140,7 @@ public final class Parking {
             Optional<Uncertainty> doubt = doubtOfNo(view, pods);
             if (doubt.isPresent()) {
                 return EvictionAnswer.unknown(
-                        Findings.perhaps(String.join("; ", evicted.outages()), doubt.get()),
+                        EvictionFindings.perhaps(String.join("; ", evicted.outages()), doubt.get()),
                         remedies);
             }
             return new EvictionAnswer(

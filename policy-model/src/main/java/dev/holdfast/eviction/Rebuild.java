@@ -24,7 +24,7 @@ import java.util.Set;
 public final class Rebuild {
     private final PodState pod;
     private final GroupState state;
-    private final Findings found = new Findings();
+    private final EvictionFindings found = new EvictionFindings();
 
     private Rebuild(PodState pod, GroupState state) {
         this.pod = pod;
@@ -33,7 +33,7 @@ public final class Rebuild {
 
     /** The answer for all replica groups of a member. */
     public static EvictionAnswer of(ClusterView view, PodState pod, Instant now) {
-        Findings findings = new Findings();
+        EvictionFindings findings = new EvictionFindings();
         boolean covered = false;
         for (PolicyMembers policy : view.policiesOf(pod)) {
             for (int role : policy.rolesOf(pod)) {
@@ -62,7 +62,7 @@ public final class Rebuild {
                 && DataVolume.allOf(view, pod).stream().anyMatch(data -> data.hasLostItsNode(view));
     }
 
-    private void addTo(Findings findings, Instant now) {
+    private void addTo(EvictionFindings findings, Instant now) {
         if (state.members().stream().anyMatch(this::isIt)) {
             judge();
         } else if (new DeletedData(state).mayHaveLostCopy(pod)) {

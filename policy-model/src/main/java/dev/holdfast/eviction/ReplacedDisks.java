@@ -72,7 +72,7 @@ final class ReplacedDisks {
         waiting.getOrDefault(node, List.of()).forEach(emptied);
         List<String> names = new ArrayList<>(local.getOrDefault(node, List.of()));
         names.addAll(volumes.withCopyOn(node));
-        Findings findings = new Findings();
+        EvictionFindings findings = new EvictionFindings();
         if (!volumes.withCopyOn(node).isEmpty()) {
             findings.lose(
                     "copies of volumes are lost, and the storage system must rebuild them before other nodes go");
@@ -100,7 +100,7 @@ final class ReplacedDisks {
 
     /** Unknown if a claim of a member may lie on its node, and nothing tells. */
     EvictionAnswer ofUnknownPlaces(PodState member) {
-        Findings findings = new Findings();
+        EvictionFindings findings = new EvictionFindings();
         for (DataVolume data : DataVolume.allOf(view, member)) {
             @Nullable VolumeState volume = data.volume();
             @Nullable String cause = data.unknownCause();

@@ -13,7 +13,7 @@ public final class Restart {
     private Restart() {}
 
     /** Whether the deletion may be one, as far as the pod and the caller tell. */
-    public static boolean isPossible(ClusterView view, PodState pod, Caller caller) {
+    public static boolean isPossible(ClusterView view, PodState pod, EvictionCaller caller) {
         boolean byOwner =
                 caller.isStatefulSetController()
                         || view.policiesOf(pod).stream()
@@ -29,9 +29,9 @@ public final class Restart {
      */
     public static boolean isMeant(
             PodState pod,
-            Caller caller,
+            EvictionCaller caller,
             StatefulSetState owner,
-            Optional<Operator.Resource> resource) {
+            Optional<OperatorKind.Resource> resource) {
         if (owner.replicas() == 0
                 || resource.filter(its -> its.deleted() || its.stopped()).isPresent()) {
             return false;
@@ -39,6 +39,6 @@ public final class Restart {
         // The controller is asked after a scale-down, too: another member may be down by then.
         return caller.isStatefulSetController()
                 || (!owner.scalesAway(pod)
-                        && Operator.of(owner).map(Operator::takesRefusals).orElse(true));
+                        && OperatorKind.of(owner).map(OperatorKind::takesRefusals).orElse(true));
     }
 }

@@ -48,10 +48,12 @@ public final class ScaleDown {
      * @param resource what owns it; empty where there is none, or it was not read
      */
     public record Request(
-            StatefulSetState after, Optional<Operator.Resource> resource, Caller caller) {
+            StatefulSetState after,
+            Optional<OperatorKind.Resource> resource,
+            EvictionCaller caller) {
         /** By a person, with nothing known of an operator. */
         public static Request of(StatefulSetState after) {
-            return new Request(after, Optional.empty(), Caller.PERSON);
+            return new Request(after, Optional.empty(), EvictionCaller.PERSON);
         }
     }
 
@@ -64,7 +66,7 @@ public final class ScaleDown {
     }
 
     /**
-     * Whether these pods may go: for a {@link Stop}, or else for good.
+     * Whether these pods may go: for a {@link DatabaseStop}, or else for good.
      *
      * @param own the members that this StatefulSet loses; not empty
      */
@@ -76,7 +78,7 @@ public final class ScaleDown {
     private static EvictionAnswer answer(
             ClusterView view, Request request, List<PodState> own, Instant now) {
         List<PodState> leaving = withOthersLeaving(view, request.after(), own);
-        Optional<EvictionAnswer> stop = Stop.of(view, request, leaving);
+        Optional<EvictionAnswer> stop = DatabaseStop.of(view, request, leaving);
         if (stop.filter(EvictionAnswer::allowed).isPresent()) {
             return stop.get();
         }
@@ -117,7 +119,7 @@ public final class ScaleDown {
                 if (!report.groupsOf(pod.name()).isEmpty()) {
                     return Optional.of(
                             new Remedy.InWords(
-                                    "take %s out of the database first, and wait for a newer report; delete report %s if nothing writes it any more"
+                                    "remove %s from the database's own list of members first, and wait until its DataReport shows that; delete DataReport %s only if nothing writes it any more"
                                             .formatted(pod.name(), report.report().key())));
                 }
             }
@@ -239,7 +241,7 @@ public final class ScaleDown {
         if (!atOnce.allowed()) {
             return atOnce;
         }
-        Findings findings = new Findings();
+        EvictionFindings findings = new EvictionFindings();
         // A warning says what is down until these members run again. They will not.
         for (String warning : atOnce.warnings()) {
             findings.refused(
@@ -299,12 +301,12 @@ public final class ScaleDown {
             PolicyMembers policy,
             RoleReport before,
             RoleReport after,
-            Findings findings) {
+            EvictionFindings findings) {
         String name = policy.policy().key() + " (" + before.name() + ")";
         if (after.exposure().below() > before.exposure().below()) {
             findings.refused(
                     ReasonCode.SCALE_DOWN,
-                    "%s could not be read or written with %d members"
+                    "%s could not be read or written with only %d members left"
                             .formatted(name, after.members()),
                     KEEP_REPLICAS);
             return;

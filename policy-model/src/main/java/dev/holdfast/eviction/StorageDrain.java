@@ -138,7 +138,7 @@ public final class StorageDrain {
                 reasons.add(
                         Reason.of(
                                 ReasonCode.POLICY_PENDING,
-                                "policy %s/%s is not known well enough yet"
+                                "policy %s/%s is not fully loaded yet"
                                         .formatted(pending.namespace(), pending.name()),
                                 "try again"));
             }
@@ -233,7 +233,8 @@ public final class StorageDrain {
                                 .collect(Collectors.toSet()));
         Optional<String> quorum = needed().quorumNeeding(node);
         String what =
-                quorum.map(system -> "the vote of %s in the quorum of %s".formatted(node, system))
+                quorum.map(system ->
+                                "the vote of node %s in the quorum of %s".formatted(node, system))
                         .orElse("the copies of volumes on " + node);
         List<Remedy> copy =
                 List.of(
@@ -257,7 +258,7 @@ public final class StorageDrain {
                 .allMatch(policy ->
                         policy.rolesOf(pod).stream()
                                 .allMatch(role ->
-                                        Pauses.areAccepted(
+                                        AcceptedPauses.areAccepted(
                                                 view,
                                                 policy,
                                                 policy.roles().get(role).role().name())));
@@ -280,7 +281,7 @@ public final class StorageDrain {
     /** Each replica group without the copies on the node. */
     private static EvictionAnswer judge(
             ClusterView view, Collection<PolicyMembers> policies, String node, Instant now) {
-        Findings findings = new Findings();
+        EvictionFindings findings = new EvictionFindings();
         for (PolicyMembers policy : policies) {
             for (int role = 0; role < policy.roles().size(); role++) {
                 RoleMembers members = policy.roles().get(role);
@@ -375,7 +376,7 @@ public final class StorageDrain {
                 .toList();
     }
 
-    /** The volumes of the policy's namespace that no pod mounts now: a member may be made anew. */
+    /** The volumes of the policy's namespace that no pod mounts now: a member may be recreated. */
     static List<VolumeState> idleVolumes(ClusterView view, PolicyMembers policy) {
         List<VolumeState> volumes = new ArrayList<>();
         view.idleClaims(policy.policy().namespace())

@@ -116,19 +116,19 @@ final class MemberGroups {
     }
 
     /** How the goals of a member's groups stand with the member as it is given. */
-    Standing standing(List<Group> groups, PodState member) {
-        List<Standing.OfGoal> goals = new ArrayList<>();
+    GoalStanding standing(List<Group> groups, PodState member) {
+        List<GoalStanding.OfGoal> goals = new ArrayList<>();
         for (Group group : groups) {
             GroupBounds bounds = group.with(member, GroupBuilder::addNow);
             boolean certain = group.isCertain() && !bounds.isLargerThanDeclared();
             for (Goal goal : group.context.role().survive()) {
                 Question question = group.context.question(goal);
                 goals.add(
-                        new Standing.OfGoal(
+                        new GoalStanding.OfGoal(
                                 bounds.leastMargin(question), bounds.shortfall(question), certain));
             }
             work.add(bounds.work() + 10L * group.members.size());
         }
-        return new Standing(goals);
+        return new GoalStanding(goals);
     }
 }

@@ -4,7 +4,7 @@ import dev.holdfast.view.PodState;
 import java.util.List;
 
 /**
- * A member that may be evicted now, and whose next pod brings a failing goal nearer.
+ * A member that may be evicted now, and whose next pod improves a failing goal.
  *
  * @param from its node
  * @param to every node that kube-scheduler may choose, the best first; never empty

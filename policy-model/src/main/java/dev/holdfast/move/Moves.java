@@ -3,13 +3,13 @@ package dev.holdfast.move;
 import dev.holdfast.eviction.Eviction;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.NodeDrain;
-import dev.holdfast.move.Stay.Cause;
+import dev.holdfast.move.StayReason.Cause;
 import dev.holdfast.placement.Placement;
 import dev.holdfast.placement.PlacementDecision;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.reason.ReasonCode;
-import dev.holdfast.replica.Nodes;
 import dev.holdfast.replica.RoleHealth;
+import dev.holdfast.replica.UsableNodes;
 import dev.holdfast.report.Member;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClaimState;
@@ -31,9 +31,9 @@ import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which member of a policy should be evicted, so that its next pod brings a failing goal nearer.
- * Nobody chooses that pod's node but kube-scheduler, so every node that it may choose must gain.
- * For one view and one thread. All questions to one instance share one limit of work.
+ * Which member of a policy should be evicted, so that its next pod improves a failing goal. Nobody
+ * chooses that pod's node but kube-scheduler, so every node that it may choose must gain. For one
+ * view and one thread. All questions to one instance share one limit of work.
  */
 public final class Moves {
     private static final Set<ReasonCode> OF_VOLUMES =
@@ -89,14 +89,14 @@ public final class Moves {
 
     /** The same without the members of these names. */
     public Optional<MoveAnswer> next(Set<String> except) {
-        @Nullable Stay nearest = null;
+        @Nullable StayReason nearest = null;
         for (PodState pod :
                 members().stream().filter(one -> !except.contains(one.name())).toList()) {
             switch (of(pod)) {
                 case Move move -> {
                     return Optional.of(move);
                 }
-                case Stay stay -> {
+                case StayReason stay -> {
                     if (nearest == null || stay.cause().compareTo(nearest.cause()) > 0) {
                         nearest = stay;
                     }
@@ -131,7 +131,7 @@ public final class Moves {
         if (work.isUsedUp()) {
             return stay(pod, Cause.TOO_MUCH_WORK, List.of());
         }
-        Gain gain = new Gain(view, groups, pod);
+        MoveGain gain = new MoveGain(view, groups, pod);
         List<NodeState> better = gain.nodes(work);
         if (better.isEmpty() || work.isUsedUp()) {
             return withoutGain(pod, gain);
@@ -153,11 +153,11 @@ public final class Moves {
         return isModelled(pod) ? placed(pod, from, inRack) : stay(pod, Cause.NOT_MODELLED, inRack);
     }
 
-    private Stay withoutGain(PodState pod, Gain gain) {
+    private StayReason withoutGain(PodState pod, MoveGain gain) {
         List<NodeState> better = List.of();
         if (gain.isNeeded() && !pod.claims().isEmpty() && !work.isUsedUp()) {
             ClusterView emptied = withNewVolumes(view, pod);
-            better = new Gain(emptied, new MemberGroups(emptied, work), pod).nodes(work);
+            better = new MoveGain(emptied, new MemberGroups(emptied, work), pod).nodes(work);
         }
         if (!better.isEmpty()) {
             return stay(pod, Cause.VOLUME_CANNOT_FOLLOW, better);
@@ -211,21 +211,21 @@ public final class Moves {
         }
         return eviction.allowed()
                 ? new Move(pod, from.name(), names(to))
-                : new Stay(pod, Cause.EVICTION_REFUSED, names(to), eviction.reasons());
+                : new StayReason(pod, Cause.EVICTION_REFUSED, names(to), eviction.reasons());
     }
 
     /**
      * What stands against a member's return to one of these nodes, for who knows that it belongs
      * there. Neither the gain nor its rack is asked, nor whether kube-scheduler may choose others.
      */
-    public Optional<Stay> obstacle(PodState pod, List<String> nodes) {
+    public Optional<StayReason> obstacle(PodState pod, List<String> nodes) {
         List<NodeState> wanted = nodes.stream().map(view::node).filter(Objects::nonNull).toList();
         @Nullable NodeState from = runsOn(pod);
         if (from == null) {
             return Optional.of(stay(pod, Cause.NOT_RUNNING, wanted));
         }
         List<NodeState> attaching =
-                wanted.stream().filter(node -> Nodes.attaches(view, pod, node)).toList();
+                wanted.stream().filter(node -> UsableNodes.attaches(view, pod, node)).toList();
         if (attaching.isEmpty() && !wanted.isEmpty()) {
             return Optional.of(stay(pod, Cause.VOLUME_CANNOT_FOLLOW, wanted));
         }
@@ -235,7 +235,7 @@ public final class Moves {
         if (!isMadeAnew(pod)) {
             return Optional.of(stay(pod, Cause.NO_CONTROLLER, attaching));
         }
-        return evicted(pod, from, attaching) instanceof Stay stay
+        return evicted(pod, from, attaching) instanceof StayReason stay
                 ? Optional.of(stay)
                 : Optional.empty();
     }
@@ -283,19 +283,19 @@ public final class Moves {
         return pod.owner().isPresent() && !NodeDrain.leaves(pod);
     }
 
-    /** Whether the member on this node brings a failing goal nearer, and makes none worse. */
+    /** Whether the member on this node improves a failing goal, and makes none worse. */
     public boolean gains(PodState pod, String node) {
-        return new Gain(view, groups, pod).isOn(node);
+        return new MoveGain(view, groups, pod).isOn(node);
     }
 
     /** Whether the member on this node lowers no margin of any goal. */
     public boolean keepsMargins(PodState pod, String node) {
-        return new Gain(view, groups, pod).keepsMarginsOn(node);
+        return new MoveGain(view, groups, pod).keepsMarginsOn(node);
     }
 
     /** The nodes where it {@link #gains} that it and its volumes can use, by name. */
     public List<String> better(PodState pod) {
-        return names(new Gain(view, groups, pod).nodes(work));
+        return names(new MoveGain(view, groups, pod).nodes(work));
     }
 
     /** Whether its eviction deletes data, or leaves it behind. */
@@ -320,8 +320,8 @@ public final class Moves {
         return emptied;
     }
 
-    private static Stay stay(PodState pod, Cause cause, List<NodeState> better) {
-        return new Stay(pod, cause, names(better), List.of());
+    private static StayReason stay(PodState pod, Cause cause, List<NodeState> better) {
+        return new StayReason(pod, cause, names(better), List.of());
     }
 
     private static List<String> names(List<NodeState> nodes) {

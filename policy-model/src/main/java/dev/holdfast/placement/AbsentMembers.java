@@ -65,7 +65,7 @@ public final class AbsentMembers {
         return claims;
     }
 
-    /** Whether a StatefulSet will make a pod anew beside a claim that holds its place. */
+    /** Whether a StatefulSet will make a pod again beside a claim that holds its place. */
     static boolean returns(ClusterView view, PodState pod) {
         return lastingClaims(view, pod)
                 .anyMatch(claim -> podFor(view, pod.namespace(), claim).isPresent());

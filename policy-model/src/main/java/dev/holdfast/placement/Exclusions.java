@@ -2,7 +2,7 @@ package dev.holdfast.placement;
 
 import dev.holdfast.quorum.Failover;
 import dev.holdfast.reason.ReasonCode;
-import dev.holdfast.replica.Nodes;
+import dev.holdfast.replica.UsableNodes;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
@@ -41,7 +41,7 @@ final class Exclusions {
         this.lost = lost;
         this.volumes = volumes;
         this.chosen = nodes.matching(List.of(pod.constraints().affinity()));
-        this.attachable = nodes.matching(Nodes.volumeAffinities(view, pod));
+        this.attachable = nodes.matching(UsableNodes.volumeAffinities(view, pod));
         boolean groupKnown =
                 roles.stream().noneMatch(each -> each.role().members().groupsOf(pod).isEmpty());
         this.ofClass = new byte[nodes.classes().count()];

@@ -4,8 +4,8 @@ import dev.holdfast.placement.OtherMembers.Placed;
 import dev.holdfast.placement.OtherMembers.Spot;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.quorum.Failover;
-import dev.holdfast.replica.Nodes;
 import dev.holdfast.replica.RoleContext;
+import dev.holdfast.replica.UsableNodes;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.NodeClasses;
@@ -136,7 +136,8 @@ final class ExpectedNodes {
     private static boolean suits(ClusterView view, PodState pod, List<NodeState> nodes) {
         NodeState node = nodes.getFirst();
         return pod.constraints().affinity().matches(node)
-                && Nodes.volumeAffinities(view, pod).stream().allMatch(each -> each.matches(node));
+                && UsableNodes.volumeAffinities(view, pod).stream()
+                        .allMatch(each -> each.matches(node));
     }
 
     /** Two nodes, so that members that wait for the same zone do not count as on one node. */

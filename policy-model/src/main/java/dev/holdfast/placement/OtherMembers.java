@@ -2,8 +2,8 @@ package dev.holdfast.placement;
 
 import dev.holdfast.policy.Replication;
 import dev.holdfast.replica.DataVolume;
-import dev.holdfast.replica.Nodes;
 import dev.holdfast.replica.RoleContext;
+import dev.holdfast.replica.UsableNodes;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.RoleMembers;
@@ -83,7 +83,8 @@ record OtherMembers(String group, List<Placed> placed, List<PodState> waiting) {
     private static int nodeOf(RoleContext role, PodState pod) {
         @Nullable NodeState node = pod.place().map(role.view()::node).orElse(null);
         // A nomination counts for nothing once the volumes are elsewhere.
-        if (node == null || (pod.node().isEmpty() && !Nodes.attaches(role.view(), pod, node))) {
+        if (node == null
+                || (pod.node().isEmpty() && !UsableNodes.attaches(role.view(), pod, node))) {
             return -1;
         }
         int id = role.view().nodeId(node.name());
@@ -95,7 +96,7 @@ record OtherMembers(String group, List<Placed> placed, List<PodState> waiting) {
             RoleContext role, PodNodes nodes, PodState pod, Set<Integer> taken) {
         Topology topology = role.topology();
         Optional<String> emptyZone =
-                Nodes.emptyZone(topology, Nodes.volumeAffinities(role.view(), pod));
+                UsableNodes.emptyZone(topology, UsableNodes.volumeAffinities(role.view(), pod));
         if (emptyZone.isPresent()) {
             return new Spot.InEmptyZone(emptyZone.get());
         }

@@ -83,18 +83,19 @@ record PlaceValue(boolean split, List<GoalValue> goals, boolean away)
             GoalValue here = goals.get(i);
             GoalValue there = worse.goals.get(i);
             if (here.rank() > there.rank()) {
-                return (here.result == Result.HOLD ? "keeps `" : "is better for `")
-                        + here.goal.text()
-                        + "`";
+                return (here.result == Result.HOLD
+                                ? "lets the database survive the loss of "
+                                : "is better for surviving the loss of ")
+                        + here.goal.amounts();
             }
         }
         for (int i = 0; i < goals.size(); i++) {
             if (goals.get(i).missing() > worse.goals.get(i).missing()) {
-                return "loses fewer copies with `" + goals.get(i).goal.text() + "`";
+                return "leaves more copies after the loss of " + goals.get(i).goal.amounts();
             }
         }
         return worse.away && !away
                 ? "is where the other members of the rack are"
-                : "brings a failing goal nearer";
+                : "improves a failing goal";
     }
 }

@@ -35,11 +35,8 @@ public interface PlacementDecision {
      */
     Optional<ReasonCode> refusal(int node);
 
-    /** Whether a node would be allowed once the pod has waited for longer than {@code maxWait}. */
-    boolean allowedAfterWait(int node);
-
     /** Whether an enforced policy is what keeps the pod from starting now, and until when. */
-    Optional<Hold> hold();
+    Optional<PlacementHold> hold();
 
     /** How good a node is, 0 to 10, higher is better; 0 for nodes that a rule excludes. */
     int score(int node);

@@ -1,7 +1,7 @@
 package dev.holdfast.placement;
 
 import dev.holdfast.policy.DataPlacementPolicy;
-import dev.holdfast.replica.Nodes;
+import dev.holdfast.replica.UsableNodes;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.NodeClasses;
@@ -72,7 +72,7 @@ final class PodNodes {
 
     /** The affinities that restrict a pod: its own, and its volumes'. */
     private List<NodeAffinity> affinities(PodState pod) {
-        List<NodeAffinity> all = new ArrayList<>(Nodes.volumeAffinities(view, pod));
+        List<NodeAffinity> all = new ArrayList<>(UsableNodes.volumeAffinities(view, pod));
         all.add(pod.constraints().affinity());
         return all;
     }

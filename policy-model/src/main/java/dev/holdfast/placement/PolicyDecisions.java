@@ -40,21 +40,13 @@ record PolicyDecisions(
 
     @Override
     public Optional<ReasonCode> refusal(int node) {
-        return refusal(node, waited);
-    }
 
-    @Override
-    public boolean allowedAfterWait(int node) {
-        return refusal(node, true).isEmpty();
-    }
-
-    private Optional<ReasonCode> refusal(int node, boolean afterWait) {
         for (PolicyPlacement policy : policies) {
-            byte verdict = policy.verdict(node, afterWait ? policy.bestAvailable() : policy.best());
+            byte verdict = policy.verdict(node, waited ? policy.bestAvailable() : policy.best());
             if (verdict != ALLOWED) {
                 return Optional.of(ReasonCode.of(verdict));
             }
-            if (afterWait && !policy.isAvailable(node)) {
+            if (waited && !policy.isAvailable(node)) {
                 return Optional.of(ReasonCode.BETTER_ELSEWHERE);
             }
         }
@@ -62,7 +54,7 @@ record PolicyDecisions(
     }
 
     @Override
-    public Optional<Hold> hold() {
+    public Optional<PlacementHold> hold() {
         return policies.stream()
                 .filter(PolicyPlacement::enforced)
                 .flatMap(policy -> hold(policy).stream())
@@ -70,24 +62,25 @@ record PolicyDecisions(
     }
 
     /** Only kube-scheduler knows which nodes are full, and it has told where the pod is refused. */
-    private Optional<Hold> hold(PolicyPlacement policy) {
+    private Optional<PlacementHold> hold(PolicyPlacement policy) {
         if (policy.drainedUntil().isPresent() && (pod.refused() || policy.bestAvailable() < 0)) {
-            return Optional.of(new Hold(pod, Hold.Cause.DRAIN, policy.drainedUntil()));
+            return Optional.of(
+                    new PlacementHold(pod, PlacementHold.Cause.DRAIN, policy.drainedUntil()));
         }
         if (!waited
                 && policy.hasLesserPlace()
                 && (pod.refused() || policy.bestAvailable() < policy.best())) {
             long wait = policy.maxWaitSeconds();
             return Optional.of(
-                    new Hold(
+                    new PlacementHold(
                             pod,
-                            Hold.Cause.BETTER_PLACE,
+                            PlacementHold.Cause.BETTER_PLACE,
                             wait == Long.MAX_VALUE || pod.created() == 0
                                     ? Optional.empty()
                                     : Optional.of(Instant.ofEpochSecond(pod.created() + wait))));
         }
         return pod.refused() && (policy.bestAvailable() < 0 || !waited)
-                ? Optional.of(new Hold(pod, Hold.Cause.RULE, Optional.empty()))
+                ? Optional.of(new PlacementHold(pod, PlacementHold.Cause.RULE, Optional.empty()))
                 : Optional.empty();
     }
 
@@ -113,7 +106,7 @@ record PolicyDecisions(
                         .filter(policy -> policy.verdict(node, policy.best()) != ALLOWED)
                         .findFirst()
                         .orElse(policies.getFirst());
-        return List.of(Explanation.of(view, by, node, refusal.get()));
+        return List.of(RefusalExplanation.of(view, by, node, refusal.get()));
     }
 
     @Override

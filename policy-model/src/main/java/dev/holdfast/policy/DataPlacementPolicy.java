@@ -23,7 +23,7 @@ public record DataPlacementPolicy(
         PolicySpec spec,
         List<NewMember> newMembers,
         boolean generated,
-        Optional<Kept> kept,
+        Optional<GeneratedState> kept,
         List<String> formerClaims) {
     /** The API group. */
     public static final String GROUP = "holdfast.dev";
@@ -63,7 +63,7 @@ public record DataPlacementPolicy(
     }
 
     /** This policy as one that the leader keeps. */
-    public DataPlacementPolicy keptAs(Kept notes) {
+    public DataPlacementPolicy keptAs(GeneratedState notes) {
         return new DataPlacementPolicy(
                 namespace,
                 name,

@@ -31,6 +31,6 @@ public record MoveBackStatus(
             @Doc("When the move began, RFC 3339.") @Schema.Required @Schema.Size(min = 1, max = 64)
                     String at,
             @Doc("The generation of the spec at that time.") @Schema.Default("0") long generation,
-            @Doc("Whether its next pod brought a goal nearer. Absent until all members are back.")
+            @Doc("Whether its next pod improved a goal. Absent until all members are back.")
                     Optional<Boolean> gained) {}
 }

@@ -72,7 +72,7 @@ public record PolicySpec(
                                 + " the leader, the current members or a shard. Default `false`.")
                 Optional<Boolean> routing,
         @Doc(
-                        "Let Holdfast evict members, one at a time, whose next pod brings a failing goal nearer, for"
+                        "Let Holdfast evict members, one at a time, whose next pod improves a failing goal, for"
                                 + " example after a zone was lost. `moveBack: {}` switches it on. It needs `Enforce`."
                                 + " Without this field no member is moved.")
                 Optional<MoveBack> moveBack) {

@@ -28,10 +28,10 @@ public final class WellKnown {
     /** Annotation: the node that Holdfast nominated for the pod. */
     public static final String NOMINATED = "holdfast.dev/nominated";
 
-    /** Label of the ledger by whose dry run the leader probes the hooks. */
+    /** Label of the ledger by whose dry run the leader probes the webhooks. */
     public static final String PROBE = "holdfast.dev/probe";
 
-    /** The value that the hook gives to that label. */
+    /** The value that the webhook gives to that label. */
     public static final String PROBE_ANSWER = "answered";
 
     /** Label of a placeholder pod: the uid of the member that it stands for. */
@@ -253,7 +253,7 @@ public final class WellKnown {
     /** Value of {@link #DATASTORE}: it may stop while this node, one of two, restarts. */
     public static final String DATASTORE_MAY_PAUSE = "may-pause";
 
-    /** Annotation of a generated policy: the resources that Holdfast had no right to read. */
+    /** Annotation of a generated policy: the resources that Holdfast had no permission to read. */
     public static final String UNREAD = "holdfast.dev/unread";
 
     /** Annotation of a generated policy: the claims of members that an operator has removed. */

@@ -17,7 +17,7 @@ final class Dependents {
                 add(sites, domain, unit, units[unit].runsAt());
                 add(sites, domain, unit, units[unit].mayRunAt());
             }
-            for (Need need : copies ? units[unit].living() : units[unit].serving()) {
+            for (SiteNeed need : copies ? units[unit].living() : units[unit].serving()) {
                 add(sites, domain, unit, need.sites());
             }
         }

@@ -27,7 +27,7 @@ public final class Failover {
     }
 
     /** Whether each member restarts, so that together they have the most units. */
-    boolean[] after(Unit[] units, Outage lost, Measure measure) {
+    boolean[] after(Unit[] units, DomainOutage lost, Measure measure) {
         boolean[] restarted = new boolean[units.length];
         List<Integer> movers = new ArrayList<>();
         List<Integer> taken = new ArrayList<>();
@@ -58,7 +58,7 @@ public final class Failover {
 
     private final class Search {
         private final Unit[] units;
-        private final Outage lost;
+        private final DomainOutage lost;
         private final Measure measure;
         private final List<Integer> movers;
         private final int all;
@@ -67,7 +67,7 @@ public final class Failover {
         private int most = -1;
         private int tries;
 
-        Search(Unit[] units, Outage lost, Measure measure, List<Integer> movers) {
+        Search(Unit[] units, DomainOutage lost, Measure measure, List<Integer> movers) {
             this.units = units;
             this.lost = lost;
             this.measure = measure;

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class ReplicaGroup {
     private final Sites sites;
     private final Unit[] units;
-    private final Choice choice;
+    private final ReplicaChoice choice;
     private final int external;
     private final int absent;
     private final QuorumNeeds needs;
@@ -43,7 +43,7 @@ public final class ReplicaGroup {
     public ReplicaGroup(
             Sites sites,
             List<Unit> units,
-            Choice choice,
+            ReplicaChoice choice,
             int external,
             int absent,
             QuorumNeeds needs,
@@ -161,7 +161,7 @@ public final class ReplicaGroup {
         List<Shortfall.Peak> peaks = new ArrayList<>();
         for (int domain = 0; domain < question.lose.length; domain++) {
             if (question.lose[domain] > 0) {
-                List<Harm> each = losses(Outage.of(sites), domain, measure, failover);
+                List<Harm> each = losses(DomainOutage.of(sites), domain, measure, failover);
                 peaks.add(
                         Shortfall.Peak.of(
                                 each,
@@ -201,7 +201,7 @@ public final class ReplicaGroup {
                 for (Spare spare : spares) {
                     WorstFailure worst = worst(lose, spare.measure, question.failover);
                     if (worst.least() > spare.units) {
-                        Outage lost = worst.lost();
+                        DomainOutage lost = worst.lost();
                         return Optional.of(
                                 new Breaking(lost.losses(), lostOperations(lost, question)));
                     }
@@ -226,7 +226,7 @@ public final class ReplicaGroup {
         return all;
     }
 
-    private List<Operation> lostOperations(Outage lost, Question question) {
+    private List<Operation> lostOperations(DomainOutage lost, Question question) {
         List<Operation> operations = new ArrayList<>();
         for (Operation operation : question.keep) {
             for (Spare spare : spares(List.of(operation))) {
@@ -300,12 +300,12 @@ public final class ReplicaGroup {
     }
 
     /** The loss of the worst choice of members. */
-    int loss(Outage lost, Measure measure, boolean failover) {
+    int loss(DomainOutage lost, Measure measure, boolean failover) {
         return choice.worst(down(lost, measure, failover));
     }
 
     /** How many units are down, by rack. */
-    private int[] down(Outage lost, Measure measure, boolean failover) {
+    private int[] down(DomainOutage lost, Measure measure, boolean failover) {
         work += units.length;
         int[] down = new int[choice.racks() + 1];
         boolean joint = isJoint(measure, failover);
@@ -324,7 +324,8 @@ public final class ReplicaGroup {
         return failover && measure != Measure.COPIES && restarts.limited();
     }
 
-    private static boolean isThere(Unit unit, Outage lost, Measure measure, boolean failover) {
+    private static boolean isThere(
+            Unit unit, DomainOutage lost, Measure measure, boolean failover) {
         return measure == Measure.COPIES
                 ? unit.lives(lost)
                 : unit.isUp(lost) || (failover && unit.canRestart(lost));
@@ -334,7 +335,7 @@ public final class ReplicaGroup {
     record Harm(int value, int units) {}
 
     /** The loss with one more value of a domain lost. Not where it {@link #isJoint}. */
-    List<Harm> losses(Outage lost, int domain, Measure measure, boolean failover) {
+    List<Harm> losses(DomainOutage lost, int domain, Measure measure, boolean failover) {
         return byValue(
                 domain,
                 measure,
@@ -405,20 +406,20 @@ public final class ReplicaGroup {
 
     /** Whether every member is up. */
     public boolean allServe() {
-        Outage nothing = Outage.of(sites);
+        DomainOutage nothing = DomainOutage.of(sites);
         return Arrays.stream(units).allMatch(unit -> unit.isUp(nothing));
     }
 
     /** Whether every member can run elsewhere when the sites where they run are lost. */
     public boolean allRestart() {
         int node = sites.domains() - 1;
-        Outage lost = Outage.of(sites).with(node, Sites.ANY);
+        DomainOutage lost = DomainOutage.of(sites).with(node, Sites.ANY);
         for (Unit unit : units) {
             if (unit.runsAt() >= 0) {
                 lost = lost.with(node, sites.valueOf(node, unit.runsAt()));
             }
         }
-        Outage all = lost;
+        DomainOutage all = lost;
         return Arrays.stream(units).allMatch(unit -> unit.canRestart(all));
     }
 
@@ -442,9 +443,9 @@ public final class ReplicaGroup {
      * it, with nothing further lost. They add up to 1.
      */
     public double[] exposure() {
-        if (choice.size() < Choice.ANY_NUMBER) {
+        if (choice.size() < ReplicaChoice.ANY_NUMBER) {
             int spare = spares(List.of(Operation.Read, Operation.Write)).getFirst().units;
-            return Shares.of(choice, down(Outage.of(sites), Measure.VOTES, false), spare);
+            return LossShares.of(choice, down(DomainOutage.of(sites), Measure.VOTES, false), spare);
         }
         int margin = margin(Question.now(sites.domains(), Operation.Read, Operation.Write));
         return new double[] {margin < 0 ? 1 : 0, margin == 0 ? 1 : 0, margin > 0 ? 1 : 0};

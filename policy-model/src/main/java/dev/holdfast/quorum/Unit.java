@@ -24,8 +24,8 @@ public record Unit(
         int rack,
         int runsAt,
         int[] mayRunAt,
-        Need[] serving,
-        Need[] living) {
+        SiteNeed[] serving,
+        SiteNeed[] living) {
     /** The rack that nobody knows. */
     public static final int UNKNOWN = -1;
 
@@ -36,33 +36,33 @@ public record Unit(
             int rack,
             int runsAt,
             int[] mayRunAt,
-            Need[] serving,
-            Need[] living) {
+            SiteNeed[] serving,
+            SiteNeed[] living) {
         this(votes, data, data, 0, rack, runsAt, mayRunAt, serving, living);
     }
 
     /** A member that is gone with its data. */
     public static Unit gone(int votes, int data, int rack) {
-        return new Unit(votes, data, rack, -1, new int[0], Need.never(), Need.never());
+        return new Unit(votes, data, rack, -1, new int[0], SiteNeed.never(), SiteNeed.never());
     }
 
     /** A member that runs on a site and has its data only there. */
     public static Unit local(int votes, int data, int rack, int site) {
-        Need[] there = {Need.of(site)};
+        SiteNeed[] there = {SiteNeed.of(site)};
         return new Unit(votes, data, rack, site, new int[0], there, there);
     }
 
-    boolean isUp(Outage lost) {
-        return runsAt >= 0 && !lost.has(runsAt) && Need.allMet(serving, lost);
+    boolean isUp(DomainOutage lost) {
+        return runsAt >= 0 && !lost.has(runsAt) && SiteNeed.allMet(serving, lost);
     }
 
     /** Whether it can restart on some site that is left. */
-    boolean canRestart(Outage lost) {
-        return new Need(mayRunAt, 1).met(lost) && Need.allMet(serving, lost);
+    boolean canRestart(DomainOutage lost) {
+        return new SiteNeed(mayRunAt, 1).met(lost) && SiteNeed.allMet(serving, lost);
     }
 
-    boolean lives(Outage lost) {
-        return Need.allMet(living, lost);
+    boolean lives(DomainOutage lost) {
+        return SiteNeed.allMet(living, lost);
     }
 
     void describe(List<Integer> print) {
@@ -70,9 +70,9 @@ public record Unit(
         for (int site : mayRunAt) {
             print.add(site);
         }
-        for (Need[] needs : List.of(serving, living)) {
+        for (SiteNeed[] needs : List.of(serving, living)) {
             print.add(needs.length);
-            for (Need need : needs) {
+            for (SiteNeed need : needs) {
                 print.add(need.count());
                 print.add(need.sites().length);
                 for (int site : need.sites()) {

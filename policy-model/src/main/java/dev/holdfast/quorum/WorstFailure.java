@@ -27,7 +27,7 @@ final class WorstFailure {
     private boolean exhausted;
     private int least = -1;
     private final int most;
-    private Outage worst;
+    private DomainOutage worst;
 
     WorstFailure(ReplicaGroup group, int[] lose, Measure measure, boolean failover) {
         this.group = group;
@@ -35,7 +35,7 @@ final class WorstFailure {
         this.failover = failover;
         this.lose = lose;
         this.begun = group.work();
-        this.worst = Outage.of(group.sites(), lose);
+        this.worst = DomainOutage.of(group.sites(), lose);
         this.harmOfDomainsFrom = new int[lose.length + 1];
         int before = group.loss(worst, measure, failover);
         int only = onlyDomain();
@@ -84,7 +84,7 @@ final class WorstFailure {
     }
 
     /** Chooses {@code left} more values of a domain, from a position on, then of the next ones. */
-    private void choose(int domain, int from, int left, Outage lost, int loss) {
+    private void choose(int domain, int from, int left, DomainOutage lost, int loss) {
         keep(lost, loss);
         if (domain == lose.length || exhausted) {
             return;
@@ -101,7 +101,7 @@ final class WorstFailure {
             if (loss + harm(domain, i, left) + later <= least) {
                 return;
             }
-            Outage more = lost.with(domain, all.get(i).value());
+            DomainOutage more = lost.with(domain, all.get(i).value());
             exhausted |= group.work() - begun > BUDGET;
             choose(domain, i + 1, left - 1, more, group.loss(more, measure, failover));
         }
@@ -111,7 +111,7 @@ final class WorstFailure {
     }
 
     /** Looks at all members once, not once for each value. */
-    private void chooseLast(int domain, Outage lost) {
+    private void chooseLast(int domain, DomainOutage lost) {
         for (Harm harm : group.losses(lost, domain, measure, failover)) {
             if (harm.units() > least) {
                 keep(lost.with(domain, harm.value()), harm.units());
@@ -119,7 +119,7 @@ final class WorstFailure {
         }
     }
 
-    private void keep(Outage lost, int loss) {
+    private void keep(DomainOutage lost, int loss) {
         if (loss > least) {
             least = loss;
             worst = lost;
@@ -137,7 +137,7 @@ final class WorstFailure {
     }
 
     /** The worst failure that was found. */
-    Outage lost() {
+    DomainOutage lost() {
         return worst;
     }
 }

@@ -34,7 +34,7 @@ public interface BudgetRemedy extends Remedy {
     record LoosenBudget(String namespace, String budget) implements BudgetRemedy {
         @Override
         public String action() {
-            return "add a replica or let the budget allow one eviction; if an operator owns the budget, do that in the operator's resource";
+            return "let the budget allow one eviction: raise maxUnavailable, lower minAvailable, or run more pods than minAvailable; if an operator owns the budget, do that in the operator's resource";
         }
 
         @Override

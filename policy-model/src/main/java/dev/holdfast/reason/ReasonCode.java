@@ -39,7 +39,7 @@ public enum ReasonCode {
     /** The node is gone for good, as far as anybody can tell. */
     NODE_LOST("HF1015", "node is lost"),
     /** One decision may take so much work and no more. */
-    TOO_MUCH_WORK("HF1016", "the policy's goals take too long to judge"),
+    TOO_MUCH_WORK("HF1016", "the policy's survive rules take too long to compute"),
     /** A drain took the member from another zone or rack. */
     DRAINED_ELSEWHERE(
             "HF1019", "member waits for the zone or rack that holdfast drain took it from"),
@@ -63,7 +63,9 @@ public enum ReasonCode {
     /** A policy is there that cannot be applied yet. */
     POLICY_PENDING("HF2005", "a policy of the pod's namespace cannot be applied yet"),
     /** One of the first pods of a database in a protected namespace. */
-    AWAITS_POLICY("HF2006", "the pod waits for the policy of its new database, 60 s at most"),
+    AWAITS_POLICY(
+            "HF2006",
+            "the pod waits up to 60 s while Holdfast generates a policy for its new database"),
 
     /** The ledger has no room for a new member. */
     POLICY_FULL("HF3001", "the policy has as many members as Holdfast can guard"),

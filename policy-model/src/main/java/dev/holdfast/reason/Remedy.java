@@ -29,11 +29,27 @@ public interface Remedy {
     /** Advice that no facts of the cluster go into. */
     record InWords(String action) implements Remedy {}
 
-    /** Members are down or missing, and come back by themselves. */
-    record WaitForMembers(List<String> members) implements Remedy {
+    /**
+     * Members are down or missing.
+     *
+     * @param deadNodes those of their nodes that are not Ready; the members may then not come back
+     *     by themselves
+     */
+    record WaitForMembers(List<String> members, List<String> deadNodes) implements Remedy {
+        public WaitForMembers(List<String> members) {
+            this(members, List.of());
+        }
+
         @Override
         public String action() {
-            return "wait until " + subject(members, "is", "are") + " back";
+            return "wait until "
+                    + subject(members, "is", "are")
+                    + " back"
+                    + (deadNodes.isEmpty()
+                            ? ""
+                            : "; that needs node "
+                                    + names(deadNodes)
+                                    + ", so bring it back, or fence it as holdfast survive says");
         }
     }
 
@@ -116,7 +132,7 @@ public interface Remedy {
     record RenewReport(String namespace) implements Remedy {
         @Override
         public String action() {
-            return "start or mend what writes the report, and see whether it is fresh";
+            return "start or fix what writes the report, and see whether it is fresh";
         }
 
         @Override

@@ -17,7 +17,7 @@ public interface RiskRemedy extends Remedy {
             implements RiskRemedy {
         @Override
         public String action() {
-            return "if %s may be down until its node is back, %ssay so for good"
+            return "if %s may be down until its node is back, %saccept that permanently"
                     .formatted(pod, guarded ? "" : "give holdfast drain --accept-pause, or ");
         }
 
@@ -34,7 +34,7 @@ public interface RiskRemedy extends Remedy {
             implements RiskRemedy {
         @Override
         public String action() {
-            return "if the data of %s may be lost, %ssay so for good"
+            return "if the data of %s may be lost, %saccept that permanently"
                     .formatted(
                             pod,
                             guarded

@@ -2,8 +2,8 @@ package dev.holdfast.replica;
 
 import dev.holdfast.policy.Replication;
 import dev.holdfast.quorum.Assume;
-import dev.holdfast.quorum.Choice;
 import dev.holdfast.quorum.QuorumNeeds;
+import dev.holdfast.quorum.ReplicaChoice;
 import dev.holdfast.quorum.ReplicaGroup;
 import dev.holdfast.quorum.Unit;
 import dev.holdfast.view.PodState;
@@ -265,7 +265,7 @@ public final class GroupBuilder {
         int external = replication.external();
         boolean any = replication.sharing() == Replication.By.Any;
         int here = here();
-        Choice choice = any ? racks.choice(units, here, assume) : Choice.EVERYBODY;
+        ReplicaChoice choice = any ? racks.choice(units, here, assume) : ReplicaChoice.EVERYBODY;
         int absent = Math.max(0, here - (any ? choice.size() : present()));
         return new ReplicaGroup(
                 sites.all(),

@@ -82,7 +82,7 @@ public record MemberHistory(@Nullable PodState pod, List<ClaimState> claims) {
     }
 
     /**
-     * Whether it was made anew, given that a member with a higher ordinal has served. A StatefulSet
+     * Whether it was recreated, given that a member with a higher ordinal has served. A StatefulSet
      * makes its members in order, so a new one is no younger than those after it.
      */
     boolean isRebuilt(MemberHistory higher) {

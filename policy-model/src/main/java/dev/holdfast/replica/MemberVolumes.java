@@ -3,7 +3,7 @@ package dev.holdfast.replica;
 import dev.holdfast.policy.Role;
 import dev.holdfast.policy.Volume;
 import dev.holdfast.quorum.Assume;
-import dev.holdfast.quorum.Need;
+import dev.holdfast.quorum.SiteNeed;
 import dev.holdfast.view.NamedPlaces;
 import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.PodState;
@@ -32,7 +32,7 @@ final class MemberVolumes {
     private final Set<String> storageLost = new HashSet<>();
 
     /** By storage system, what its own quorum needs. */
-    private final Map<String, Need> quorums = new HashMap<>();
+    private final Map<String, SiteNeed> quorums = new HashMap<>();
 
     /** By member, where they do not depend on its site. Kept only by a builder that is reused. */
     private @Nullable Map<String, Volumes> stored;
@@ -82,17 +82,17 @@ final class MemberVolumes {
     }
 
     /** What a member's volumes need to be attached, and to be alive somewhere. */
-    record Volumes(Need[] serving, Need[] living) {
-        static Volumes all(Need need) {
-            Need[] needs = {need};
+    record Volumes(SiteNeed[] serving, SiteNeed[] living) {
+        static Volumes all(SiteNeed need) {
+            SiteNeed[] needs = {need};
             return new Volumes(needs, needs);
         }
 
-        Volumes alsoServing(Need need) {
+        Volumes alsoServing(SiteNeed need) {
             if (need.count() == 0) {
                 return this;
             }
-            Need[] more = Arrays.copyOf(serving, serving.length + 1);
+            SiteNeed[] more = Arrays.copyOf(serving, serving.length + 1);
             more[serving.length] = need;
             return new Volumes(more, living);
         }
@@ -101,7 +101,7 @@ final class MemberVolumes {
     private Volumes read(PodState pod, int home) {
         Role first = context.firstRole(pod);
         if (first.volume().opaque()) {
-            return Volumes.all(Need.NOTHING);
+            return Volumes.all(SiteNeed.NOTHING);
         }
         List<DataVolume> data = DataVolume.of(context.view(), first, pod);
         if (data.isEmpty()) {
@@ -112,10 +112,10 @@ final class MemberVolumes {
             }
             return Volumes.all(home(home));
         }
-        Volumes volumes = new Volumes(new Need[data.size()], new Need[data.size()]);
+        Volumes volumes = new Volumes(new SiteNeed[data.size()], new SiteNeed[data.size()]);
         boolean bound = true;
         for (int i = 0; i < data.size(); i++) {
-            Need serving = volume(first.volume(), data.get(i), home, true);
+            SiteNeed serving = volume(first.volume(), data.get(i), home, true);
             volumes.serving[i] = serving;
             volumes.living[i] =
                     serving.count() > 1
@@ -132,17 +132,17 @@ final class MemberVolumes {
         return volumes;
     }
 
-    private Need volume(Volume promise, DataVolume data, int home, boolean toAttach) {
+    private SiteNeed volume(Volume promise, DataVolume data, int home, boolean toAttach) {
         @Nullable String cause = data.unknownCause();
-        if (cause != null && data.isInUnknownZone() && !Nodes.isAZoneDown(context.view())) {
+        if (cause != null && data.isInUnknownZone() && !UsableNodes.isAZoneDown(context.view())) {
             unknown.add(cause);
-            return assume == Assume.BEST ? Need.NOTHING : Need.of(sites.onNoNode());
+            return assume == Assume.BEST ? SiteNeed.NOTHING : SiteNeed.of(sites.onNoNode());
         }
         if (cause != null) {
             return unknownPlace(cause);
         }
         if (data.isElsewhere()) {
-            return Need.NOTHING;
+            return SiteNeed.NOTHING;
         }
         @Nullable VolumeState volume = data.volume();
         if (!(data.copies() instanceof VolumeState.Copies.Listed listed)) {
@@ -151,13 +151,13 @@ final class MemberVolumes {
         Predicate<Copy> breaksTie = copy -> toAttach && DataVolume.counts(promise, listed, copy);
         int needed = toAttach ? DataVolume.needed(promise, listed) : 1;
         String name = volume == null ? data.mount().claim() : volume.name();
-        return new Need(copies(name, listed, breaksTie), needed);
+        return new SiteNeed(copies(name, listed, breaksTie), needed);
     }
 
-    private Need quorum(DataVolume data) {
+    private SiteNeed quorum(DataVolume data) {
         @Nullable StorageSystemState system = context.view().storageSystemOf(data.volume());
         if (system == null || system.voters().isEmpty()) {
-            return Need.NOTHING;
+            return SiteNeed.NOTHING;
         }
         return quorums.computeIfAbsent(
                 system.name(),
@@ -174,32 +174,32 @@ final class MemberVolumes {
                 });
     }
 
-    private Need byAffinity(VolumeState volume) {
+    private SiteNeed byAffinity(VolumeState volume) {
         int[] attachable = attachable(volume);
         // The driver's one zone may cover several of the cluster: Azure's disks without a zone.
         if (sites.spanZones(attachable)
                 && NamedPlaces.of(volume.affinity()).isOne(NamedPlaces.Kind.Zones)) {
             unknown.add("volume " + volume.name() + " is in one zone, and nothing says in which");
-            return Need.of(sites.inSomeZone(volume.name()));
+            return SiteNeed.of(sites.inSomeZone(volume.name()));
         }
-        return new Need(attachable, 1);
+        return new SiteNeed(attachable, 1);
     }
 
     /** The data is where the member is. */
-    private Need home(int site) {
+    private SiteNeed home(int site) {
         @Nullable String node = sites.node(site);
         boolean alive = site >= 0 && (node == null || context.isAlive(context.view().nodeId(node)));
-        return alive ? Need.of(site) : Need.IMPOSSIBLE;
+        return alive ? SiteNeed.of(site) : SiteNeed.IMPOSSIBLE;
     }
 
     /** At worst it is on the node whose loss hurts most, at best it is always there. */
-    private Need unknownPlace(String cause) {
+    private SiteNeed unknownPlace(String cause) {
         unknown.add(cause);
         if (assume == Assume.BEST) {
-            return Need.NOTHING;
+            return SiteNeed.NOTHING;
         }
         boolean mayBeLost = !context.view().allReady() || !storageLost.isEmpty();
-        return mayBeLost ? Need.IMPOSSIBLE : Need.of(sites.anywhere());
+        return mayBeLost ? SiteNeed.IMPOSSIBLE : SiteNeed.of(sites.anywhere());
     }
 
     private int[] copies(
@@ -242,15 +242,16 @@ final class MemberVolumes {
         }
         List<NodeAffinity> only = List.of(volume.affinity());
         Optional<String> emptyZone =
-                context.placing() ? Nodes.emptyZone(topology, only) : Optional.empty();
+                context.placing() ? UsableNodes.emptyZone(topology, only) : Optional.empty();
         if (emptyZone.isPresent()) {
             return new int[] {sites.inEmptyZone(emptyZone.get())};
         }
         return sitesOf(
-                context.sharedReach(only, () -> Nodes.matching(context, only, context::isAlive)));
+                context.sharedReach(
+                        only, () -> UsableNodes.matching(context, only, context::isAlive)));
     }
 
-    private int[] sitesOf(Reach reach) {
+    private int[] sitesOf(NodeAlternatives reach) {
         int[] found = new int[reach.nodes().length + reach.cells().length];
         int count = 0;
         for (int node : reach.nodes()) {
@@ -264,13 +265,13 @@ final class MemberVolumes {
 
     /** Where a member may restart after a failure: capacity and fencing are taken for granted. */
     int[] mayRunAt(PodState pod) {
-        if (Nodes.keepsDataAtHome(context, pod)) {
+        if (UsableNodes.keepsDataAtHome(context, pod)) {
             return new int[0];
         }
-        Object key = Nodes.key(context, pod, assume);
-        Supplier<int[]> nodes = () -> Nodes.forRestart(context, pod, assume);
+        Object key = UsableNodes.key(context, pod, assume);
+        Supplier<int[]> nodes = () -> UsableNodes.forRestart(context, pod, assume);
         return sitesOf(
-                Nodes.needsLocalCopy(context, pod)
+                UsableNodes.needsLocalCopy(context, pod)
                         ? context.reach(key, nodes)
                         : context.sharedReach(key, nodes));
     }

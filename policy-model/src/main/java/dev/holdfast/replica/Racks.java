@@ -3,7 +3,7 @@ package dev.holdfast.replica;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.policy.Replication;
 import dev.holdfast.quorum.Assume;
-import dev.holdfast.quorum.Choice;
+import dev.holdfast.quorum.ReplicaChoice;
 import dev.holdfast.quorum.Unit;
 import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.PodState;
@@ -66,8 +66,9 @@ final class Racks {
     }
 
     /** Which of these members may hold the same piece of data. */
-    Choice choice(List<Unit> units, int size, Assume assume) {
-        Choice choice = Choice.of(units, size, numbers.size(), replication.rack(), assume);
+    ReplicaChoice choice(List<Unit> units, int size, Assume assume) {
+        ReplicaChoice choice =
+                ReplicaChoice.of(units, size, numbers.size(), replication.rack(), assume);
         return assume == Assume.BEST || guessed.isEmpty() || units.size() <= size
                 ? choice
                 : choice.withAnyRackFor(guessed.values(), replication.rack().orElseThrow());
@@ -96,8 +97,8 @@ final class Racks {
         if (guessed.isEmpty()) {
             return Set.of();
         }
-        Choice worst = choice(units, size, Assume.WORST);
-        Choice best = choice(units, size, Assume.BEST);
+        ReplicaChoice worst = choice(units, size, Assume.WORST);
+        ReplicaChoice best = choice(units, size, Assume.BEST);
         return worst.least() == best.least() && worst.most() == best.most()
                 ? Set.of()
                 : guessed.keySet();
@@ -119,14 +120,14 @@ final class Racks {
         if (domain < 0 || domain == topology.labelled()) {
             return Optional.empty();
         }
-        List<NodeAffinity> affinities = Nodes.volumeAffinities(context.view(), pod);
+        List<NodeAffinity> affinities = UsableNodes.volumeAffinities(context.view(), pod);
         Optional<String> emptyZone =
-                domain == 0 ? Nodes.emptyZone(topology, affinities) : Optional.empty();
+                domain == 0 ? UsableNodes.emptyZone(topology, affinities) : Optional.empty();
         if (emptyZone.isPresent()) {
             return emptyZone;
         }
         Set<Integer> values = new HashSet<>();
-        for (int node : Nodes.matching(context, affinities, _ -> true)) {
+        for (int node : UsableNodes.matching(context, affinities, _ -> true)) {
             values.add(topology.value(domain, node));
         }
         return values.size() == 1 && !values.contains(Topology.UNKNOWN)

@@ -4,10 +4,10 @@ import dev.holdfast.policy.Goal.Operation;
 import dev.holdfast.policy.Quorum;
 import dev.holdfast.policy.Replication;
 import dev.holdfast.quorum.Assume;
-import dev.holdfast.quorum.Choice;
-import dev.holdfast.quorum.Need;
 import dev.holdfast.quorum.QuorumNeeds;
+import dev.holdfast.quorum.ReplicaChoice;
 import dev.holdfast.quorum.ReplicaGroup;
+import dev.holdfast.quorum.SiteNeed;
 import dev.holdfast.quorum.Sites;
 import dev.holdfast.quorum.Unit;
 import dev.holdfast.report.Group;
@@ -144,24 +144,26 @@ public final class ReportedGroup {
             return false;
         }
         QuorumNeeds needs = needs();
-        Weight weight = whenCurrent(pod.name());
+        MemberWeight weight = whenCurrent(pod.name());
         return (weight.votes() > 0 && needs.votes(operation) >= votes())
                 || (weight.serves() > 0 && needs.data(operation) >= size());
     }
 
     // --- its units
 
-    private Weight whenCurrent(String pod) {
+    private MemberWeight whenCurrent(String pod) {
         Member member = member(pod);
         int data = member.holdsData() ? group.copiesOf(pod) : 0;
         int serves = member.voteCount() > 0 ? data : 0;
-        return new Weight(member.voteCount(), data, serves, serves > 0 && member.mayLead() ? 1 : 0);
+        return new MemberWeight(
+                member.voteCount(), data, serves, serves > 0 && member.mayLead() ? 1 : 0);
     }
 
     /** A member that is gone with its data. */
     Unit gone(String pod) {
-        Weight weight = whenCurrent(pod);
-        return (isBehind(pod) && !isRule() ? Weight.of(weight.votes(), 0) : weight).gone(rack(pod));
+        MemberWeight weight = whenCurrent(pod);
+        return (isBehind(pod) && !isRule() ? MemberWeight.of(weight.votes(), 0) : weight)
+                .gone(rack(pod));
     }
 
     /**
@@ -178,14 +180,14 @@ public final class ReportedGroup {
                     "%s has restarted since report %s was made"
                             .formatted(name, report.report().name()));
         }
-        Weight weight = whenCurrent(name);
-        Need[] living = declared.living();
+        MemberWeight weight = whenCurrent(name);
+        SiteNeed[] living = declared.living();
         int[] mayRunAt = declared.mayRunAt();
         if (group.inMemory().orElse(false)) {
             if (declared.runsAt() < 0) {
                 return gone(name);
             }
-            living = new Need[] {Need.of(declared.runsAt())};
+            living = new SiteNeed[] {SiteNeed.of(declared.runsAt())};
             mayRunAt = new int[0];
         }
         if (isBehind(name) || (unconfirmed && assume == Assume.WORST)) {
@@ -195,8 +197,8 @@ public final class ReportedGroup {
             }
             // One that was current may have been among the few that have the last writes.
             int votes = member(name).isSilent() ? 0 : weight.votes();
-            weight = new Weight(votes, unconfirmed ? weight.data() : 0, 0, 0);
-            living = Need.never();
+            weight = new MemberWeight(votes, unconfirmed ? weight.data() : 0, 0, 0);
+            living = SiteNeed.never();
         }
         return weight.unit(rack(name), declared.runsAt(), mayRunAt, declared.serving(), living);
     }
@@ -221,16 +223,16 @@ public final class ReportedGroup {
         missing.forEach(pod -> units.add(gone(pod)));
         List<String> down = downWithoutPod();
         for (String name : down) {
-            units.add(Weight.of(1, isRule() ? 1 : 0).gone(rack(name)));
+            units.add(MemberWeight.of(1, isRule() ? 1 : 0).gone(rack(name)));
         }
         Optional<Replication.Rack> rack =
                 racks.isEmpty()
                         ? Optional.empty()
                         : Optional.of(new Replication.Rack("", Optional.empty(), group.perRack()));
-        Choice choice =
+        ReplicaChoice choice =
                 group.choose()
-                        .map(size -> Choice.of(units, size, racks.size(), rack, assume))
-                        .orElse(Choice.EVERYBODY);
+                        .map(size -> ReplicaChoice.of(units, size, racks.size(), rack, assume))
+                        .orElse(ReplicaChoice.EVERYBODY);
         int external = group.withoutPod().size() - down.size();
         return new ReplicaGroup(sites, units, choice, external, 0, needs(), context.caps(), assume);
     }

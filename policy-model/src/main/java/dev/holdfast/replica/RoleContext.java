@@ -44,7 +44,7 @@ public final class RoleContext {
     private final int mostNodesLost;
     private final List<Failover.Cap> caps = new ArrayList<>();
     private final boolean failover;
-    private final Map<Object, Reach> reached = new HashMap<>();
+    private final Map<Object, NodeAlternatives> reached = new HashMap<>();
     private final IdentityHashMap<Goal, ReplicaGroup.Question> questions = new IdentityHashMap<>(4);
 
     private final Map<List<Object>, StorageQuorum> quorums = new HashMap<>();
@@ -273,25 +273,26 @@ public final class RoleContext {
      *
      * @param key equal for equal tests
      */
-    Reach reach(Object key, Supplier<int[]> nodes) {
-        return reached.computeIfAbsent(key, _ -> Reach.of(topology, nodes.get(), mostNodesLost));
+    NodeAlternatives reach(Object key, Supplier<int[]> nodes) {
+        return reached.computeIfAbsent(
+                key, _ -> NodeAlternatives.of(topology, nodes.get(), mostNodesLost));
     }
 
     /**
      * The same for a test that asks only about nodes. Other roles share the answer, so that each
      * need not look at a whole zone.
      */
-    Reach sharedReach(Object key, Supplier<int[]> nodes) {
+    NodeAlternatives sharedReach(Object key, Supplier<int[]> nodes) {
         return placing()
                 ? reach(key, nodes)
                 : reached.computeIfAbsent(key, _ -> shared(key, nodes));
     }
 
-    private Reach shared(Object key, Supplier<int[]> nodes) {
+    private NodeAlternatives shared(Object key, Supplier<int[]> nodes) {
         Object question = List.of(key, policy.policy().spec().domains(), mostNodesLost);
-        @Nullable Reach reach = view.aboutNodes(Reach.class, question);
+        @Nullable NodeAlternatives reach = view.aboutNodes(NodeAlternatives.class, question);
         if (reach == null) {
-            reach = Reach.of(topology, nodes.get(), mostNodesLost);
+            reach = NodeAlternatives.of(topology, nodes.get(), mostNodesLost);
             // Without a whole cell there are few nodes, which are found again fast.
             if (reach.cells().length > 0) {
                 view.keepAboutNodes(question, reach);

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /**
  * What reports say about one role. Their groups always count. A declared group counts, too, unless
- * fresh reports replace it: so a stale report loses its yeses and keeps its noes. For one question.
+ * fresh reports replace it: so a stale report loses its yeses and still refuses. For one question.
  */
 public final class RoleReports {
     private final RoleContext context;

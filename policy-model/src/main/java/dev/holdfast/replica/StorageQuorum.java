@@ -2,7 +2,7 @@ package dev.holdfast.replica;
 
 import dev.holdfast.policy.Goal;
 import dev.holdfast.quorum.Assume;
-import dev.holdfast.quorum.Need;
+import dev.holdfast.quorum.SiteNeed;
 import dev.holdfast.view.StorageSystemState;
 import dev.holdfast.view.StorageSystemState.Voter;
 import dev.holdfast.view.Topology;
@@ -70,8 +70,10 @@ record StorageQuorum(BitSet up, List<String> unknown, int majority) {
     }
 
     /** What every volume of the system needs. At best the unknown votes are always there. */
-    Need need(GroupSites sites, Assume assume) {
+    SiteNeed need(GroupSites sites, Assume assume) {
         int count = majority - (assume == Assume.BEST ? unknown.size() : 0);
-        return count <= 0 ? Need.NOTHING : new Need(up.stream().map(sites::of).toArray(), count);
+        return count <= 0
+                ? SiteNeed.NOTHING
+                : new SiteNeed(up.stream().map(sites::of).toArray(), count);
     }
 }

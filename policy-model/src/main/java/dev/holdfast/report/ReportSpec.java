@@ -27,7 +27,7 @@ public record ReportSpec(
                 Optional<String> database,
         @Doc(
                         "Why the database could not be asked the last time. Leave the other fields as they"
-                                + " were. The report then gives no yes, and keeps its noes.")
+                                + " were. The report can then still refuse, but not allow.")
                 @Schema.Size(min = 1, max = LONGEST_TEXT)
                 Optional<String> failure,
         @Doc(

@@ -1,8 +1,8 @@
 package dev.holdfast.status;
 
 import dev.holdfast.policy.DomainValue;
-import dev.holdfast.replica.Nodes;
 import dev.holdfast.replica.RoleContext;
+import dev.holdfast.replica.UsableNodes;
 import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.NodeClasses;
 import dev.holdfast.view.PodState;
@@ -85,7 +85,7 @@ final class DownDomains {
      */
     private BitSet awaited(PodState pod, BitSet occupied) {
         BitSet zones = new BitSet();
-        List<NodeAffinity> volumes = Nodes.volumeAffinities(context.view(), pod);
+        List<NodeAffinity> volumes = UsableNodes.volumeAffinities(context.view(), pod);
         if (volumes.isEmpty()) {
             return up.stream().allMatch(occupied::get) ? down.getFirst() : zones;
         }

@@ -1,10 +1,11 @@
 package dev.holdfast.status;
 
+import dev.holdfast.fit.NodeFit;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.replica.GroupBounds;
-import dev.holdfast.replica.Nodes;
 import dev.holdfast.replica.RoleContext;
+import dev.holdfast.replica.UsableNodes;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.PodState;
@@ -36,7 +37,7 @@ enum HeldMember {
                 .anyMatch(volume -> isOnlyThere(view, pod, volume))) {
             return DataOnlyThere;
         }
-        if (!Nodes.keepsDataAtHome(context, pod)) {
+        if (!UsableNodes.keepsDataAtHome(context, pod)) {
             return Stranded;
         }
         // Nothing replaces a pod without an owner.
@@ -73,11 +74,6 @@ enum HeldMember {
     private static boolean hasOtherNode(ClusterView view, PodState pod) {
         return Arrays.stream(view.matching(pod.constraints().affinity()))
                 .mapToObj(id -> view.node(id))
-                .anyMatch(node ->
-                        node != null
-                                && node.ready()
-                                && node.schedulable()
-                                && pod.constraints().toleratesTaintsOf(node)
-                                && Nodes.attaches(view, pod, node));
+                .anyMatch(node -> node != null && NodeFit.admits(view, pod, node));
     }
 }

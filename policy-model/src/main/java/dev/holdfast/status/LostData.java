@@ -30,7 +30,7 @@ final class LostData {
             return Optional.empty();
         }
         return Optional.of(
-                "all data of pod %s was on %s, which no longer exists. Delete claim %s and then the pod, so that it starts anew"
+                "all data of pod %s was on %s, which no longer exists. Delete claim %s and then the pod, so that it starts empty"
                         .formatted(
                                 pod.name(),
                                 String.join(" and ", new TreeSet<>(nodes)),

@@ -8,9 +8,9 @@ import dev.holdfast.policy.check.ClusterFacts;
 import dev.holdfast.policy.check.ClusterFacts.OtherPolicy;
 import dev.holdfast.policy.check.ClusterFacts.Owner;
 import dev.holdfast.policy.check.ClusterFacts.Shown;
-import dev.holdfast.policy.check.Finding;
-import dev.holdfast.policy.check.Overlap;
+import dev.holdfast.policy.check.PolicyFinding;
 import dev.holdfast.policy.check.PolicyValidator;
+import dev.holdfast.policy.check.SelectorOverlap;
 import dev.holdfast.reason.PolicyCode;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.view.ClusterView;
@@ -39,8 +39,8 @@ public final class PolicyReview {
     }
 
     /** The findings of one policy of the view. */
-    public List<Finding> of(PolicyMembers policy) {
-        List<Finding> findings =
+    public List<PolicyFinding> of(PolicyMembers policy) {
+        List<PolicyFinding> findings =
                 new ArrayList<>(PolicyValidator.validate(policy.policy(), facts(policy)));
         for (int i = 0; i < policy.roles().size(); i++) {
             Set<String> classes = new TreeSet<>();
@@ -52,7 +52,7 @@ public final class PolicyReview {
             }
             for (String name : classes) {
                 findings.add(
-                        Finding.of(
+                        PolicyFinding.of(
                                 PolicyCode.VOLUME_FIRST,
                                 "spec.roles[" + i + "].volume",
                                 "StorageClass %s has volumeBindingMode: Immediate, so it chooses the zone of a volume before its pod has a node; use WaitForFirstConsumer"
@@ -100,7 +100,7 @@ public final class PolicyReview {
             if (!other.policy().name().equals(policy.policy().name())
                     && other.policy().kept().isEmpty()
                     && policy.policy().kept().isEmpty()
-                    && Overlap.possible(policy.policy().spec().selector(), its)) {
+                    && SelectorOverlap.possible(policy.policy().spec().selector(), its)) {
                 others.add(new OtherPolicy(other.policy().key(), its, shown(policy, other)));
             }
         }

@@ -8,20 +8,20 @@ import java.util.Optional;
  *
  * @param condition the condition that it states, if it states one
  */
-public record Remark(String text, Optional<Condition.Type> condition) {
+public record Remark(String text, Optional<RoleCondition.Type> condition) {
     /** One that states no condition. */
     public static Remark of(String text) {
         return new Remark(text, Optional.empty());
     }
 
     /** One that states a condition. */
-    public static Remark of(Condition condition) {
+    public static Remark of(RoleCondition condition) {
         return new Remark(condition.text(), Optional.of(condition.type()));
     }
 
     /** As the status and answers in JSON have it: a condition with its type. */
     public String labelled() {
-        return condition.map(type -> new Condition(type, text).labelled()).orElse(text);
+        return condition.map(type -> new RoleCondition(type, text).labelled()).orElse(text);
     }
 
     /** Each one {@link #labelled()}. */

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -19,16 +20,17 @@ import org.jspecify.annotations.Nullable;
 /** Finds what is odd about a role; nothing here changes a verdict. */
 final class RoleConditions {
     private final RoleContext context;
-    private final List<Condition> found = new ArrayList<>();
-    private final Set<Condition> ofMembers =
-            new TreeSet<>(Comparator.comparing(Condition::type).thenComparing(Condition::text));
+    private final List<RoleCondition> found = new ArrayList<>();
+    private final Set<RoleCondition> ofMembers =
+            new TreeSet<>(
+                    Comparator.comparing(RoleCondition::type).thenComparing(RoleCondition::text));
 
     RoleConditions(RoleContext context) {
         this.context = context;
     }
 
     /** The conditions of the role and of the members that were added; to be asked once. */
-    List<Condition> all() {
+    List<RoleCondition> all() {
         members();
         racks();
         return found;
@@ -38,27 +40,32 @@ final class RoleConditions {
         RoleMembers members = context.members();
         Replication replication = context.role().replication();
         if (members.all().isEmpty()) {
+            Optional<StoppedDatabase> stopped =
+                    StoppedDatabase.of(context.view(), context.policy());
             found.add(
-                    new Condition(
-                            Condition.Type.NoMembers,
-                            "role " + context.role().name() + " matches no pod"));
-            Stopped.of(context.view(), context.policy())
-                    .ifPresent(stopped ->
-                            found.add(new Condition(Condition.Type.Stopped, stopped.text())));
+                    new RoleCondition(
+                            RoleCondition.Type.NoMembers,
+                            "role "
+                                    + context.role().name()
+                                    + (stopped.isPresent()
+                                            ? " has no pod now"
+                                            : " matches no pod")));
+            stopped.ifPresent(
+                    it -> found.add(new RoleCondition(RoleCondition.Type.Stopped, it.text())));
         }
         if (replication.sharing() == Replication.By.Any
                 && replication.rack().isEmpty()
                 && members.all().size() > replication.factor()) {
             found.add(
-                    new Condition(
-                            Condition.Type.AnyWithoutRack,
-                            "any %s members may hold the same data, also of one zone"
+                    new RoleCondition(
+                            RoleCondition.Type.AnyWithoutRack,
+                            "any %s members may hold all copies of some data, even if they are in one zone"
                                     .formatted(replication.factor())));
         }
         for (PodState pod : members.ungrouped().values()) {
             ofMembers.add(
-                    new Condition(
-                            Condition.Type.GroupUnknown,
+                    new RoleCondition(
+                            RoleCondition.Type.GroupUnknown,
                             "the replica group of pod " + pod.name() + limit(replication)));
             add(pod);
         }
@@ -87,13 +94,14 @@ final class RoleConditions {
             // Where Holdfast refused nodes, the volume is not why the pod waits.
             if (data.volume() != null && pod.node().isEmpty() && !pod.refused()) {
                 ofMembers.add(
-                        new Condition(
-                                Condition.Type.VolumeBoundBeforeMember,
+                        new RoleCondition(
+                                RoleCondition.Type.VolumeBoundBeforeMember,
                                 "pod %s is pending; it can run only where its volume can be attached"
                                         .formatted(pod.name())));
             }
             LostData.of(context.view(), pod, data)
-                    .ifPresent(text -> ofMembers.add(new Condition(Condition.Type.DataLost, text)));
+                    .ifPresent(text ->
+                            ofMembers.add(new RoleCondition(RoleCondition.Type.DataLost, text)));
         }
     }
 
@@ -125,8 +133,8 @@ final class RoleConditions {
         groups.forEach((key, values) -> {
             if (values.size() > 1) {
                 found.add(
-                        new Condition(
-                                Condition.Type.RackMismatch,
+                        new RoleCondition(
+                                RoleCondition.Type.RackMismatch,
                                 sentence.formatted(key, String.join(" and ", values))));
             }
         });

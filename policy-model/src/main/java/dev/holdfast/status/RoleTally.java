@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class RoleTally {
     private final RoleContext context;
     private final List<GoalTally> goals = new ArrayList<>();
-    private final List<Condition> larger = new ArrayList<>();
+    private final List<RoleCondition> larger = new ArrayList<>();
     private final double[] shares = new double[4];
     private final Map<Operation, Integer> nodesToLose = new EnumMap<>(Operation.class);
     private final Set<Operation> unknownNodes = new LinkedHashSet<>();
@@ -93,11 +93,11 @@ final class RoleTally {
         return group.isLargerThanDeclared() ? new double[] {0, 0, 0, 1} : group.exposure();
     }
 
-    private Condition tooLarge(String name, GroupBounds group) {
+    private RoleCondition tooLarge(String name, GroupBounds group) {
         String who = name.isEmpty() ? "there are" : "group " + name + " has";
         int factor = context.role().replication().factor();
-        return new Condition(
-                Condition.Type.GroupLargerThanFactor,
+        return new RoleCondition(
+                RoleCondition.Type.GroupLargerThanFactor,
                 "%s %s members, but factor is %s. If any %s of them may hold a piece of data, set by: Any"
                         .formatted(who, group.present(), factor, factor));
     }
@@ -139,7 +139,7 @@ final class RoleTally {
     }
 
     /** The groups that are larger than declared, a condition each. */
-    List<Condition> larger() {
+    List<RoleCondition> larger() {
         return larger;
     }
 
@@ -165,12 +165,12 @@ final class RoleTally {
         return OptionalInt.of(nodes);
     }
 
-    private Optional<Outage> outage() {
+    private Optional<CurrentOutage> outage() {
         if (down.isEmpty()) {
             return Optional.empty();
         }
         Result works = Result.worse(now(Operation.Read), now(Operation.Write));
-        return Optional.of(new Outage(down, role.certain(works) == Result.HOLD));
+        return Optional.of(new CurrentOutage(down, role.certain(works) == Result.HOLD));
     }
 
     /** One goal over the groups so far. */

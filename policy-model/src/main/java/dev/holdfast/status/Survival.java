@@ -10,7 +10,7 @@ import dev.holdfast.replica.GroupBounds;
 import dev.holdfast.replica.GroupBuilder;
 import dev.holdfast.replica.RoleContext;
 import dev.holdfast.view.ClusterView;
-import dev.holdfast.view.Need;
+import dev.holdfast.view.DatabaseNeed;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.RoleMembers;
@@ -48,7 +48,7 @@ public final class Survival {
             int members,
             List<String> missing,
             List<GoalReport> goals,
-            List<Condition> conditions,
+            List<RoleCondition> conditions,
             Exposure exposure) {
         public RoleReport {
             missing = List.copyOf(missing);
@@ -81,7 +81,7 @@ public final class Survival {
             List<Goal.Operation> lost,
             String group,
             List<Remark> unknown,
-            Optional<Outage> outage,
+            Optional<CurrentOutage> outage,
             List<String> reported,
             Optional<Needed> needed) {
         public GoalReport {
@@ -116,7 +116,7 @@ public final class Survival {
     }
 
     /** A needed database, and what stands for it after the same failure. */
-    public record Needed(Need need, GoalReport report) {}
+    public record Needed(DatabaseNeed need, GoalReport report) {}
 
     /** Judges every goal of every role. */
     public static List<RoleReport> of(ClusterView view, PolicyMembers policy) {
@@ -133,7 +133,7 @@ public final class Survival {
                 own.groups(),
                 own.members(),
                 own.missing(),
-                Dependence.goals(view, policy, own.goals()),
+                DependencyCheck.goals(view, policy, own.goals()),
                 own.conditions(),
                 own.exposure());
     }
@@ -148,13 +148,13 @@ public final class Survival {
         RoleTally tally = tally(context, judged, true);
         RoleConditions odd = new RoleConditions(context);
         groups.values().forEach(pods -> pods.forEach(odd::add));
-        List<Condition> conditions = odd.all();
+        List<RoleCondition> conditions = odd.all();
         conditions.addAll(tally.larger());
         if (judged.isReported()) {
             // These are about the groups of the policy.
             conditions.removeIf(it ->
-                    it.type() == Condition.Type.AnyWithoutRack
-                            || it.type() == Condition.Type.GroupUnknown);
+                    it.type() == RoleCondition.Type.AnyWithoutRack
+                            || it.type() == RoleCondition.Type.GroupUnknown);
         }
         boolean nobody = members.all().isEmpty() && missing.isEmpty();
         return new RoleReport(
@@ -170,7 +170,7 @@ public final class Survival {
     /** Whether a role has members, a StatefulSet is to make some, or its database is stopped. */
     public static boolean isInUse(ClusterView view, PolicyMembers policy, int role) {
         if (!policy.roles().get(role).all().isEmpty()
-                || Stopped.of(view, policy)
+                || StoppedDatabase.of(view, policy)
                         .filter(stopped -> !stopped.claims().isEmpty())
                         .isPresent()) {
             return true;
@@ -198,7 +198,7 @@ public final class Survival {
 
     /** What stands for every goal of one role. Costs less than the full report. */
     public static List<GoalReport> goals(ClusterView view, PolicyMembers policy, int roleIndex) {
-        return Dependence.goals(view, policy, ownGoals(view, policy, roleIndex));
+        return DependencyCheck.goals(view, policy, ownGoals(view, policy, roleIndex));
     }
 
     /** The same by its own members only. For what to change about them; it is no answer. */

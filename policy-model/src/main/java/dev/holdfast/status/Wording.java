@@ -106,7 +106,7 @@ public final class Wording {
             return because(goal.needed().get());
         }
         return goal.reported().isEmpty()
-                ? fails(goal.group().isEmpty() ? "data" : "data of " + goal.group(), goal)
+                ? fails(goal.group().isEmpty() ? "data" : "the data of group " + goal.group(), goal)
                 : byReport(goal);
     }
 
@@ -162,7 +162,7 @@ public final class Wording {
         return lost.containsAll(READ_AND_WRITE) && READ_AND_WRITE.containsAll(lost);
     }
 
-    private static String onTopOf(Outage outage, String lost) {
+    private static String onTopOf(CurrentOutage outage, String lost) {
         return "%s %s down; %swould not survive the loss of %s too"
                 .formatted(
                         names(outage.down().stream().map(DomainValue::text).toList()),

@@ -185,7 +185,7 @@ public final class ClusterView {
     }
 
     /** This view, with the {@link AssumedPolicy} of a needed database if it has no other. */
-    public ClusterView judging(Need need) {
+    public ClusterView judging(DatabaseNeed need) {
         @Nullable AssumedPolicy assumed =
                 facts(need.namespace()).needs().assumed().get(need.policy());
         return assumed == null || policy(need.policy()).isPresent()
@@ -271,6 +271,16 @@ public final class ClusterView {
     /** A pod, or null. */
     public @Nullable PodState pod(String namespace, String name) {
         return parts.pods.get(namespace, name);
+    }
+
+    /** What the bound pods of a node request, in thousandths of the resource's unit. */
+    public long requested(String node, String resource) {
+        return parts.bound.on(node).getOrDefault(resource, 0L);
+    }
+
+    /** The bound pods whose required podAntiAffinity is about pods of a namespace, in no order. */
+    public List<PodState> keepingAway(String namespace) {
+        return parts.bound.keepingAway().valuesOf(namespace);
     }
 
     /** A claim, or null. */
@@ -435,7 +445,7 @@ public final class ClusterView {
     public List<DataPlacementPolicy> kept(String namespace) {
         List<DataPlacementPolicy> found = parts.yielded.valuesOf(namespace);
         parts.policies.valuesOf(namespace).stream()
-                .filter(Yielding::isKept)
+                .filter(PolicyPrecedence::isKept)
                 .forEach(members -> found.add(members.policy()));
         found.sort(Comparator.comparing(DataPlacementPolicy::name));
         return found;
@@ -501,7 +511,7 @@ public final class ClusterView {
     public List<PolicyMembers> policiesOf(PodState pod) {
         List<PolicyMembers> found = parts.policiesOf(pod);
         found.sort(Comparator.comparing(members -> members.policy().name()));
-        Yielding.among(found);
+        PolicyPrecedence.among(found);
         return found;
     }
 
@@ -524,5 +534,18 @@ public final class ClusterView {
     @SuppressWarnings("ReferenceEquality")
     public boolean isSameButForReports(ClusterView other) {
         return memo == other.memo;
+    }
+
+    /** All nodes, sorted by name. */
+    public List<NodeState> nodes() {
+        List<NodeState> found = new ArrayList<>();
+        for (int id = 0; id < nodeBound(); id++) {
+            @Nullable NodeState node = node(id);
+            if (node != null) {
+                found.add(node);
+            }
+        }
+        found.sort(Comparator.comparing(NodeState::name));
+        return found;
     }
 }

@@ -66,7 +66,7 @@ public record DatabaseFacts(
      *     view
      */
     public record Needs(
-            Map<String, List<Need>> found,
+            Map<String, List<DatabaseNeed>> found,
             Map<String, List<String>> notFound,
             Map<String, String> keepers,
             Map<String, AssumedPolicy> assumed) {

@@ -39,13 +39,15 @@ final class NextView {
     /** The names of the pods that mount each claim, each mapped to itself; never none. */
     Grouped<PersistentMap<String, String>> mounts = Grouped.empty();
 
-    /** The pods of StatefulSets that have ended, and are still to be deleted and made anew. */
+    /** The pods of StatefulSets that have ended, and are still to be deleted and recreated. */
     Grouped<PodState> ended = Grouped.empty();
 
     /** Those that no pod mounts. */
     Grouped<ClaimState> idleClaims = Grouped.empty();
 
     PersistentMap<String, ClaimState> claimByVolume = PersistentMap.empty();
+
+    BoundPods bound = BoundPods.NONE;
 
     /** For the namespaces that {@link #search} was called for. */
     private PersistentMap<String, LabelSearch> searches = PersistentMap.empty();
@@ -71,6 +73,7 @@ final class NextView {
         time = before.time;
         mounts = before.mounts;
         ended = before.ended;
+        bound = before.bound;
         idleClaims = before.idleClaims;
         claimByVolume = before.claimByVolume;
         searches = before.searches;
@@ -205,6 +208,7 @@ final class NextView {
     private void put(PodState pod) {
         @Nullable PodState before = pods.get(pod.namespace(), pod.name());
         pods = pods.with(pod.namespace(), pod.name(), pod);
+        bound = bound.after(before, pod);
         ended =
                 pod.finished() && pod.ordinal().isPresent()
                         ? ended.with(pod.namespace(), pod.name(), pod)
@@ -243,7 +247,7 @@ final class NextView {
     private void letYield(List<PolicyMembers> some) {
         for (PolicyMembers members : some) {
             DataPlacementPolicy policy = members.policy();
-            if (Yielding.isKept(members) && Yielding.yields(this, policy)) {
+            if (PolicyPrecedence.isKept(members) && PolicyPrecedence.yields(this, policy)) {
                 policies = policies.without(policy.namespace(), policy.name());
                 yielded = yielded.with(policy.namespace(), policy.name(), policy);
             }
@@ -253,7 +257,7 @@ final class NextView {
     /** Puts the policies back in force that have nobody to give way to any more. */
     private void recall(String namespace) {
         for (DataPlacementPolicy policy : yielded.valuesOf(namespace)) {
-            if (!Yielding.yields(this, policy)) {
+            if (!PolicyPrecedence.yields(this, policy)) {
                 enter(policy);
             }
         }
@@ -266,6 +270,7 @@ final class NextView {
         }
         mount(before, false);
         pods = pods.without(namespace, name);
+        bound = bound.after(before, null);
         ended = ended.without(namespace, name);
         for (PolicyMembers members : policiesOf(before)) {
             policies = policies.with(namespace, members.policy().name(), members.without(name));

@@ -20,7 +20,7 @@ final class NodeIndex {
     static final NodeIndex EMPTY =
             new NodeIndex(
                     PersistentMap.empty(),
-                    Column.empty(),
+                    NodeColumn.empty(),
                     0,
                     0,
                     Map.of(),
@@ -28,10 +28,10 @@ final class NodeIndex {
                     PersistentMap.empty());
 
     private final PersistentMap<String, Integer> ids;
-    private final Column<NodeState> states;
+    private final NodeColumn<NodeState> states;
     private final int size;
     private final int ready;
-    private final Map<List<Domain>, Grouping> groupings;
+    private final Map<List<Domain>, DomainGrouping> groupings;
     private final LabelIndex labels;
 
     /** The ids of the nodes whose marks name a member, by the member's key. */
@@ -44,10 +44,10 @@ final class NodeIndex {
 
     private NodeIndex(
             PersistentMap<String, Integer> ids,
-            Column<NodeState> states,
+            NodeColumn<NodeState> states,
             int size,
             int ready,
-            Map<List<Domain>, Grouping> groupings,
+            Map<List<Domain>, DomainGrouping> groupings,
             LabelIndex labels,
             PersistentMap<String, List<Integer>> drained) {
         this.drained = drained;
@@ -87,8 +87,8 @@ final class NodeIndex {
         return states.get(id);
     }
 
-    Grouping grouping(List<Domain> domains) {
-        @Nullable Grouping grouping = groupings.get(domains);
+    DomainGrouping grouping(List<Domain> domains) {
+        @Nullable DomainGrouping grouping = groupings.get(domains);
         if (grouping == null) {
             throw new IllegalStateException("no policy declares these domains: " + domains);
         }
@@ -100,8 +100,8 @@ final class NodeIndex {
             return this;
         }
 
-        Map<List<Domain>, Grouping> more = new HashMap<>(groupings);
-        more.put(domains, Grouping.of(domains, states, bound()));
+        Map<List<Domain>, DomainGrouping> more = new HashMap<>(groupings);
+        more.put(domains, DomainGrouping.of(domains, states, bound()));
         return new NodeIndex(ids, states, size, ready, more, labels, drained);
     }
 
@@ -136,8 +136,8 @@ final class NodeIndex {
         @Nullable NodeState before = states.get(id);
         boolean relabelled =
                 before == null || node == null || !before.labels().equals(node.labels());
-        Column<NodeState> after = states.with(id, node);
-        Map<List<Domain>, Grouping> changed = new HashMap<>();
+        NodeColumn<NodeState> after = states.with(id, node);
+        Map<List<Domain>, DomainGrouping> changed = new HashMap<>();
         groupings.forEach((domains, known) ->
                 changed.put(
                         domains,

@@ -86,6 +86,11 @@ public record PodNeeds(
             namespaces = List.copyOf(namespaces);
         }
 
+        /** The namespaces that it is about, as a term of a pod in this one. */
+        public List<String> namespacesFor(String owner) {
+            return namespaces.isEmpty() ? List.of(owner) : namespaces;
+        }
+
         /**
          * Whether the term is about a pod.
          *

@@ -9,20 +9,20 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The wait of a new database's pod for its policy. A hook writes {@link WellKnown#AWAITS_POLICY} on
- * the pod. The leader ends the wait: it adds {@link WellKnown#PLACED_BY} once a policy is in force,
- * and else removes the first annotation. Without a leader the wait ends by the clock.
+ * The wait of a new database's pod for its policy. A webhook writes {@link WellKnown#AWAITS_POLICY}
+ * on the pod. The leader ends the wait: it adds {@link WellKnown#PLACED_BY} once a policy is in
+ * force, and else removes the first annotation. Without a leader the wait ends by the clock.
  */
 public final class PolicyWait {
     /** No pod waits longer. */
     public static final Duration LONGEST = Duration.ofSeconds(60);
 
-    /** A later end is not from the hook, even if that instance's clock is ahead. */
+    /** A later end is not from the webhook, even if that instance's clock is ahead. */
     private static final Duration PLAUSIBLE = LONGEST.multipliedBy(2);
 
     private PolicyWait() {}
 
-    /** Whether the hook marked the pod, and the leader has not ended its wait. */
+    /** Whether the webhook marked the pod, and the leader has not ended its wait. */
     public static boolean isOpen(PodState pod) {
         return pod.annotations().containsKey(WellKnown.AWAITS_POLICY)
                 && !pod.annotations().containsKey(WellKnown.PLACED_BY);

@@ -8,7 +8,7 @@ import java.util.Set;
  *
  * @param name of the resource
  * @param owners the names of what controls its pods
- * @param changes new claims, and the pods afterwards; those that are new or made anew wait for a
+ * @param changes new claims, and the pods afterwards; those that are new or recreated wait for a
  *     node
  * @param leaving the pods that go for good, with their claims
  * @param unknown what the resource does not tell, as clauses

@@ -7,7 +7,7 @@ import java.util.Set;
 /**
  * The schedulers of a cluster, by the names that pods call them.
  *
- * @param own the kube-scheduler that the pod hook gives to members; empty where it gives none
+ * @param own the kube-scheduler that the pod webhook gives to members; empty where it gives none
  * @param replaced those that {@code own} takes the place of
  * @param asking others that ask Holdfast about pods that request {@link WellKnown#MEMBER}
  * @param state whether {@code own} works
@@ -78,7 +78,7 @@ public record Schedulers(
         return new Schedulers(own, replaced, asking, state, found);
     }
 
-    /** Whether the pod hook writes {@link #own} in place of this name. */
+    /** Whether the pod webhook writes {@link #own} in place of this name. */
     public boolean replaces(String scheduler) {
         return !own.isEmpty() && replaced.contains(scheduler);
     }

@@ -1,18 +1,20 @@
 package dev.holdfast.whatif;
 
+import dev.holdfast.fit.NodeFit;
+import dev.holdfast.fit.Obstacle;
+import dev.holdfast.fit.Obstacle.Kind;
 import dev.holdfast.placement.Placement;
 import dev.holdfast.placement.PlacementDecision;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.reason.Kubectl;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ToDo;
-import dev.holdfast.replica.Nodes;
+import dev.holdfast.replica.UsableNodes;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
-import dev.holdfast.whatif.Obstacle.Kind;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -25,14 +27,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * On which nodes a pod may run: Kubernetes must have nothing against the node ({@link NodeRoom}),
+ * On which nodes a pod may run: Kubernetes must have nothing against the node ({@link NodeFit}),
  * and the pod's policies must allow it ({@link Placement}). {@code why}, {@code plan}, {@code
- * drain-check} and the advice all ask here. A pod that has a node is taken as made anew. For one
+ * drain-check} and the advice all ask here. A pod that has a node is taken as recreated. For one
  * thread, and only until the room changes.
  */
 public final class PodPlaces {
     private final ClusterView view;
-    private final NodeRoom room;
+    private final NodeFit room;
     private final PodState pod;
     private final Instant now;
 
@@ -80,24 +82,24 @@ public final class PodPlaces {
         }
     }
 
-    private PodPlaces(ClusterView view, NodeRoom room, PodState pod, Instant now) {
+    private PodPlaces(ClusterView view, NodeFit room, PodState pod, Instant now) {
         this.view = view;
         this.room = room;
         this.pod = pod;
         this.now = now;
         this.decision = Placement.beforeWait(view, pod, now);
-        this.nodes = WhatIf.nodes(view).stream().map(OfNode::new).toList();
+        this.nodes = view.nodes().stream().map(OfNode::new).toList();
         this.afterItsWait =
                 Placement.hasWaited(view, pod, now) ? Set.copyOf(allowedOfOffered(pod)) : Set.of();
     }
 
     /** The answer in a view as it is. */
     public static PodPlaces of(ClusterView view, PodState pod, Instant now) {
-        return of(view, new NodeRoom(view), pod, now);
+        return of(view, new NodeFit(view), pod, now);
     }
 
     /** The same with the room that is left after other pods were placed. */
-    public static PodPlaces of(ClusterView view, NodeRoom room, PodState pod, Instant now) {
+    public static PodPlaces of(ClusterView view, NodeFit room, PodState pod, Instant now) {
         PodState waiting = pod.isPending() ? pod.reservedOn(Optional.empty()) : WhatIf.waiting(pod);
         boolean known = waiting.equals(view.pod(pod.namespace(), pod.name()));
         return new PodPlaces(
@@ -139,11 +141,6 @@ public final class PodPlaces {
     /** The nodes that kube-scheduler may choose: a policy that only warns keeps it from none. */
     public Stream<OfNode> possible() {
         return nodes.stream().filter(this::isPossible);
-    }
-
-    /** Whether a node is one of the {@link #possible} ones. */
-    public boolean isPossible(String node) {
-        return nodes.stream().anyMatch(one -> one.node.name().equals(node) && isPossible(one));
     }
 
     private boolean isPossible(OfNode one) {
@@ -278,11 +275,11 @@ public final class PodPlaces {
 
     /** A new node is of no use to a pod whose volumes tie it to the old ones. */
     private String apart(String other, String node) {
-        // Who asks may have no right to see other namespaces.
+        // Who asks may have no permission to see other namespaces.
         String named =
                 other.startsWith(pod.namespace() + "/") ? other : "a pod of another namespace";
         return "move %s, which keeps %s from %s".formatted(named, pod.name(), node)
-                + (Nodes.volumeAffinities(view, pod).isEmpty()
+                + (UsableNodes.volumeAffinities(view, pod).isEmpty()
                         ? ", or add a node that is apart from it"
                         : "");
     }

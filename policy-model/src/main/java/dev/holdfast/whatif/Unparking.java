@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Lets one parked member start, and leaves the other members of its StatefulSet parked.
  *
  * @param pod the member without its scheduling gate
- * @param command empty where nothing would make the pod anew
+ * @param command empty where nothing would recreate the pod
  * @param changes what the command does to the cluster
  */
 public record Unparking(PodState pod, Optional<String> command, List<Change> changes) {

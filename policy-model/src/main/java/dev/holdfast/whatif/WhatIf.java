@@ -36,11 +36,6 @@ public final class WhatIf {
 
     private WhatIf() {}
 
-    /** All nodes, sorted by name. */
-    public static List<NodeState> nodes(ClusterView view) {
-        return nodes(view, _ -> true);
-    }
-
     /** The nodes that pass a test, sorted by name. */
     private static List<NodeState> nodes(ClusterView view, Predicate<NodeState> test) {
         List<NodeState> found = new ArrayList<>();
@@ -171,7 +166,7 @@ public final class WhatIf {
                 : pod.with(fields -> fields.labels = labels);
     }
 
-    /** The pod as if it had just been made anew. */
+    /** The pod as if it had just been recreated. */
     public static PodState waiting(PodState pod) {
         // Anybody may put the label on a pod that runs; the next pod does not have it.
         PodState next = pod.isParked() ? pod : withoutParkedLabel(pod);

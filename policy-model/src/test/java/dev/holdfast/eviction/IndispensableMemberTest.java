@@ -59,7 +59,7 @@ final class IndispensableMemberTest extends SixNodes {
         assertThat(reasons(stays))
                 .first()
                 .isEqualTo(
-                        "HF4001: ns/p (db) would lose Reads: it needs all its members, and db-0"
+                        "HF4001: ns/p (db) would lose Reads and Writes: it needs all its members, and db-0"
                                 + " cannot run on another node");
     }
 

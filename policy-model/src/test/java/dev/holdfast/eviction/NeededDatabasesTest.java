@@ -11,7 +11,7 @@ import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.AcceptedRisks;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.DatabaseFacts;
-import dev.holdfast.view.Need;
+import dev.holdfast.view.DatabaseNeed;
 import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.VolumeState;
 import java.util.List;
@@ -47,7 +47,8 @@ final class NeededDatabasesTest {
     }
 
     private void needs(boolean sure) {
-        var found = Map.of("ns/p", List.of(new Need("Keeper", "ns/keeper", Set.of(), sure)));
+        var found =
+                Map.of("ns/p", List.of(new DatabaseNeed("Keeper", "ns/keeper", Set.of(), sure)));
         var needs = new DatabaseFacts.Needs(found, Map.of(), Map.of(), Map.of());
         cluster.put(
                 new Change.FactsPut(
@@ -85,7 +86,8 @@ final class NeededDatabasesTest {
         assertThat(evict("db-2").result()).isEqualTo(EvictionResult.REFUSED);
         Reason reason = evict("db-2").reasons().getFirst();
         assertThat(reason.message())
-                .startsWith("ns/p: it needs Keeper ns/keeper, which cannot spare node c2: ")
+                .startsWith(
+                        "ns/p: it needs Keeper ns/keeper, which would not work without node c2: ")
                 .contains("Already down: k-0");
         assertThat(reason.remedies())
                 .containsExactly(

@@ -92,7 +92,7 @@ class RemediesTest {
 
     private void follow(Remedy remedy) {
         switch (remedy) {
-            case Remedy.WaitForMembers(List<String> members) -> members.forEach(this::start);
+            case Remedy.WaitForMembers(List<String> members, _) -> members.forEach(this::start);
             case Remedy.WaitToSettle _ -> now = now.plusSeconds(3600);
             case Remedy.WaitForCopies(List<String> members) ->
                     members.forEach(member -> copies(member, "a1", "b1", "c1"));

@@ -125,6 +125,6 @@ final class ReportedDataLossTest extends SixNodes {
         SmallCluster cluster = reported(withClaims(database(THREE)), all);
 
         assertThat(scale(cluster, 2).reasons().getFirst().fixes().getFirst())
-                .startsWith("take db-2 out of the database first");
+                .startsWith("remove db-2 from the database's own list of members first");
     }
 }

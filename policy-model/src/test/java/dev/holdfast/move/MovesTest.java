@@ -2,7 +2,7 @@ package dev.holdfast.move;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.move.Stay.Cause;
+import dev.holdfast.move.StayReason.Cause;
 import dev.holdfast.policy.Amount;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.status.PolicyReview;
@@ -69,7 +69,7 @@ class MovesTest {
     }
 
     private Cause cause() {
-        return ((Stay) moves().next().orElseThrow()).cause();
+        return ((StayReason) moves().next().orElseThrow()).cause();
     }
 
     /** Makes moves until there is none, each to the node that is liked least. */
@@ -94,7 +94,7 @@ class MovesTest {
 
         assertThat(move().pod().name()).isEqualTo("db-1");
         assertThat(move().to()).containsExactly("a1", "a2", "a3");
-        assertThat(((Stay) moves().of(cluster.pod("db-0"))).cause()).isEqualTo(Cause.NO_GAIN);
+        assertThat(((StayReason) moves().of(cluster.pod("db-0"))).cause()).isEqualTo(Cause.NO_GAIN);
     }
 
     @Test
@@ -157,7 +157,7 @@ class MovesTest {
         cluster.zonal("db-0", "b").zonal("db-1", "b").zonal("db-2", "c");
         policy(THREE);
 
-        assertThat(((Stay) moves().next().orElseThrow()).text())
+        assertThat(((StayReason) moves().next().orElseThrow()).text())
                 .isEqualTo("db-0 has a volume that cannot follow it to a1, a2, a3");
     }
 
@@ -292,7 +292,7 @@ class MovesTest {
         assertThat(move().to()).containsExactly("a3");
 
         Moves full = new Moves(cluster.view(), cluster.members("p"), (_, _) -> false, NOW);
-        assertThat(((Stay) full.next().orElseThrow()).cause()).isEqualTo(Cause.NO_ROOM);
+        assertThat(((StayReason) full.next().orElseThrow()).cause()).isEqualTo(Cause.NO_ROOM);
     }
 
     @Test
@@ -302,7 +302,7 @@ class MovesTest {
         policy(THREE);
 
         assertThat(moves().obstacle(cluster.pod("db-0"), List.of("a2"))).isEmpty();
-        assertThat(moves().obstacle(cluster.pod("db-0"), List.of("b2")).map(Stay::cause))
+        assertThat(moves().obstacle(cluster.pod("db-0"), List.of("b2")).map(StayReason::cause))
                 .contains(Cause.VOLUME_CANNOT_FOLLOW);
     }
 

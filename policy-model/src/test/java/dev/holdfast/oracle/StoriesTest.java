@@ -105,11 +105,11 @@ class StoriesTest {
         }
         World healed = PlacingPropertiesTest.placed(lost, dice);
         World again = PlacingPropertiesTest.placed(healed.add(back), dice);
-        boolean mends =
+        boolean fixes =
                 before.bound().stream().allMatch(pod -> Engine.UNDER_TEST.mayBeEvicted(before, pod))
                         && before.all("Replica").isEmpty()
                         && !before.policy().toString().contains("keep: \"Survive\"");
-        noGoalIsWorse(evictedInTurn(evictedInTurn(again, dice), dice), mends ? before : again);
+        noGoalIsWorse(evictedInTurn(evictedInTurn(again, dice), dice), fixes ? before : again);
     }
 
     private static SmallCluster twoOfThreeInOneZone(String keep) {

@@ -76,7 +76,7 @@ record World(List<Tree> objects, Tree policy) {
                         tree -> tree.with(volume, "spec", "volumeName"));
     }
 
-    /** The pod was deleted and its controller made it anew; its volumes stay. */
+    /** The pod was deleted and its controller recreated it; its volumes stay. */
     World recreate(String pod) {
         return change(
                 "Pod",
@@ -102,7 +102,7 @@ record World(List<Tree> objects, Tree policy) {
         return change("Node", node, tree -> tree.with(true, "spec", "unschedulable"));
     }
 
-    /** The node is deleted; pods there are made anew. */
+    /** The node is deleted; pods there are recreated. */
     World removeNode(String node) {
         World left = without("Node", node);
         for (Tree pod : all("Pod")) {

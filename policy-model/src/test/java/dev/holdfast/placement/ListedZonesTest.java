@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.placement.WantedNodes.Zone;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.policy.PolicyStatus.Result;
-import dev.holdfast.policy.check.Finding;
+import dev.holdfast.policy.check.PolicyFinding;
 import dev.holdfast.reason.PolicyCode;
 import dev.holdfast.status.PolicyReview;
 import dev.holdfast.testkit.SmallCluster;
@@ -60,7 +60,7 @@ class ListedZonesTest {
 
     private static List<String> findings(SmallCluster cluster) {
         return new PolicyReview(cluster.view())
-                .of(cluster.members("p")).stream().map(Finding::code).toList();
+                .of(cluster.members("p")).stream().map(PolicyFinding::code).toList();
     }
 
     @Test
@@ -69,7 +69,8 @@ class ListedZonesTest {
 
         assertThat(allowed(cluster, "db-2")).isEmpty();
         assertThat(refusal(cluster, "db-2", "a2").message())
-                .isEqualTo("zone c keeps `lose 1 zone`, but has no node for the pod yet");
+                .isEqualTo(
+                        "zone c lets the database survive the loss of 1 zone, but has no node for the pod yet");
         assertThat(allowed(cluster.nodes("c1"), "db-2")).containsExactly("c1");
     }
 

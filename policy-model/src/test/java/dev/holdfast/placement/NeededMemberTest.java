@@ -40,7 +40,7 @@ final class NeededMemberTest {
     @Test
     void aMemberThatTheOthersCanSpareWaitsAndTheHoldSaysUntilWhen() {
         assertThat(startsAtOnce()).isFalse();
-        assertThat(decision().hold().map(Hold::text))
+        assertThat(decision().hold().map(PlacementHold::text))
                 .contains(
                         "Holdfast holds db-2 for a better place, until 2026-03-01T10:10:00Z; \"holdfast why ns/db-2\" says why");
     }
@@ -78,7 +78,7 @@ final class NeededMemberTest {
                         .formatted(THREE));
 
         assertThat(startsAtOnce()).isFalse();
-        assertThat(decision().hold().map(Hold::until)).contains(Optional.empty());
+        assertThat(decision().hold().map(PlacementHold::until)).contains(Optional.empty());
     }
 
     @Test
@@ -88,7 +88,8 @@ final class NeededMemberTest {
 
         cluster.change("db-2", pod -> pod.refused = true);
 
-        assertThat(decision().hold().map(Hold::cause)).contains(Hold.Cause.BETTER_PLACE);
+        assertThat(decision().hold().map(PlacementHold::cause))
+                .contains(PlacementHold.Cause.BETTER_PLACE);
     }
 
     @Test

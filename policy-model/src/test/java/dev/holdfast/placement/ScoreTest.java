@@ -81,7 +81,7 @@ class ScoreTest {
                         .db("db-0@a1", "db-1@a2", "db-2");
 
         assertThat(refusal(cluster, "db-2", "a1").message())
-                .isEqualTo("zone b loses fewer copies with `lose 1 zone`");
+                .isEqualTo("zone b leaves more copies after the loss of 1 zone");
     }
 
     @Test

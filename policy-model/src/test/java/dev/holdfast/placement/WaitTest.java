@@ -41,7 +41,6 @@ class WaitTest {
         cluster.change(NodeState::cordoned, "c1").change("db-2", pod -> pod.created = ago(9));
 
         assertThat(allowed(cluster, "db-2")).containsExactly("c1");
-        assertThat(place(cluster, "db-2").allowedAfterWait(cluster.view().nodeId("a2"))).isTrue();
     }
 
     @Test

@@ -54,7 +54,7 @@ class WorstFailureTest {
         private static Unit unit(SplittableRandom dice, boolean any, int rack) {
             int[] copies =
                     IntStream.range(0, 5).filter(_ -> dice.nextInt(3) == 0).distinct().toArray();
-            Need attached = new Need(copies, Math.min(copies.length, dice.nextInt(1, 4)));
+            SiteNeed attached = new SiteNeed(copies, Math.min(copies.length, dice.nextInt(1, 4)));
             int[] elsewhere = IntStream.range(0, 5).filter(_ -> dice.nextBoolean()).toArray();
             return new Unit(
                     any ? 1 : dice.nextInt(3),
@@ -62,20 +62,20 @@ class WorstFailureTest {
                     rack,
                     dice.nextInt(-1, 5),
                     elsewhere,
-                    new Need[] {attached},
-                    new Need[] {new Need(copies, Math.min(copies.length, 1))});
+                    new SiteNeed[] {attached},
+                    new SiteNeed[] {new SiteNeed(copies, Math.min(copies.length, 1))});
         }
 
         ReplicaGroup replicaGroup() {
-            Choice choice =
+            ReplicaChoice choice =
                     any
-                            ? Choice.of(units, 3, 2, AS_MANY_AS_POSSIBLE, Assume.WORST)
-                            : Choice.EVERYBODY;
+                            ? ReplicaChoice.of(units, 3, 2, AS_MANY_AS_POSSIBLE, Assume.WORST)
+                            : ReplicaChoice.EVERYBODY;
             return new ReplicaGroup(sites, units, choice, 0, 0, needs, List.of(), Assume.WORST);
         }
 
         /** What is left for an operation, less what it needs, in the choice that has least. */
-        int margin(Outage lost, Operation operation, boolean failover) {
+        int margin(DomainOutage lost, Operation operation, boolean failover) {
             int[] racks = units.stream().mapToInt(Unit::rack).toArray();
             List<Integer> choices =
                     any
@@ -87,7 +87,7 @@ class WorstFailureTest {
                     .orElseThrow();
         }
 
-        private int margin(int set, Outage lost, Operation operation, boolean failover) {
+        private int margin(int set, DomainOutage lost, Operation operation, boolean failover) {
             int votes = 0;
             int data = 0;
             int living = 0;
@@ -133,8 +133,8 @@ class WorstFailureTest {
             return least;
         }
 
-        private Outage lost(int[] lose, int zones, int nodes) {
-            Outage lost = Outage.of(sites, lose);
+        private DomainOutage lost(int[] lose, int zones, int nodes) {
+            DomainOutage lost = DomainOutage.of(sites, lose);
             for (int zone = 0; zone < ZONES; zone++) {
                 lost = (zones >> zone & 1) == 1 ? lost.with(0, zone) : lost;
             }
@@ -194,13 +194,13 @@ class WorstFailureTest {
         IntStream.range(0, size).forEach(node -> sites.add(new int[] {node}));
         List<Unit> units = new ArrayList<>();
         for (int i = 0; i < size; i++) {
-            Need[] copies = {new Need(new int[] {i, (i + 7) % size}, 1)};
+            SiteNeed[] copies = {new SiteNeed(new int[] {i, (i + 7) % size}, 1)};
             units.add(new Unit(1, 1, 0, i, new int[0], copies, copies));
         }
         return new ReplicaGroup(
                         sites,
                         units,
-                        Choice.EVERYBODY,
+                        ReplicaChoice.EVERYBODY,
                         0,
                         0,
                         new QuorumNeeds(1, 1, 1, 1),

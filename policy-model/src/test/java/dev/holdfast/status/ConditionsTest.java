@@ -19,7 +19,7 @@ class ConditionsTest {
     }
 
     private static List<String> conditions(SmallCluster cluster) {
-        return role(cluster).conditions().stream().map(Condition::labelled).toList();
+        return role(cluster).conditions().stream().map(RoleCondition::labelled).toList();
     }
 
     @Test
@@ -40,7 +40,7 @@ class ConditionsTest {
     void moreMembersThanTheFactorWithoutARackMayShareAZone() {
         assertThat(conditions(cluster(THREE).db("db-0@a1", "db-1@a2", "db-2@b1", "db-3@c1")))
                 .containsExactly(
-                        "AnyWithoutRack: any 3 members may hold the same data, also of one zone");
+                        "AnyWithoutRack: any 3 members may hold all copies of some data, even if they are in one zone");
     }
 
     @Test
@@ -96,6 +96,6 @@ class ConditionsTest {
         assertThat(conditions(cluster))
                 .contains(
                         "DataLost: all data of pod db-2 was on c1, which no longer exists. Delete"
-                                + " claim data-db-2 and then the pod, so that it starts anew");
+                                + " claim data-db-2 and then the pod, so that it starts empty");
     }
 }

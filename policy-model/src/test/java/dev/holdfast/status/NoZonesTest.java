@@ -12,7 +12,7 @@ import dev.holdfast.eviction.ScaleDown;
 import dev.holdfast.policy.Amount;
 import dev.holdfast.policy.DomainValue;
 import dev.holdfast.policy.PolicyStatus.Result;
-import dev.holdfast.policy.check.Finding;
+import dev.holdfast.policy.check.PolicyFinding;
 import dev.holdfast.testkit.Answers;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Change;
@@ -202,7 +202,7 @@ final class NoZonesTest {
                 .satisfies(finding -> assertThat(finding.message()).startsWith(CAUSE));
     }
 
-    private static List<Finding> findings(SmallCluster cluster) {
+    private static List<PolicyFinding> findings(SmallCluster cluster) {
         return new PolicyReview(cluster.view()).of(cluster.members("p"));
     }
 }

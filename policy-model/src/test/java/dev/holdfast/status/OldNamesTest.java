@@ -14,7 +14,7 @@ import dev.holdfast.policy.DataLocality;
 import dev.holdfast.policy.DomainValue;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.policy.Replication;
-import dev.holdfast.policy.check.Finding;
+import dev.holdfast.policy.check.PolicyFinding;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Change;
@@ -61,7 +61,7 @@ class OldNamesTest {
                                 "converge: {}, replication: {by: Annotation, annotation: sets, factor: 3, votes: {label: v}}");
 
         assertThat(new PolicyReview(cluster.view()).of(cluster.members("p")))
-                .map(Finding::toString)
+                .map(PolicyFinding::toString)
                 .containsExactly(
                         "HF7020 spec.roles[0].converge: converge is deprecated; rename it to dataLocality, which wins if both are set",
                         "HF7020 spec.roles[0].replication.votes: votes is deprecated; select the members without a vote by nonVoting",
@@ -153,7 +153,7 @@ class OldNamesTest {
 
         assertThat(goal(cluster).result()).isEqualTo(Result.UNKNOWN);
         assertThat(role(cluster).conditions())
-                .map(Condition::labelled)
+                .map(RoleCondition::labelled)
                 .contains(
                         "GroupUnknown: the replica group of pod db-0; its annotation sets must list 1 to 128 groups");
         assertThat(evict(cluster, "db-0").result()).isEqualTo(EvictionResult.UNKNOWN);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.policy.Amount;
 import dev.holdfast.policy.PolicyStatus.Result;
-import dev.holdfast.policy.check.Finding;
+import dev.holdfast.policy.check.PolicyFinding;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClaimState;
@@ -23,7 +23,7 @@ class PolicyReviewTest {
 
     private static List<String> findings(SmallCluster cluster, String policy) {
         return new PolicyReview(cluster.view())
-                .of(cluster.members(policy)).stream().map(Finding::toString).toList();
+                .of(cluster.members(policy)).stream().map(PolicyFinding::toString).toList();
     }
 
     @Test
@@ -162,8 +162,9 @@ class PolicyReviewTest {
                         .enforce(role)
                         .owner("db", replicas, SmallCluster.DB);
 
-        List<Finding> found = new PolicyReview(cluster.view()).of(cluster.members("p"));
+        List<PolicyFinding> found = new PolicyReview(cluster.view()).of(cluster.members("p"));
 
-        assertThat(String.join(" ", found.stream().map(Finding::code).toList())).isEqualTo(codes);
+        assertThat(String.join(" ", found.stream().map(PolicyFinding::code).toList()))
+                .isEqualTo(codes);
     }
 }

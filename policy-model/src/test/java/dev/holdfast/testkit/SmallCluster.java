@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.holdfast.policy.Amount;
 import dev.holdfast.policy.DataPlacementPolicy;
-import dev.holdfast.policy.document.Decoded;
+import dev.holdfast.policy.document.DecodedPolicy;
 import dev.holdfast.policy.document.Documents;
 import dev.holdfast.policy.document.PolicyDecoder;
 import dev.holdfast.report.DataReport;
@@ -306,8 +306,8 @@ public final class SmallCluster {
                         "{apiVersion: holdfast.dev/v1alpha1, kind: DataPlacementPolicy, metadata: {name: %s, namespace: %s}, spec: %s}"
                                 .formatted(name, namespace, spec));
         return switch (PolicyDecoder.decode(document)) {
-            case Decoded.Ok(DataPlacementPolicy policy) -> put(new Change.PolicyPut(policy));
-            case Decoded.Refused refused -> throw new AssertionError(refused.toString());
+            case DecodedPolicy.Ok(DataPlacementPolicy policy) -> put(new Change.PolicyPut(policy));
+            case DecodedPolicy.Refused refused -> throw new AssertionError(refused.toString());
         };
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.LabelSelector;
-import dev.holdfast.policy.document.Decoded;
+import dev.holdfast.policy.document.DecodedPolicy;
 import dev.holdfast.policy.document.PolicyDecoder;
 import java.util.HashMap;
 import java.util.List;
@@ -91,7 +91,7 @@ class IndexedViewTest {
                                                 List.of("other"))));
         Map<String, Object> role =
                 Map.of("name", "all", "replication", Map.of("by", "All", "factor", 3));
-        Decoded decoded =
+        DecodedPolicy decoded =
                 PolicyDecoder.decode(
                         Map.of(
                                 "apiVersion",
@@ -106,7 +106,7 @@ class IndexedViewTest {
                                         "policy" + random.nextInt(5)),
                                 "spec",
                                 Map.of("selector", selector, "roles", List.of(role))));
-        assertThat(decoded).isInstanceOf(Decoded.Ok.class);
-        return new Change.PolicyPut(((Decoded.Ok) decoded).policy());
+        assertThat(decoded).isInstanceOf(DecodedPolicy.Ok.class);
+        return new Change.PolicyPut(((DecodedPolicy.Ok) decoded).policy());
     }
 }

@@ -1,21 +1,21 @@
 package dev.holdfast.presets;
 
-import dev.holdfast.policy.check.Finding;
+import dev.holdfast.policy.check.PolicyFinding;
 import dev.holdfast.policy.check.PolicyValidator;
 import dev.holdfast.policy.document.ValuePath;
 import dev.holdfast.presets.expression.Expression;
-import dev.holdfast.presets.expression.Names;
-import dev.holdfast.presets.expression.Template;
-import dev.holdfast.presets.facts.VolumeKeeper;
+import dev.holdfast.presets.expression.ExpressionNames;
+import dev.holdfast.presets.expression.TextTemplate;
+import dev.holdfast.presets.facts.InClusterStorage;
 import dev.holdfast.presets.format.Pool;
 import dev.holdfast.presets.format.Preset;
 import dev.holdfast.presets.format.Preset.PresetRole;
-import dev.holdfast.presets.format.Reading;
 import dev.holdfast.presets.format.ReportSection;
-import dev.holdfast.presets.format.Source;
+import dev.holdfast.presets.format.RoleReading;
+import dev.holdfast.presets.format.SettingSource;
+import dev.holdfast.presets.recognition.DatabaseSettings;
 import dev.holdfast.presets.recognition.PolicyTree;
 import dev.holdfast.presets.recognition.Recognition;
-import dev.holdfast.presets.recognition.Settings;
 import dev.holdfast.reason.PolicyCode;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /** Finds mistakes in a preset before there is a cluster to use it on. */
 public final class PresetCheck {
     private final Preset preset;
-    private final Set<String> names = new HashSet<>(Settings.OWN);
+    private final Set<String> names = new HashSet<>(DatabaseSettings.OWN);
 
     private PresetCheck(Preset preset) {
         this.preset = preset;
@@ -92,7 +92,7 @@ public final class PresetCheck {
     private void report(ReportSection report) {
         report.values().forEach(this::value);
         known(report.expressions());
-        report.texts().forEach(text -> known(Template.expressions(text).stream()));
+        report.texts().forEach(text -> known(TextTemplate.expressions(text).stream()));
         require(
                 report.tls().stream()
                         .allMatch(it -> it.certificate().isEmpty() == it.key().isEmpty()),
@@ -102,7 +102,7 @@ public final class PresetCheck {
     private void resource(Preset.Resource resource) {
         resource.key().ifPresent(ValuePath::of);
         // A value may be read from this very resource.
-        for (Expression expression : Template.expressions(resource.name())) {
+        for (Expression expression : TextTemplate.expressions(resource.name())) {
             require(
                     preset.values().stream()
                             .map(Preset.Value::name)
@@ -122,12 +122,12 @@ public final class PresetCheck {
                 Stream.concat(
                         role.members().stream(), role.when().flatMap(Preset.When::holds).stream()));
         Set<String> ofVolumes = new HashSet<>(names);
-        ofVolumes.addAll(VolumeKeeper.NAMES);
+        ofVolumes.addAll(InClusterStorage.NAMES);
         role.serves().ifPresent(serves -> known(serves, ofVolumes));
         makesPolicy(role.role());
-        for (Reading reading : role.read()) {
+        for (RoleReading reading : role.read()) {
             makesPolicy(PolicyTree.merged(role.role(), reading.otherwise()));
-            for (Source source : reading.from()) {
+            for (SettingSource source : reading.from()) {
                 source(source);
                 makesPolicy(PolicyTree.merged(role.role(), source.role()));
             }
@@ -136,7 +136,7 @@ public final class PresetCheck {
 
     /** With 3 members, and 1 for whatever is read. Labels are texts, as in a cluster. */
     private void makesPolicy(Map<String, Object> role) {
-        Names example =
+        ExpressionNames example =
                 name -> {
                     if (preset.each().contains(name)) {
                         return Optional.of("x");
@@ -144,13 +144,13 @@ public final class PresetCheck {
                     return Optional.<Object>of(Set.of("members", "factor").contains(name) ? 3L : 1L)
                             .filter(_ -> names.contains(name));
                 };
-        Map<String, Object> filled = Template.tree(role, example);
+        Map<String, Object> filled = TextTemplate.tree(role, example);
         if (!PolicyTree.accepts(filled)) {
             knownInNumbers(filled.get("replication"));
             knownInNumbers(filled.get("quorum"));
         }
-        // Other errors may come from the example's sizes, or be mended by another reading.
-        for (Finding error :
+        // Other errors may come from the example's sizes, or be fixed by another reading.
+        for (PolicyFinding error :
                 PolicyValidator.malformed(PolicyTree.decoded(PolicyTree.around(filled)))) {
             require(
                     !error.code().equals(PolicyCode.UNDECLARED_DOMAIN.id()),
@@ -163,13 +163,14 @@ public final class PresetCheck {
         if (fields instanceof Map<?, ?> map) {
             map.values().forEach(this::knownInNumbers);
         } else if (fields instanceof String text) {
-            known(Template.expressions(text).stream());
+            known(TextTemplate.expressions(text).stream());
         }
     }
 
-    private void source(Source source) {
-        source.path().ifPresent(path -> ValuePath.of(Template.text(path, _ -> Optional.of("x"))));
-        source.resource().filter(name -> !name.equals(Source.ITEM)).ifPresent(this::named);
+    private void source(SettingSource source) {
+        source.path()
+                .ifPresent(path -> ValuePath.of(TextTemplate.text(path, _ -> Optional.of("x"))));
+        source.resource().filter(name -> !name.equals(SettingSource.ITEM)).ifPresent(this::named);
         require(
                 source.path().isEmpty()
                         || source.resource().isPresent()
@@ -190,7 +191,7 @@ public final class PresetCheck {
                 "find, take and unset need a place to read");
         known(Stream.concat(source.when().stream(), source.value().stream()));
         Stream.concat(source.path().stream(), source.of().values().stream())
-                .forEach(text -> known(Template.expressions(text).stream()));
+                .forEach(text -> known(TextTemplate.expressions(text).stream()));
     }
 
     private void named(String name) {
@@ -230,7 +231,7 @@ public final class PresetCheck {
                         Stream.concat(
                                         pool.selector().values().stream(),
                                         pool.labels().values().stream())
-                                .flatMap(text -> Template.expressions(text).stream()))
+                                .flatMap(text -> TextTemplate.expressions(text).stream()))
                 .flatMap(expression -> expression.names().stream())
                 .forEach(name ->
                         require(pool.values().containsKey(name), "a pool has no value " + name));

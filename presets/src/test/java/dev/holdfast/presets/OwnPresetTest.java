@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.presets.format.InvalidPresetException;
-import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.format.PresetResources;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +39,7 @@ final class OwnPresetTest {
                 Databases.of(
                         nodes().db("db-0@a1", "db-1@b1").view(),
                         Presets.with(List.of(file)),
-                        Resources.NONE);
+                        PresetResources.NONE);
 
         assertThat(databases.known()).containsOnlyKeys("db/own-db");
         assertThat(results(databases.view(), policies(databases.view()).getFirst()))
@@ -57,7 +57,7 @@ final class OwnPresetTest {
                 Databases.of(
                         nodes().db("db-0@a1", "db-1@b1", "db-2@c1").view(),
                         Presets.with(List.of(file)),
-                        Resources.NONE);
+                        PresetResources.NONE);
 
         assertThat(databases.known()).containsOnlyKeys("db/own-db");
         assertThat(results(databases.view(), policies(databases.view()).getFirst()))
@@ -82,7 +82,7 @@ final class OwnPresetTest {
                 Databases.of(
                         nodes().db("db-0@a1", "db-1@b1").view(),
                         Presets.with(List.of(file)),
-                        Resources.NONE);
+                        PresetResources.NONE);
 
         assertThat(databases.known().values().iterator().next().document().toString())
                 .contains("(?<members>db)-.*");

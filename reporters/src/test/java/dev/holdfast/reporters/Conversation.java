@@ -3,14 +3,14 @@ package dev.holdfast.reporters;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
-import dev.holdfast.reporters.ask.Database;
+import dev.holdfast.reporters.ask.DatabaseConnection;
 import dev.holdfast.reporters.ask.Reporter;
 import dev.holdfast.reporters.link.DirectRoutes;
 import dev.holdfast.reporters.real.Asked;
 import dev.holdfast.reporters.real.Layout;
 import dev.holdfast.reporters.run.Reporters;
 import dev.holdfast.reporters.run.Round;
-import dev.holdfast.reporters.target.Access;
+import dev.holdfast.reporters.target.DatabaseAccess;
 import dev.holdfast.reporters.target.Pod;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -47,7 +47,7 @@ public final class Conversation {
     public record Exchange(String pod, ByteBuffer request, ByteBuffer reply) {}
 
     private interface Dial {
-        Socket to(Pod pod, Database.Question<Socket> real) throws IOException;
+        Socket to(Pod pod, DatabaseConnection.Question<Socket> real) throws IOException;
     }
 
     /** Reads a file of the test's resources. */
@@ -76,7 +76,7 @@ public final class Conversation {
     public static Asked replay(
             String reporter,
             Layout layout,
-            Access access,
+            DatabaseAccess access,
             List<String> up,
             BiFunction<String, ByteBuffer, byte[]> server) {
         return ask(
@@ -97,7 +97,7 @@ public final class Conversation {
      * @param frame reads one reply
      */
     public static Asked record(
-            String reporter, Layout layout, Access access, String file, Framing frame) {
+            String reporter, Layout layout, DatabaseAccess access, String file, Framing frame) {
         String directory = System.getProperty("holdfast.record");
         if (directory == null) {
             return Asked.by(reporter, layout, access);
@@ -142,7 +142,7 @@ public final class Conversation {
         }
     }
 
-    private static Asked ask(String name, Layout layout, Access access, Dial dial) {
+    private static Asked ask(String name, Layout layout, DatabaseAccess access, Dial dial) {
         Reporter reporter = Reporters.named(name).orElseThrow();
         Round round =
                 new Round(new DirectRoutes(false), (_, _) -> Map.of(), InstantSource.system());
@@ -152,11 +152,11 @@ public final class Conversation {
                 round.ask(layout.target(name, name, access), tapped, Optional.empty()).spec());
     }
 
-    private static Database dialing(Database real, Dial dial) {
-        return (Database)
+    private static DatabaseConnection dialing(DatabaseConnection real, Dial dial) {
+        return (DatabaseConnection)
                 Proxy.newProxyInstance(
-                        Database.class.getClassLoader(),
-                        new Class<?>[] {Database.class},
+                        DatabaseConnection.class.getClassLoader(),
+                        new Class<?>[] {DatabaseConnection.class},
                         (_, method, arguments) -> {
                             if (method.getName().equals("connect")) {
                                 int port = (int) arguments[1];

@@ -1,17 +1,17 @@
 package dev.holdfast.reporters;
 
 import dev.holdfast.report.ReportSpec;
-import dev.holdfast.reporters.ask.Database;
+import dev.holdfast.reporters.ask.DatabaseConnection;
 import dev.holdfast.reporters.ask.Observation;
+import dev.holdfast.reporters.ask.ReportBuilder;
 import dev.holdfast.reporters.ask.Reporter;
-import dev.holdfast.reporters.ask.Reporting;
 import dev.holdfast.reporters.ask.Unanswered;
-import dev.holdfast.reporters.link.Failures;
+import dev.holdfast.reporters.link.FailureText;
 import dev.holdfast.reporters.link.HttpReply;
-import dev.holdfast.reporters.link.Keyring;
-import dev.holdfast.reporters.link.Limits;
-import dev.holdfast.reporters.link.Link;
-import dev.holdfast.reporters.target.Access;
+import dev.holdfast.reporters.link.NetworkConnection;
+import dev.holdfast.reporters.link.RoundLimits;
+import dev.holdfast.reporters.link.SecretCache;
+import dev.holdfast.reporters.target.DatabaseAccess;
 import dev.holdfast.reporters.target.Pod;
 import dev.holdfast.reporters.target.Target;
 import java.io.ByteArrayInputStream;
@@ -34,7 +34,7 @@ import java.util.stream.IntStream;
  * A database that answers with recorded replies. Names, ports, {@link #each} and {@link #any} are
  * those of the real link. A member without a reply refuses the connection.
  */
-public final class Recorded implements Database {
+public final class Recorded implements DatabaseConnection {
     /** Stands for every member. */
     public static final String ALL = "*";
 
@@ -123,8 +123,8 @@ public final class Recorded implements Database {
     }
 
     public Target target() {
-        Access access =
-                new Access(
+        DatabaseAccess access =
+                new DatabaseAccess(
                         Optional.empty(),
                         Optional.empty(),
                         Optional.empty(),
@@ -135,24 +135,25 @@ public final class Recorded implements Database {
 
     /** The report of one round; a failure is in it. */
     public ReportSpec report(Reporter reporter) {
-        Reporting reporting = new Reporting(target(), login.map(Login::password).stream().toList());
+        ReportBuilder reporting =
+                new ReportBuilder(target(), login.map(Login::password).stream().toList());
         Observation seen = new Observation();
         try {
             reporter.ask(this, seen);
             return reporting.of(seen, NOW);
         } catch (IOException | RuntimeException e) {
-            return reporting.failed(Failures.of(e, "the database"), Optional.empty(), NOW);
+            return reporting.failed(FailureText.of(e, "the database"), Optional.empty(), NOW);
         }
     }
 
-    private Link link() {
-        return new Link(
+    private NetworkConnection link() {
+        return new NetworkConnection(
                 target(),
                 (_, pod, _) -> {
                     throw refused(pod);
                 },
-                new Keyring((_, _) -> Map.of(), InstantSource.fixed(NOW)),
-                Limits.DEFAULT);
+                new SecretCache((_, _) -> Map.of(), InstantSource.fixed(NOW)),
+                RoundLimits.DEFAULT);
     }
 
     private static Unanswered refused(Pod pod) {

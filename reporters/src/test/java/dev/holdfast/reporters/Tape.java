@@ -1,15 +1,15 @@
 package dev.holdfast.reporters;
 
-import dev.holdfast.reporters.ask.Database;
+import dev.holdfast.reporters.ask.DatabaseConnection;
 import dev.holdfast.reporters.ask.Observation;
 import dev.holdfast.reporters.link.DirectRoutes;
-import dev.holdfast.reporters.link.Keyring;
-import dev.holdfast.reporters.link.Limits;
-import dev.holdfast.reporters.link.Link;
+import dev.holdfast.reporters.link.NetworkConnection;
+import dev.holdfast.reporters.link.RoundLimits;
+import dev.holdfast.reporters.link.SecretCache;
 import dev.holdfast.reporters.real.Asked;
 import dev.holdfast.reporters.real.Layout;
 import dev.holdfast.reporters.run.Reporters;
-import dev.holdfast.reporters.target.Access;
+import dev.holdfast.reporters.target.DatabaseAccess;
 import dev.holdfast.reporters.target.Pod;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
@@ -28,7 +28,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The replies of HTTP that real servers gave a reporter in one round. A line has the pod, the path,
- * the status and the body, with tabs between them. Tests with servers write them anew with {@code
+ * the status and the body, with tabs between them. Tests with servers write them again with {@code
  * -Dholdfast.regenerate=true}.
  */
 public final class Tape {
@@ -82,7 +82,9 @@ public final class Tape {
     /** A database with these replies. */
     public Recorded database() {
         Recorded database =
-                new Recorded(Layout.NAMESPACE, layout.target("db", reporter, Access.PLAIN).pods());
+                new Recorded(
+                        Layout.NAMESPACE,
+                        layout.target("db", reporter, DatabaseAccess.PLAIN).pods());
         lines.forEach(it -> database.reply(it[0], it[1], Integer.parseInt(it[2]), Map.of(), it[3]));
         return database;
     }
@@ -98,28 +100,28 @@ public final class Tape {
     }
 
     /** Asks real servers and keeps their replies, if the run is to do so. */
-    public static void record(String reporter, String state, Layout layout, Access access)
+    public static void record(String reporter, String state, Layout layout, DatabaseAccess access)
             throws IOException {
         if (!Boolean.getBoolean("holdfast.regenerate")) {
             return;
         }
         Set<String> lines = new ConcurrentSkipListSet<>();
-        Keyring none = new Keyring((_, _) -> Map.of(), InstantSource.system());
-        try (Link link =
-                new Link(
+        SecretCache none = new SecretCache((_, _) -> Map.of(), InstantSource.system());
+        try (NetworkConnection link =
+                new NetworkConnection(
                         layout.target("db", reporter, access),
                         new DirectRoutes(false),
                         none,
-                        Limits.DEFAULT)) {
+                        RoundLimits.DEFAULT)) {
             InvocationHandler copy =
                     (_, method, arguments) -> {
                         try {
                             Object result = method.invoke(link, arguments);
-                            if (result instanceof Database.Reply reply) {
+                            if (result instanceof DatabaseConnection.Reply reply) {
                                 lines.add(
                                         line(
                                                 (Pod) arguments[0],
-                                                (Database.Request) arguments[2],
+                                                (DatabaseConnection.Request) arguments[2],
                                                 reply));
                             }
                             return result;
@@ -127,15 +129,18 @@ public final class Tape {
                             throw e.getTargetException();
                         }
                     };
-            Class<?>[] types = {Database.class};
+            Class<?>[] types = {DatabaseConnection.class};
             Object tapped = Proxy.newProxyInstance(Tape.class.getClassLoader(), types, copy);
-            Reporters.named(reporter).orElseThrow().ask((Database) tapped, new Observation());
+            Reporters.named(reporter)
+                    .orElseThrow()
+                    .ask((DatabaseConnection) tapped, new Observation());
         }
         Files.createDirectories(file(reporter, state).getParent());
         Files.write(file(reporter, state), lines);
     }
 
-    private static String line(Pod pod, Database.Request request, Database.Reply reply) {
+    private static String line(
+            Pod pod, DatabaseConnection.Request request, DatabaseConnection.Reply reply) {
         String body =
                 reply.text().isBlank() ? "" : JsonMapper.shared().readTree(reply.text()).toString();
         return String.join("\t", pod.name(), request.path(), "" + reply.status(), body);

@@ -10,14 +10,14 @@ import tools.jackson.core.JsonParser;
 
 /** Reads ExtenderArgs. Keys that the protocol does not have are checked to be JSON and ignored. */
 final class ArgsReader {
-    private final Cursor cursor;
+    private final JsonCursor cursor;
     private final NodeTable table;
     private final PodMemory pods;
     private @Nullable PodState pod;
     private @Nullable CandidateNodes offered;
 
     private ArgsReader(byte[] body, NodeTable table, PodMemory pods) {
-        this.cursor = new Cursor(body);
+        this.cursor = new JsonCursor(body);
         this.table = table;
         this.pods = pods;
     }
@@ -92,14 +92,14 @@ final class ArgsReader {
             cursor.moveTo(start + known.text().length);
             return known.pod();
         }
-        try (JsonParser parser = Json.parser(cursor.body(), start)) {
+        try (JsonParser parser = ExtenderJson.parser(cursor.body(), start)) {
             parser.nextToken();
             PodState read = new RequestPodReader(parser, start, "Pod").read();
             cursor.moveTo(start + (int) parser.currentLocation().getByteOffset());
             pods.keep(cursor.body(), start, cursor.at(), read);
             return read;
         } catch (JacksonException e) {
-            throw Json.problem(e, "Pod", start);
+            throw ExtenderJson.problem(e, "Pod", start);
         }
     }
 }

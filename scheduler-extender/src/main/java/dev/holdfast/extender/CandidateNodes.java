@@ -122,12 +122,12 @@ final class CandidateNodes {
     }
 
     /** Appends the i-th unknown name as it stood in the body, with its quotes. */
-    void appendUnknown(Bytes out, int i) {
+    void appendUnknown(GrowingBytes out, int i) {
         out.append(body, unknown[2 * i], unknown[2 * i + 1]);
     }
 
     /** Appends the whole array as it stood in the body. */
-    void appendAll(Bytes out) {
+    void appendAll(GrowingBytes out) {
         out.append(body, from, to - from);
     }
 

@@ -11,12 +11,12 @@ import java.util.Map;
 final class ConstraintsReader {
     private static final String REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
 
-    private final ObjectReader in;
+    private final WireObjectReader in;
     private Map<String, String> nodeSelector = Map.of();
     private final List<NodeAffinity.Term> terms = new ArrayList<>();
     private final List<Toleration> tolerations = new ArrayList<>();
 
-    ConstraintsReader(ObjectReader in) {
+    ConstraintsReader(WireObjectReader in) {
         this.in = in;
     }
 
@@ -40,7 +40,7 @@ final class ConstraintsReader {
     }
 
     /** Reads one field of an object and skips all others. */
-    private void within(String at, String field, ObjectReader.Element read) throws BadRequest {
+    private void within(String at, String field, WireObjectReader.Element read) throws BadRequest {
         in.object(
                 at,
                 key -> {
@@ -90,7 +90,7 @@ final class ConstraintsReader {
     }
 
     /** One of {@code matchExpressions} or {@code matchFields}. */
-    private final class RequirementFields implements ObjectReader.Field {
+    private final class RequirementFields implements WireObjectReader.Field {
         private final String at;
         private String label = "";
         private String operator = "";
@@ -121,7 +121,7 @@ final class ConstraintsReader {
     }
 
     /** One of {@code tolerations}. */
-    private final class TolerationFields implements ObjectReader.Field {
+    private final class TolerationFields implements WireObjectReader.Field {
         private final String at;
         private String taint = "";
         private String operator = "";

@@ -65,11 +65,11 @@ public final class Extender {
 
     /** ExtenderArgs to ExtenderFilterResult: which of the nodes the pod may run on. */
     public ExtenderAnswer filter(byte[] body) {
-        return filter(body, Effort.FULL).orElseThrow();
+        return filter(body, WorkLimit.FULL).orElseThrow();
     }
 
     /** The same; empty if the decision takes more than this effort. */
-    public Optional<ExtenderAnswer> filter(byte[] body, Effort effort) {
+    public Optional<ExtenderAnswer> filter(byte[] body, WorkLimit effort) {
         ViewState state = views.get();
         NodeTable names = tableOf(state);
         ExtenderArgs args;
@@ -193,11 +193,11 @@ public final class Extender {
      * entry count as 0, so there is none where nothing is known.
      */
     public ExtenderAnswer prioritize(byte[] body) {
-        return prioritize(body, Effort.FULL).orElseThrow();
+        return prioritize(body, WorkLimit.FULL).orElseThrow();
     }
 
     /** The same; empty if the decision takes more than this effort. */
-    public Optional<ExtenderAnswer> prioritize(byte[] body, Effort effort) {
+    public Optional<ExtenderAnswer> prioritize(byte[] body, WorkLimit effort) {
         ViewState state = views.get();
         NodeTable names = tableOf(state);
         ExtenderArgs args;
@@ -242,7 +242,7 @@ public final class Extender {
     }
 
     private ExtenderAnswer preempt(PreemptionArgs args, ClusterView view) {
-        PlacementDecision decision = rules.decide(view, args.pod(), Effort.FULL).orElseThrow();
+        PlacementDecision decision = rules.decide(view, args.pod(), WorkLimit.FULL).orElseThrow();
         return isPending(decision, view, args.pod())
                 ? unavailable(ReasonCode.POLICY_PENDING.text(), args)
                 : preemption.answer(args, view, decision);

@@ -83,7 +83,9 @@ final class FilterAnswer {
 
     /** Every node passes, in the order in which it came. */
     static ExtenderAnswer all(ExtenderOutcome outcome, ExtenderArgs args) {
-        Bytes out = new Bytes(START.length + FAILED.length + 2 + END.length + args.nodes().span());
+        GrowingBytes out =
+                new GrowingBytes(
+                        START.length + FAILED.length + 2 + END.length + args.nodes().span());
         out.append(START);
         args.nodes().appendAll(out);
         out.append(FAILED).append("{}").append(END);
@@ -94,7 +96,7 @@ final class FilterAnswer {
     static ExtenderAnswer none(NodeTable table, ExtenderArgs args, ReasonCode reason) {
         CandidateNodes offered = args.nodes();
         byte[] text = TEXTS[reason.number()];
-        Bytes out = new Bytes(USUAL_LENGTH * (1 + offered.count()));
+        GrowingBytes out = new GrowingBytes(USUAL_LENGTH * (1 + offered.count()));
         out.append(START).append("[]").append(FAILED).append('{');
         for (int i = 0; i < offered.knownCount(); i++) {
             table.appendQuoted(out, offered.known(i));
@@ -114,7 +116,7 @@ final class FilterAnswer {
      * @param text must not vary while the cause stays the same
      */
     static ExtenderAnswer error(ExtenderOutcome outcome, String text, String pod, int offered) {
-        Bytes out = new Bytes(256);
+        GrowingBytes out = new GrowingBytes(256);
         out.append(START).append("[]").append(FAILED).append("{},\"Error\":");
         out.append('"').append(JsonStringEncoder.getInstance().quoteAsUTF8(text)).append("\"}");
         return ExtenderAnswer.json(outcome, out.toArray(), pod, offered);
@@ -137,9 +139,9 @@ final class FilterAnswer {
         limitTexts();
         int count = args.nodes().count();
         boolean inFull = count <= ExtenderAnswer.READABLE || nodes[PlacementDecision.ALLOWED] == 0;
-        Bytes refused = inFull ? everyRefused() : oneOfEachReason();
+        GrowingBytes refused = inFull ? everyRefused() : oneOfEachReason();
         int lists = 1 + Math.max(1, allowedLength) + refused.length();
-        Bytes out = new Bytes(START.length + FAILED.length + END.length + lists);
+        GrowingBytes out = new GrowingBytes(START.length + FAILED.length + END.length + lists);
         out.append(START).append('[');
         writeAllowed(out);
         out.close(']').append(FAILED).append(refused).append(END);
@@ -197,7 +199,7 @@ final class FilterAnswer {
         }
     }
 
-    private void writeAllowed(Bytes out) {
+    private void writeAllowed(GrowingBytes out) {
         CandidateNodes offered = args.nodes();
         for (int i = 0; i < verdicts.length; i++) {
             if (verdicts[i] == PlacementDecision.ALLOWED) {
@@ -210,13 +212,13 @@ final class FilterAnswer {
         }
     }
 
-    private Bytes everyRefused() {
+    private GrowingBytes everyRefused() {
         int length = refusedNames;
         for (int verdict = 1; verdict < nodes.length; verdict++) {
             length += nodes[verdict] * texts[verdict].length;
         }
         CandidateNodes offered = args.nodes();
-        Bytes out = new Bytes(1 + Math.max(1, length)).append('{');
+        GrowingBytes out = new GrowingBytes(1 + Math.max(1, length)).append('{');
         for (int i = 0; i < verdicts.length; i++) {
             if (verdicts[i] != PlacementDecision.ALLOWED) {
                 table.appendQuoted(out, offered.known(i));
@@ -230,8 +232,8 @@ final class FilterAnswer {
         return out.close('}');
     }
 
-    private Bytes oneOfEachReason() {
-        Bytes out = new Bytes(MAX_TEXTS * USUAL_LENGTH).append('{');
+    private GrowingBytes oneOfEachReason() {
+        GrowingBytes out = new GrowingBytes(MAX_TEXTS * USUAL_LENGTH).append('{');
         for (int verdict = 1; verdict < nodes.length; verdict++) {
             if (nodes[verdict] == 0) {
                 continue;

@@ -15,7 +15,7 @@ final class NamesReader {
     /** Each may come back with a reason that is much longer than a short name. */
     private static final int MOST_NAMES = 100_000;
 
-    private final Cursor cursor;
+    private final JsonCursor cursor;
     private final NodeTable table;
     private final @Nullable NameOrder order;
 
@@ -24,7 +24,7 @@ final class NamesReader {
 
     private int lookUps;
 
-    NamesReader(Cursor cursor, NodeTable table) {
+    NamesReader(JsonCursor cursor, NodeTable table) {
         this.cursor = cursor;
         this.table = table;
         this.order = table.order();
@@ -109,7 +109,7 @@ final class NamesReader {
 
     /** A name with escapes, bytes beyond ASCII, or control characters, which JSON forbids. */
     private int lookUpUnusual(int start) throws BadRequest {
-        try (JsonParser parser = Json.parser(cursor.body(), start)) {
+        try (JsonParser parser = ExtenderJson.parser(cursor.body(), start)) {
             parser.nextToken();
             String name = parser.getString();
             cursor.moveTo(start + (int) parser.currentLocation().getByteOffset());
@@ -117,11 +117,11 @@ final class NamesReader {
             StandardCharsets.UTF_8
                     .newDecoder()
                     .decode(ByteBuffer.wrap(cursor.body(), start, cursor.at() - start));
-            return table.id(Json.unicode(name, PATH, start));
+            return table.id(ExtenderJson.unicode(name, PATH, start));
         } catch (CharacterCodingException _) {
             throw new BadRequest(Kind.NOT_JSON, PATH, start, "a name is not in UTF-8");
         } catch (JacksonException e) {
-            throw Json.problem(e, PATH, start);
+            throw ExtenderJson.problem(e, PATH, start);
         }
     }
 }

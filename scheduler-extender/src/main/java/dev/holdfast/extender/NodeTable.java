@@ -75,7 +75,7 @@ final class NodeTable {
         int bound = view.nodeBound();
         int[] starts = new int[bound];
         int[] lengths = new int[bound];
-        Bytes names = new Bytes(40 * bound + 16);
+        GrowingBytes names = new GrowingBytes(40 * bound + 16);
         for (int id = 0; id < bound; id++) {
             @Nullable NodeState node = view.node(id);
             if (node != null) {
@@ -130,11 +130,6 @@ final class NodeTable {
             }
         }
         return present;
-    }
-
-    /** The view that this is the table of. */
-    ClusterView view() {
-        return view;
     }
 
     /** Ids are below this. */
@@ -204,12 +199,12 @@ final class NodeTable {
     }
 
     /** Appends {@code "name",}. */
-    void appendElement(Bytes out, int id) {
+    void appendElement(GrowingBytes out, int id) {
         out.append(names, starts[id], lengths[id]);
     }
 
     /** Appends {@code "name"}. */
-    void appendQuoted(Bytes out, int id) {
+    void appendQuoted(GrowingBytes out, int id) {
         out.append(names, starts[id], lengths[id] - 1);
     }
 
@@ -219,7 +214,7 @@ final class NodeTable {
     }
 
     /** Appends the start of a node's entry in a HostPriorityList, up to its score. */
-    void appendHost(Bytes out, int id) {
+    void appendHost(GrowingBytes out, int id) {
         out.append(names, starts[id] - HOST.length, hostLength(id));
     }
 

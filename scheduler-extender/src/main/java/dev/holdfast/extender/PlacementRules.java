@@ -9,5 +9,5 @@ import java.util.Optional;
 @FunctionalInterface
 interface PlacementRules {
     /** What the policies say about every node; empty if that takes more than the effort. */
-    Optional<PlacementDecision> decide(ClusterView view, PodState pod, Effort effort);
+    Optional<PlacementDecision> decide(ClusterView view, PodState pod, WorkLimit effort);
 }

@@ -42,7 +42,7 @@ final class Preemption {
     /** No node stays a candidate. */
     static ExtenderAnswer none(PreemptionArgs args, ReasonCode reason) {
         return ExtenderAnswer.refusedAll(
-                new Bytes(32).append("{\"NodeNameToMetaVictims\":{}}").toArray(),
+                new GrowingBytes(32).append("{\"NodeNameToMetaVictims\":{}}").toArray(),
                 args.pod().key(),
                 args.candidates().size(),
                 reason);
@@ -53,7 +53,7 @@ final class Preemption {
             PreemptionArgs args, ClusterView view, PlacementDecision decision) {
         Map<String, PodState> members = membersAmongVictims(args, view);
         Map<String, Integer> dropped = new HashMap<>();
-        Bytes out = new Bytes(1024).append("{\"NodeNameToMetaVictims\":{");
+        GrowingBytes out = new GrowingBytes(1024).append("{\"NodeNameToMetaVictims\":{");
         List<Optional<ReasonCode>> refusals = refusals(args.candidates(), view, decision);
         ClusterView now = recent.without(view, args.pod());
         Set<PodState> offered = new HashSet<>();
@@ -169,7 +169,7 @@ final class Preemption {
         return found;
     }
 
-    private static void write(Candidate candidate, Bytes out) {
+    private static void write(Candidate candidate, GrowingBytes out) {
         quoted(candidate.node(), out);
         out.append(":{\"Pods\":[");
         for (String uid : candidate.victims()) {
@@ -182,7 +182,7 @@ final class Preemption {
         out.append("},");
     }
 
-    private static void quoted(String text, Bytes out) {
+    private static void quoted(String text, GrowingBytes out) {
         out.append('"').append(JsonStringEncoder.getInstance().quoteAsUTF8(text)).append('"');
     }
 }

@@ -16,14 +16,14 @@ import tools.jackson.core.JsonToken;
  */
 final class PreemptionArgsReader {
     private final JsonParser parser;
-    private final ObjectReader in;
+    private final WireObjectReader in;
     private @Nullable PodState pod;
     private @Nullable List<Candidate> meta;
     private @Nullable List<Candidate> whole;
 
     private PreemptionArgsReader(JsonParser parser) {
         this.parser = parser;
-        this.in = new ObjectReader(parser, 0);
+        this.in = new WireObjectReader(parser, 0);
     }
 
     /**
@@ -32,10 +32,10 @@ final class PreemptionArgsReader {
      * @throws BadRequest when they are not what the protocol says
      */
     static PreemptionArgs read(byte[] body) throws BadRequest {
-        try (JsonParser parser = Json.parser(body, 0)) {
+        try (JsonParser parser = ExtenderJson.parser(body, 0)) {
             return new PreemptionArgsReader(parser).read();
         } catch (JacksonException e) {
-            throw Json.problem(e, "ExtenderPreemptionArgs", 0);
+            throw ExtenderJson.problem(e, "ExtenderPreemptionArgs", 0);
         }
     }
 
@@ -71,7 +71,7 @@ final class PreemptionArgsReader {
                 path,
                 node -> {
                     String at = path + "[" + node + "]";
-                    candidates.add(readVictims(Json.unicode(node, path, 0), at));
+                    candidates.add(readVictims(ExtenderJson.unicode(node, path, 0), at));
                     return true;
                 });
         return candidates;
@@ -84,7 +84,7 @@ final class PreemptionArgsReader {
     }
 
     /** The victims on one node. */
-    private final class VictimsFields implements ObjectReader.Field {
+    private final class VictimsFields implements WireObjectReader.Field {
         private final String at;
         private final List<String> uids = new ArrayList<>();
         private long violations;
@@ -109,11 +109,11 @@ final class PreemptionArgsReader {
     private String readUid(String path) throws BadRequest {
         PodUid victim = new PodUid(path);
         in.object(path, victim);
-        return Json.unicode(in.required(victim.uid, path + ".UID"), path, 0);
+        return ExtenderJson.unicode(in.required(victim.uid, path + ".UID"), path, 0);
     }
 
     /** A MetaPod ({@code UID}) or a whole pod ({@code metadata.uid}). */
-    private final class PodUid implements ObjectReader.Field {
+    private final class PodUid implements WireObjectReader.Field {
         private final String at;
         private @Nullable String uid;
 

@@ -54,7 +54,7 @@ final class PrioritizeAnswer {
     }
 
     private static byte[] all(NodeTable table, CandidateNodes nodes, byte[] scores) {
-        Bytes out = new Bytes(2 + nodes.count() * USUAL_LENGTH);
+        GrowingBytes out = new GrowingBytes(2 + nodes.count() * USUAL_LENGTH);
         out.append('[');
         append(out, table, nodes, scores, -1, 0);
         for (int i = 0; i < nodes.unknownCount(); i++) {
@@ -72,7 +72,7 @@ final class PrioritizeAnswer {
                 length += table.hostLength(nodes.known(i)) + SCORES[scores[i] - least].length;
             }
         }
-        Bytes out = new Bytes(1 + Math.max(1, length));
+        GrowingBytes out = new GrowingBytes(1 + Math.max(1, length));
         out.append('[');
         append(out, table, nodes, scores, least, least);
         return out.close(']').toArray();
@@ -80,7 +80,12 @@ final class PrioritizeAnswer {
 
     /** Appends the nodes that score above a number, with what is left of it less another. */
     private static void append(
-            Bytes out, NodeTable table, CandidateNodes nodes, byte[] scores, int above, int less) {
+            GrowingBytes out,
+            NodeTable table,
+            CandidateNodes nodes,
+            byte[] scores,
+            int above,
+            int less) {
         for (int i = 0; i < scores.length; i++) {
             if (scores[i] > above) {
                 table.appendHost(out, nodes.known(i));

@@ -22,7 +22,7 @@ final class RequestPodReader {
     /** Far above what any pod has; a body full of keys shall not become a map full of strings. */
     private static final int MAX_ENTRIES = 10_000;
 
-    private final ObjectReader in;
+    private final WireObjectReader in;
     private final String path;
     private @Nullable String namespace;
     private @Nullable String name;
@@ -46,7 +46,7 @@ final class RequestPodReader {
      * @param path what the pod is called in messages
      */
     RequestPodReader(JsonParser parser, int start, String path) {
-        this.in = new ObjectReader(parser, start);
+        this.in = new WireObjectReader(parser, start);
         this.constraints = new ConstraintsReader(in);
         this.path = path;
     }
@@ -135,7 +135,7 @@ final class RequestPodReader {
     }
 
     /** One of {@code ownerReferences}. */
-    private final class OwnerFields implements ObjectReader.Field {
+    private final class OwnerFields implements WireObjectReader.Field {
         private final String at;
         private String kind = "";
         private String name = "";
@@ -183,7 +183,7 @@ final class RequestPodReader {
     }
 
     /** One of {@code volumes}. */
-    private final class VolumeFields implements ObjectReader.Field {
+    private final class VolumeFields implements WireObjectReader.Field {
         private final String at;
         private @Nullable String name;
         private @Nullable String claim;
@@ -244,7 +244,7 @@ final class RequestPodReader {
     }
 
     /** One of {@code conditions}. */
-    private final class ConditionFields implements ObjectReader.Field {
+    private final class ConditionFields implements WireObjectReader.Field {
         private final String at;
         private String type = "";
         private String status = "";

@@ -302,17 +302,19 @@ final class FilterTest {
                 new Extender(
                         () -> new ViewState.Ready(Fixture.view("n0")),
                         (_, _, effort) ->
-                                effort == Effort.FULL
+                                effort == WorkLimit.FULL
                                         ? Optional.of(new Decision())
                                         : Optional.empty(),
                         (_, _) -> true,
                         FailurePolicy.Fail);
         byte[] body = Fixture.args("n0");
 
-        assertThat(extender.filter(body, Effort.QUICK)).isEmpty();
-        assertThat(extender.prioritize(body, Effort.QUICK)).isEmpty();
+        assertThat(extender.filter(body, WorkLimit.QUICK)).isEmpty();
+        assertThat(extender.prioritize(body, WorkLimit.QUICK)).isEmpty();
         assertThat(names(extender.filter(body))).containsExactly("n0");
-        assertThat(extender.filter(Fixture.bytes("[]"), Effort.QUICK).map(ExtenderAnswer::status))
+        assertThat(
+                        extender.filter(Fixture.bytes("[]"), WorkLimit.QUICK)
+                                .map(ExtenderAnswer::status))
                 .as("a bad body needs no decision")
                 .contains(400);
     }

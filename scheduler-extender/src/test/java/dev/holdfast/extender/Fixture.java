@@ -126,11 +126,6 @@ final class Fixture {
         }
 
         @Override
-        public boolean allowedAfterWait(int node) {
-            return refusal(node).isEmpty();
-        }
-
-        @Override
         public int score(int node) {
             return scores.getOrDefault(node, 0);
         }

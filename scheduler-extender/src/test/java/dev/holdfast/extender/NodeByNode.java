@@ -1,7 +1,7 @@
 package dev.holdfast.extender;
 
-import dev.holdfast.placement.Hold;
 import dev.holdfast.placement.PlacementDecision;
+import dev.holdfast.placement.PlacementHold;
 import dev.holdfast.reason.ReasonCode;
 import java.util.Optional;
 
@@ -27,7 +27,7 @@ interface NodeByNode extends PlacementDecision {
     }
 
     @Override
-    default Optional<Hold> hold() {
+    default Optional<PlacementHold> hold() {
         return Optional.empty();
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.extender.Fixture.Decision;
 import dev.holdfast.policy.DataPlacementPolicy;
-import dev.holdfast.policy.document.Decoded;
+import dev.holdfast.policy.document.DecodedPolicy;
 import dev.holdfast.policy.document.PolicyDecoder;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
@@ -53,8 +53,8 @@ final class PendingPolicyTest {
                                                 "initializers",
                                                 Map.of("matchLabels", Map.of("app", "init"))))));
         return switch (PolicyDecoder.decode(document)) {
-            case Decoded.Ok(DataPlacementPolicy policy) -> policy;
-            case Decoded.Refused refused -> throw new AssertionError(refused);
+            case DecodedPolicy.Ok(DataPlacementPolicy policy) -> policy;
+            case DecodedPolicy.Refused refused -> throw new AssertionError(refused);
         };
     }
 

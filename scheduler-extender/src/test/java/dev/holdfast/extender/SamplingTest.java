@@ -35,11 +35,6 @@ final class SamplingTest {
         }
 
         @Override
-        public boolean allowedAfterWait(int node) {
-            return true;
-        }
-
-        @Override
         public int score(int node) {
             return 0;
         }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class BodyBudget {
     private final long most;
-    private final Map<Call, Integer> claimed = new HashMap<>();
+    private final Map<HttpCall, Integer> claimed = new HashMap<>();
     private long sum;
 
     /**
@@ -23,14 +23,14 @@ final class BodyBudget {
     }
 
     /** A call takes this many bytes; the slowest calls give way if it is too much. */
-    void claims(Call call, int bytes) {
+    void claims(HttpCall call, int bytes) {
         // One alone always has room.
         int now = (int) Math.min(bytes, most);
         @Nullable Integer before = claimed.put(call, now);
         sum += now - (before == null ? 0 : before);
         while (sum > most) {
-            Call slowest = call;
-            for (Call other : claimed.keySet()) {
+            HttpCall slowest = call;
+            for (HttpCall other : claimed.keySet()) {
                 slowest = other.speed() < slowest.speed() ? other : slowest;
             }
             released(slowest);
@@ -39,7 +39,7 @@ final class BodyBudget {
     }
 
     /** A call takes nothing any more. */
-    void released(Call call) {
+    void released(HttpCall call) {
         @Nullable Integer bytes = claimed.remove(call);
         sum -= bytes == null ? 0 : bytes;
     }

@@ -13,7 +13,9 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A listener for calls on one event loop, over HTTP/1.1 and HTTP/2, with {@link Limits}. */
+/**
+ * A listener for calls on one event loop, over HTTP/1.1 and HTTP/2, with {@link ListenerLimits}.
+ */
 final class CallListener {
     /** So long connections without a request are open while the process ends. */
     private static final Duration LAST_CALLS = Duration.ofSeconds(1);
@@ -22,19 +24,19 @@ final class CallListener {
 
     private final Vertx vertx;
     private final ListenAt at;
-    private final Limits limits;
+    private final ListenerLimits limits;
     private final String service;
     private final MeterRegistry registry;
-    private final Health health;
+    private final ProcessHealth health;
     private final HttpServer server;
-    private final Calls calls;
+    private final CallGate calls;
     private final Map<HttpConnection, Long> withoutRequest = new HashMap<>();
     private @Nullable HttpConnection first;
     private int connections;
 
-    /** Finds the endpoint of each request, and hands both to the listener's {@link Calls}. */
+    /** Finds the endpoint of each request, and hands both to the listener's {@link CallGate}. */
     interface Dispatch {
-        Handler<HttpServerRequest> handler(Vertx vertx, Calls calls);
+        Handler<HttpServerRequest> handler(Vertx vertx, CallGate calls);
     }
 
     /**
@@ -42,24 +44,24 @@ final class CallListener {
      * @param service what its endpoints belong to, for metrics
      * @param health is told of a certificate that cannot be served, and knows whether the process
      *     is about to end
-     * @throws Shell.OpenFailed when there is no certificate or key for TLS
+     * @throws ServerShell.OpenFailed when there is no certificate or key for TLS
      */
     CallListener(
             Vertx vertx,
             ListenAt at,
-            Limits limits,
+            ListenerLimits limits,
             String service,
             Dispatch dispatch,
             MeterRegistry registry,
-            Health health)
-            throws Shell.OpenFailed {
+            ProcessHealth health)
+            throws ServerShell.OpenFailed {
         this.vertx = vertx;
         this.at = at;
         this.limits = limits;
         this.service = service;
         this.registry = registry;
         this.health = health;
-        this.calls = new Calls(Capacity.of(vertx, limits, health::draining), registry, service);
+        this.calls = new CallGate(Capacity.of(vertx, limits, health::draining), registry, service);
         Handler<HttpServerRequest> handler = dispatch.handler(vertx, calls);
         this.server =
                 at.server(vertx, limits)

@@ -6,10 +6,10 @@ import java.util.function.BooleanSupplier;
 /** What the calls of one listener share: its event loop, and how much of its limits is used up. */
 record Capacity(
         Vertx vertx,
-        Limits limits,
+        ListenerLimits limits,
         BodyBudget budget,
-        Pieces pieces,
-        Pace pace,
+        BufferPool pieces,
+        BodyPace pace,
         LongCalls longCalls,
         BooleanSupplier draining) {
     /** How many bodies of the greatest length may be on their way, and are read in a second. */
@@ -18,15 +18,15 @@ record Capacity(
     /**
      * @param draining whether callers are to go elsewhere with their next request
      */
-    static Capacity of(Vertx vertx, Limits limits, BooleanSupplier draining) {
+    static Capacity of(Vertx vertx, ListenerLimits limits, BooleanSupplier draining) {
         long bytes = BODIES * limits.bodyBytes();
         BodyBudget budget = new BodyBudget(bytes);
         return new Capacity(
                 vertx,
                 limits,
                 budget,
-                new Pieces(),
-                new Pace(bytes, System.nanoTime()),
+                new BufferPool(),
+                new BodyPace(bytes, System.nanoTime()),
                 new LongCalls(vertx, limits, budget),
                 draining);
     }

@@ -35,9 +35,10 @@ public record Endpoint(
         ON_EVENT_LOOP,
 
         /**
-         * Virtual threads: the function may compute for long, or block. {@link Limits#threads} says
-         * how many run at a time. Of all listeners together, no more compute at once than the JVM's
-         * option {@code jdk.virtualThreadScheduler.parallelism} says.
+         * Virtual threads: the function may compute for long, or block. {@link
+         * ListenerLimits#threads} says how many run at a time. Of all listeners together, no more
+         * compute at once than the JVM's option {@code jdk.virtualThreadScheduler.parallelism}
+         * says.
          */
         ON_VIRTUAL_THREAD
     }

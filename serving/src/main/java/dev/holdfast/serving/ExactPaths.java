@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * paths are few and exact, they call by POST, and only the body is decoded.
  */
 final class ExactPaths implements Handler<HttpServerRequest> {
-    private final Calls calls;
+    private final CallGate calls;
     private final UnaryOperator<String> paths;
     private final Map<String, Target> targets = new HashMap<>();
 
@@ -23,7 +23,7 @@ final class ExactPaths implements Handler<HttpServerRequest> {
     /**
      * @param paths from what a caller says to the path of an endpoint
      */
-    ExactPaths(Calls calls, List<Endpoint> endpoints, UnaryOperator<String> paths) {
+    ExactPaths(CallGate calls, List<Endpoint> endpoints, UnaryOperator<String> paths) {
         this.calls = calls;
         this.paths = paths;
         for (Endpoint endpoint : endpoints) {

@@ -22,21 +22,21 @@ public final class HealthListener {
     private final Vertx vertx;
     private final ListenAt at;
     private final HttpServer server;
-    private final Health health;
+    private final ProcessHealth health;
     private final PrometheusMeterRegistry registry;
 
     /**
      * Plain HTTP or TLS as the address says.
      *
-     * @throws Shell.OpenFailed when there is no certificate or key for TLS
+     * @throws ServerShell.OpenFailed when there is no certificate or key for TLS
      */
     public HealthListener(
             Vertx vertx,
             ListenAt at,
-            Limits limits,
-            Health health,
+            ListenerLimits limits,
+            ProcessHealth health,
             PrometheusMeterRegistry registry)
-            throws Shell.OpenFailed {
+            throws ServerShell.OpenFailed {
         this.vertx = vertx;
         this.at = at;
         this.health = health;

@@ -64,9 +64,9 @@ public record ListenAt(String host, int port, Optional<? extends TlsSource> tls)
     /**
      * A server that does not listen yet.
      *
-     * @throws Shell.OpenFailed when there is no certificate or key for it
+     * @throws ServerShell.OpenFailed when there is no certificate or key for it
      */
-    HttpServer server(Vertx vertx, Limits limits) throws Shell.OpenFailed {
+    HttpServer server(Vertx vertx, ListenerLimits limits) throws ServerShell.OpenFailed {
         HttpServerOptions options = options(limits);
         if (tls.isEmpty()) {
             return vertx.createHttpServer(options);
@@ -76,11 +76,11 @@ public record ListenAt(String host, int port, Optional<? extends TlsSource> tls)
             ServerSSLOptions secured = tls.get().current().options();
             return vertx.createHttpServer(new HttpServerConfig(options), secured);
         } catch (IOException e) {
-            throw new Shell.OpenFailed(this, "no certificate and key: " + e, e);
+            throw new ServerShell.OpenFailed(this, "no certificate and key: " + e, e);
         }
     }
 
-    private HttpServerOptions options(Limits limits) {
+    private HttpServerOptions options(ListenerLimits limits) {
         HttpServerOptions options =
                 new HttpServerOptions()
                         .setHost(host)

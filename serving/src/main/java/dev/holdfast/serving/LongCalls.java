@@ -16,19 +16,19 @@ import java.util.function.Supplier;
  */
 final class LongCalls {
     private final Vertx vertx;
-    private final Limits limits;
+    private final ListenerLimits limits;
     private final BodyBudget budget;
-    private final SequencedMap<Call, Runnable> waiting = new LinkedHashMap<>();
+    private final SequencedMap<HttpCall, Runnable> waiting = new LinkedHashMap<>();
     private int running;
 
-    LongCalls(Vertx vertx, Limits limits, BodyBudget budget) {
+    LongCalls(Vertx vertx, ListenerLimits limits, BodyBudget budget) {
         this.vertx = vertx;
         this.limits = limits;
         this.budget = budget;
     }
 
     /** What the work answers once it was run, or 503 when too many calls wait already. */
-    Future<Reply> run(Call call, Supplier<Future<Reply>> work) {
+    Future<Reply> run(HttpCall call, Supplier<Future<Reply>> work) {
         if (running >= limits.threads() && waiting.size() >= limits.waiting()) {
             return Future.succeededFuture(full());
         }
@@ -51,7 +51,7 @@ final class LongCalls {
 
     private void runNext() {
         if (running < limits.threads() && !waiting.isEmpty()) {
-            Map.Entry<Call, Runnable> next = waiting.firstEntry();
+            Map.Entry<HttpCall, Runnable> next = waiting.firstEntry();
             waiting.remove(next.getKey());
             budget.released(next.getKey());
             running++;
@@ -60,7 +60,7 @@ final class LongCalls {
     }
 
     /** A call that was answered without having been run needs no thread any more. */
-    void leave(Call call) {
+    void leave(HttpCall call) {
         waiting.remove(call);
     }
 

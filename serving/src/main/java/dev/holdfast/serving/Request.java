@@ -12,9 +12,9 @@ import java.time.Duration;
  * @param patience how long from now an answer is still of use
  * @param gone succeeds if the caller goes away without an answer
  */
-public record Request(byte[] body, Caller caller, Duration patience, Future<Void> gone) {
+public record Request(byte[] body, CallerIdentity caller, Duration patience, Future<Void> gone) {
     /** From a caller that stays, and waits as long as usual. */
-    public Request(byte[] body, Caller caller) {
-        this(body, caller, Limits.DEFAULT.deadline(), Promise.<Void>promise().future());
+    public Request(byte[] body, CallerIdentity caller) {
+        this(body, caller, ListenerLimits.DEFAULT.deadline(), Promise.<Void>promise().future());
     }
 }

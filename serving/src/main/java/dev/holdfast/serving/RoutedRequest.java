@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a handler of {@link Routes} is asked. Where a query or a form repeats a field, the last
+ * What a handler of {@link RouteTable} is asked. Where a query or a form repeats a field, the last
  * value counts.
  *
  * @param host the name by which the caller asks, without the port; empty when it gives none

@@ -77,7 +77,7 @@ final class TlsRenewal {
             TlsSource source,
             String listener,
             MeterRegistry registry,
-            Health health) {
+            ProcessHealth health) {
         TlsRenewal renewal = new TlsRenewal(vertx, server, source, listener, registry);
         health.require("certificate of " + listener, renewal::notReady);
         renewal.look();

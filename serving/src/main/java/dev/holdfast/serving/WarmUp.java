@@ -17,7 +17,7 @@ public final class WarmUp implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(WarmUp.class);
     private static final Duration LOOK_AGAIN = Duration.ofMillis(20);
 
-    private final Shell shell;
+    private final ServerShell shell;
     private final int requests;
     private final Duration limit;
     private final Supplier<Optional<List<Rehearsal>>> rehearsals;
@@ -34,7 +34,7 @@ public final class WarmUp implements AutoCloseable {
     public record Rehearsal(Endpoint endpoint, int share, List<byte[]> bodies) {}
 
     private WarmUp(
-            Shell shell,
+            ServerShell shell,
             int requests,
             Duration limit,
             Supplier<Optional<List<Rehearsal>>> rehearsals) {
@@ -50,7 +50,7 @@ public final class WarmUp implements AutoCloseable {
      * @param rehearsals is asked again and again until it has them
      */
     public static WarmUp start(
-            Shell shell,
+            ServerShell shell,
             int requests,
             Duration limit,
             Supplier<Optional<List<Rehearsal>>> rehearsals) {
@@ -69,7 +69,7 @@ public final class WarmUp implements AutoCloseable {
             rehearse(awaitRehearsals());
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-        } catch (Shell.OpenFailed | RuntimeException e) {
+        } catch (ServerShell.OpenFailed | RuntimeException e) {
             LOG.atWarn().setCause(e).log("ready without warm-up");
         } finally {
             // What loading and warming left behind is half of the heap.
@@ -88,7 +88,7 @@ public final class WarmUp implements AutoCloseable {
     }
 
     /** A method of its own, so that its frame holds nothing any more when memory is collected. */
-    private void rehearse(List<Rehearsal> all) throws Shell.OpenFailed {
+    private void rehearse(List<Rehearsal> all) throws ServerShell.OpenFailed {
         long begun = System.nanoTime();
         shell.rehearse(all.stream().map(Rehearsal::endpoint).toList(), port -> request(port, all));
         LOG.atInfo()

@@ -27,8 +27,8 @@ import org.slf4j.LoggerFactory;
 
 final class CallListenerIT {
     private static final ListenAt ANY_PORT = new ListenAt("127.0.0.1", 0, Optional.empty());
-    private static final Limits LIMITS =
-            new Limits(
+    private static final ListenerLimits LIMITS =
+            new ListenerLimits(
                     1000,
                     1,
                     50,
@@ -40,11 +40,11 @@ final class CallListenerIT {
     /** More than two sockets' buffers hold (Linux: 6 and 4 MB at most). */
     private static final long MOST_IN_SOCKETS = 32_000_000;
 
-    private final Shell shell = new Shell();
+    private final ServerShell shell = new ServerShell();
     private int port;
 
     @BeforeEach
-    void open() throws Shell.OpenFailed {
+    void open() throws ServerShell.OpenFailed {
         port =
                 shell.openCalls(
                         ANY_PORT,
@@ -199,8 +199,8 @@ final class CallListenerIT {
 
     @Test
     void whoWaitedPastTheDeadlineIsToldSoAsSoonAsTheLoopIsFree() throws Exception {
-        Limits hasty =
-                new Limits(
+        ListenerLimits hasty =
+                new ListenerLimits(
                         1000,
                         2,
                         50,
@@ -222,7 +222,7 @@ final class CallListenerIT {
                             return echo(body);
                         });
         String head = " HTTP/1.1\r\nHost: x\r\nContent-Length: 2\r\n\r\na";
-        try (Shell other = new Shell()) {
+        try (ServerShell other = new ServerShell()) {
             int there = other.openCalls(ANY_PORT, hasty, "extender", List.of(echo, slow));
             try (Wire waiting = new Wire(there).say("POST /echo" + head);
                     Wire blocking = new Wire(there).say("POST /slow" + head)) {
@@ -288,8 +288,8 @@ final class CallListenerIT {
     }
 
     @Test
-    void theLogDoesNotSayTheSecretPartOfAPath() throws IOException, Shell.OpenFailed {
-        Logger log = (Logger) LoggerFactory.getLogger(Call.class);
+    void theLogDoesNotSayTheSecretPartOfAPath() throws IOException, ServerShell.OpenFailed {
+        Logger log = (Logger) LoggerFactory.getLogger(HttpCall.class);
         ListAppender<ILoggingEvent> lines = new ListAppender<>();
         lines.start();
         log.addAppender(lines);
@@ -325,8 +325,8 @@ final class CallListenerIT {
 
     @Test
     void drainFinishesTheRequestThatHasBegunAndTakesNoMore() throws Exception {
-        Limits patient =
-                new Limits(
+        ListenerLimits patient =
+                new ListenerLimits(
                         1000,
                         1,
                         50,
@@ -335,7 +335,7 @@ final class CallListenerIT {
                         Duration.ofSeconds(20),
                         Duration.ofSeconds(20));
         Endpoint echo = new Endpoint("extender", "echo", "/echo", CallListenerIT::echo);
-        try (Shell draining = new Shell()) {
+        try (ServerShell draining = new ServerShell()) {
             int there = draining.openCalls(ANY_PORT, patient, "extender", List.of(echo));
             try (Wire wire = new Wire(there)) {
                 wire.say("POST /echo HTTP/1.1\r\nHost: x\r\nContent-Length: 4\r\n\r\nab");
@@ -356,8 +356,9 @@ final class CallListenerIT {
     @Test
     void whoeverHasConnectedBeforeTheEndIsAnswered() throws Exception {
         Endpoint echo = new Endpoint("extender", "echo", "/echo", CallListenerIT::echo);
-        try (Shell draining = new Shell()) {
-            int there = draining.openCalls(ANY_PORT, Limits.DEFAULT, "extender", List.of(echo));
+        try (ServerShell draining = new ServerShell()) {
+            int there =
+                    draining.openCalls(ANY_PORT, ListenerLimits.DEFAULT, "extender", List.of(echo));
             List<Wire> wires = new ArrayList<>();
             for (int i = 0; i < 20; i++) {
                 wires.add(new Wire(there));
@@ -386,7 +387,7 @@ final class CallListenerIT {
         int there =
                 shell.openCalls(
                         ANY_PORT,
-                        Limits.DEFAULT,
+                        ListenerLimits.DEFAULT,
                         "admission",
                         List.of(echo),
                         path -> path.startsWith("/key/") ? path.substring(4) : "");

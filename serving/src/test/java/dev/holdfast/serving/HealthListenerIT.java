@@ -14,12 +14,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 final class HealthListenerIT {
-    private final Shell shell = new Shell();
+    private final ServerShell shell = new ServerShell();
     private int port;
 
     @BeforeEach
-    void open() throws Shell.OpenFailed {
-        port = shell.openProbes(new ListenAt("127.0.0.1", 0, Optional.empty()), Limits.DEFAULT);
+    void open() throws ServerShell.OpenFailed {
+        port =
+                shell.openProbes(
+                        new ListenAt("127.0.0.1", 0, Optional.empty()), ListenerLimits.DEFAULT);
     }
 
     @AfterEach
@@ -73,8 +75,8 @@ final class HealthListenerIT {
     void anAddressInUseIsToldWithWhatToDo() {
         ListenAt taken = new ListenAt("127.0.0.1", port, Optional.empty());
 
-        assertThatThrownBy(() -> shell.openCalls(taken, Limits.DEFAULT, "x", List.of()))
-                .isInstanceOf(Shell.OpenFailed.class)
+        assertThatThrownBy(() -> shell.openCalls(taken, ListenerLimits.DEFAULT, "x", List.of()))
+                .isInstanceOf(ServerShell.OpenFailed.class)
                 .hasMessageContaining("127.0.0.1:" + port)
                 .hasMessageContaining("choose another address");
     }

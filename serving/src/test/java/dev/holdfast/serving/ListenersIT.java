@@ -22,7 +22,7 @@ final class ListenersIT {
     private static final Endpoint ECHO =
             new Endpoint("any", "echo", "/echo", body -> Reply.json(body, "ok"));
 
-    private final Shell shell = new Shell();
+    private final ServerShell shell = new ServerShell();
     private final CountDownLatch begun = new CountDownLatch(2);
     private final Promise<Reply> reply = Promise.promise();
     private final Endpoint later =
@@ -44,9 +44,9 @@ final class ListenersIT {
         shell.close();
     }
 
-    private int open(int port, String service, Endpoint endpoint) throws Shell.OpenFailed {
+    private int open(int port, String service, Endpoint endpoint) throws ServerShell.OpenFailed {
         ListenAt at = new ListenAt("127.0.0.1", port, Optional.empty());
-        return shell.openCalls(at, Limits.DEFAULT, service, List.of(endpoint));
+        return shell.openCalls(at, ListenerLimits.DEFAULT, service, List.of(endpoint));
     }
 
     @Test
@@ -139,7 +139,7 @@ final class ListenersIT {
         assertThat(open(port, "extender", ECHO)).isEqualTo(port);
 
         assertThatThrownBy(() -> open(port, "hooks", ECHO))
-                .isInstanceOf(Shell.OpenFailed.class)
+                .isInstanceOf(ServerShell.OpenFailed.class)
                 .hasMessageContaining("127.0.0.1:" + port);
     }
 

@@ -19,15 +19,15 @@ final class LongBodiesIT {
             new Endpoint("extender", "echo", "/echo", body -> Reply.json(body, "ok"));
 
     /** Nothing but the length of bodies and their sum is reached. */
-    private static Limits limits(int bodyBytes) {
+    private static ListenerLimits limits(int bodyBytes) {
         Duration patience = Duration.ofSeconds(20);
-        return new Limits(bodyBytes, 100, 50, patience, patience, patience, patience);
+        return new ListenerLimits(bodyBytes, 100, 50, patience, patience, patience, patience);
     }
 
     @Test
     void longBodiesThatFollowOneAnotherAreReadAtARateAndAllAnswered() throws Exception {
-        Limits twoMegabytes = limits(2_000_000);
-        try (Shell other = new Shell()) {
+        ListenerLimits twoMegabytes = limits(2_000_000);
+        try (ServerShell other = new ServerShell()) {
             int there = other.openCalls(ANYWHERE, twoMegabytes, "extender", List.of(ECHO));
             try (Wire wire = new Wire(there)) {
                 long begun = System.nanoTime();
@@ -45,7 +45,7 @@ final class LongBodiesIT {
 
     @Test
     void unfinishedBodiesMakeRoomForALongerOneThatComesFast() throws Exception {
-        try (Shell other = new Shell()) {
+        try (ServerShell other = new ServerShell()) {
             int there = other.openCalls(ANYWHERE, limits(1_000_000), "extender", List.of(ECHO));
             List<Wire> unfinished = new ArrayList<>();
             for (int i = 0; i < 20; i++) {
@@ -69,7 +69,7 @@ final class LongBodiesIT {
 
     @Test
     void whoDoesNotReadTheAnswersIsCutOff() throws Exception {
-        try (Shell other = new Shell()) {
+        try (ServerShell other = new ServerShell()) {
             int there = other.openCalls(ANYWHERE, limits(1_000_000), "extender", List.of(ECHO));
             byte[] request =
                     Wire.post("/echo", "x".repeat(900_000)).getBytes(StandardCharsets.UTF_8);
@@ -91,9 +91,9 @@ final class LongBodiesIT {
 
     @Test
     void theSlowestOfTheBodiesThatAreOnTheirWayMakesRoom() throws Exception {
-        Limits roomy = limits(1000);
+        ListenerLimits roomy = limits(1000);
         String most = "POST /echo HTTP/1.1\r\nHost: x\r\nContent-Length: 1000\r\n\r\n";
-        try (Shell other = new Shell()) {
+        try (ServerShell other = new ServerShell()) {
             int there = other.openCalls(ANYWHERE, roomy, "extender", List.of(ECHO));
             try (Wire one = new Wire(there).say(most + "x".repeat(900));
                     Wire two = new Wire(there).say(most + "x".repeat(900));
@@ -119,8 +119,8 @@ final class LongBodiesIT {
 
     @Test
     void aLongBodyThatIsAnnouncedAndDoesNotComeMakesRoomForOneThatComes() throws Exception {
-        Limits roomy = limits(2_000_000);
-        try (Shell other = new Shell()) {
+        ListenerLimits roomy = limits(2_000_000);
+        try (ServerShell other = new ServerShell()) {
             int there = other.openCalls(ANYWHERE, roomy, "extender", List.of(ECHO));
             try (Wire _ = new Wire(there).say(announcing(2_000_000) + "x");
                     Wire _ = new Wire(there).say(announcing(2_000_000) + "x");
@@ -138,7 +138,7 @@ final class LongBodiesIT {
         return "POST /echo HTTP/1.1\r\nHost: x\r\nContent-Length: " + bytes + "\r\n\r\n";
     }
 
-    private static void awaitShed(Shell shell, int requests) {
+    private static void awaitShed(ServerShell shell, int requests) {
         String shed =
                 "holdfast_extender_requests_total{outcome=\"shed\",verb=\"echo\"} %d.0"
                         .formatted(requests);

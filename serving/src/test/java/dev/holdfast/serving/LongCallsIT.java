@@ -29,16 +29,16 @@ final class LongCallsIT {
     private static final Duration DEADLINE = Duration.ofSeconds(2);
 
     /** One thread, for which one request may wait; four requests in all. */
-    private static final Limits LIMITS =
-            new Limits(1_000_000, 4, 50, PATIENCE, PATIENCE, PATIENCE, DEADLINE, 1, 1);
+    private static final ListenerLimits LIMITS =
+            new ListenerLimits(1_000_000, 4, 50, PATIENCE, PATIENCE, PATIENCE, DEADLINE, 1, 1);
 
-    private final Shell shell = new Shell();
+    private final ServerShell shell = new ServerShell();
     private final BlockingQueue<Promise<Reply>> asked = new LinkedBlockingQueue<>();
     private final BlockingQueue<Request> requests = new LinkedBlockingQueue<>();
     private int port;
 
     @BeforeEach
-    void open() throws Shell.OpenFailed {
+    void open() throws ServerShell.OpenFailed {
         port =
                 shell.openCalls(
                         ANYWHERE,

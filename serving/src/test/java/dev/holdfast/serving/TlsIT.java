@@ -40,7 +40,7 @@ final class TlsIT {
                                     Reply.text(200, request.caller().toString(), "ok", "")),
                     Optional.empty());
 
-    private final Shell shell = new Shell();
+    private final ServerShell shell = new ServerShell();
     private final PemFiles server;
     private final PemFiles caller;
     private int port;
@@ -51,8 +51,8 @@ final class TlsIT {
     }
 
     @BeforeEach
-    void open() throws Shell.OpenFailed {
-        port = shell.openCalls(at(), Limits.DEFAULT, "extender", List.of(ECHO, WHO));
+    void open() throws ServerShell.OpenFailed {
+        port = shell.openCalls(at(), ListenerLimits.DEFAULT, "extender", List.of(ECHO, WHO));
     }
 
     private ListenAt at() {
@@ -114,7 +114,8 @@ final class TlsIT {
     void oneHttp2ConnectionIsServedAfterItsBodyWasRefused() throws Exception {
         try (HttpClient client = client(HttpClient.Version.HTTP_2)) {
             HttpResponse<String> first = post(client, "hello");
-            HttpResponse<String> tooLong = post(client, "x".repeat(Limits.DEFAULT.bodyBytes() + 1));
+            HttpResponse<String> tooLong =
+                    post(client, "x".repeat(ListenerLimits.DEFAULT.bodyBytes() + 1));
             HttpResponse<String> last = post(client, "hello");
 
             assertThat(first.body()).isEqualTo("hello");
@@ -129,8 +130,9 @@ final class TlsIT {
     @Test
     void longBodiesOverHttp2AreReadAtARateAndAllAnswered() throws Exception {
         Duration patience = Duration.ofSeconds(20);
-        Limits low = new Limits(1_100_000, 100, 50, patience, patience, patience, patience);
-        try (Shell other = new Shell();
+        ListenerLimits low =
+                new ListenerLimits(1_100_000, 100, 50, patience, patience, patience, patience);
+        try (ServerShell other = new ServerShell();
                 HttpClient client = client(HttpClient.Version.HTTP_2)) {
             port = other.openCalls(at(), low, "extender", List.of(ECHO));
             post(client, "the handshake is not measured");
@@ -168,7 +170,7 @@ final class TlsIT {
                 List.of(HttpClient.Version.HTTP_1_1, HttpClient.Version.HTTP_2)) {
             try (HttpClient client = client(version)) {
                 assertThat(post(client, port, "/who", "").body())
-                        .startsWith("Caller[address=127.0.0.1:")
+                        .startsWith("CallerIdentity[address=127.0.0.1:")
                         .contains("subject=Optional[CN=caller]");
             }
         }
@@ -183,9 +185,10 @@ final class TlsIT {
                         Optional.of(
                                 new ListenAt.Tls(
                                         server.certificate(), server.key(), Optional.empty())));
-        try (Shell other = new Shell();
+        try (ServerShell other = new ServerShell();
                 HttpClient client = client(HttpClient.Version.HTTP_2)) {
-            int there = other.openCalls(forAnyone, Limits.DEFAULT, "extender", List.of(WHO));
+            int there =
+                    other.openCalls(forAnyone, ListenerLimits.DEFAULT, "extender", List.of(WHO));
 
             assertThat(post(client, there, "/who", "").body()).contains("subject=Optional.empty");
         }
@@ -207,10 +210,10 @@ final class TlsIT {
         assertThatThrownBy(() ->
                         shell.openCalls(
                                 new ListenAt("127.0.0.1", 0, Optional.of(absent)),
-                                Limits.DEFAULT,
+                                ListenerLimits.DEFAULT,
                                 "extender",
                                 List.of(ECHO)))
-                .isInstanceOf(Shell.OpenFailed.class)
+                .isInstanceOf(ServerShell.OpenFailed.class)
                 .hasMessageContaining("a.key");
     }
 
@@ -276,8 +279,8 @@ final class TlsIT {
                         Optional.of(
                                 new ListenAt.Tls(
                                         expired.certificate(), expired.key(), Optional.empty())));
-        try (Shell other = new Shell()) {
-            other.openCalls(at, Limits.DEFAULT, "admission", List.of(ECHO));
+        try (ServerShell other = new ServerShell()) {
+            other.openCalls(at, ListenerLimits.DEFAULT, "admission", List.of(ECHO));
             await(() -> other.health().reasons().containsKey("certificate of admission"));
             assertThat(other.health().reasons().toString()).contains("Expired");
 
@@ -293,7 +296,7 @@ final class TlsIT {
         }
     }
 
-    private static boolean saysExpired(Shell shell) {
+    private static boolean saysExpired(ServerShell shell) {
         return shell.health()
                 .reasons()
                 .getOrDefault("certificate of admission", "")

@@ -24,7 +24,9 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The real operator CloudNativePG, from its Go module, with the rights of its own manifest. */
+/**
+ * The real operator CloudNativePG, from its Go module, with the permissions of its own manifest.
+ */
 public final class CloudNativePg {
     /** The kind {@code Cluster}. */
     public static final ResourceDefinitionContext CLUSTERS =
@@ -82,7 +84,7 @@ public final class CloudNativePg {
         awaitWebhooks(() -> {});
     }
 
-    /** Starts the operator's pod anew on another node than this one; returns when it answers. */
+    /** Starts the operator's pod again on another node than this one; returns when it answers. */
     public void avoid(String node) {
         Namespaced home = cluster.in(NAMESPACE);
         home.kubectl(

@@ -47,8 +47,8 @@ public final class Cluster {
     }
 
     /**
-     * The kubeconfig of a user by client certificate; rights are whatever RBAC gives to the user
-     * and the groups.
+     * The kubeconfig of a user by client certificate; permissions are whatever RBAC gives to the
+     * user and the groups.
      */
     public Path kubeconfigFor(String user, String... groups) {
         return runner.kubeconfigFor(user, List.of(groups));
@@ -366,7 +366,7 @@ public final class Cluster {
 
     /**
      * Starts what an installed Deployment describes: each of its pods as processes of this machine,
-     * with the ConfigMaps, Secrets and rights that they would have on a node. The API server
+     * with the ConfigMaps, Secrets and permissions that they would have on a node. The API server
      * reaches them by their Service. Returns when all are ready. The pods that {@code kubectl get
      * pods} shows are simulated ones, and say nothing about these. A second call starts further
      * pods beside them, as a rolling update does.

@@ -93,7 +93,7 @@ public final class CuttableProxy implements AutoCloseable {
     /**
      * Lets everything through again, what was held by {@link #stall} or {@link #freeze} as well.
      */
-    public void mend() {
+    public void fix() {
         cut = false;
         delay = Duration.ZERO;
         stalls(false);

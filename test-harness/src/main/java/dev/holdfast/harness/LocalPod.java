@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /**
  * A pod of an installed Deployment, its containers as processes of this machine. It has a loopback
- * address of its own, so that all pods can use the same ports, and the rights of its service
+ * address of its own, so that all pods can use the same ports, and the permissions of its service
  * account. The log of a container is {@code cluster.logs("POD-CONTAINER")}.
  */
 public final class LocalPod {

@@ -55,7 +55,7 @@ public record SchedulerOptions(
         return new SchedulerOptions(newName, user, groups, configuration, flags);
     }
 
-    /** With another identity; {@link Cluster#grantScheduling} gives it the rights. */
+    /** With another identity; {@link Cluster#grantScheduling} gives it the permissions. */
     public SchedulerOptions as(String newUser, String... newGroups) {
         return new SchedulerOptions(name, newUser, List.of(newGroups), configuration, flags);
     }

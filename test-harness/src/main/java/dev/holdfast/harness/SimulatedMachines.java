@@ -58,7 +58,7 @@ final class SimulatedMachines implements Machines {
     }
 
     private static List<String> kwok(Site site, int port) {
-        // A kubelet's user name and group, so that admission hooks see who finishes pods.
+        // A kubelet's user name and group, so that admission webhooks see who finishes pods.
         Path kubeconfig =
                 site.workspace()
                         .kubeconfigFor(

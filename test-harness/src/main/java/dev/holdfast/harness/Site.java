@@ -26,7 +26,7 @@ record Site(
         return new ComponentProcess(name, command, URI.create(health), logs, watchdog);
     }
 
-    /** A kubeconfig with the rights of a service account. */
+    /** A kubeconfig with the permissions of a service account. */
     Path kubeconfigOfAccount(String namespace, String account) {
         String token =
                 client.get()

@@ -1,7 +1,7 @@
 package dev.holdfast.web;
 
-import dev.holdfast.serving.Routes;
-import dev.holdfast.web.access.Access;
+import dev.holdfast.serving.RouteTable;
+import dev.holdfast.web.access.PageAccess;
 import dev.holdfast.web.api.AnswerEndpoints;
 import dev.holdfast.web.api.PlacementReviews;
 import dev.holdfast.web.api.ReviewEndpoint;
@@ -23,22 +23,22 @@ public final class WebRoutes {
      *
      * @param fresh how long the page shows an answer before it reads the cluster again
      */
-    public static Routes page(Access access, Snapshot.Source source, Duration fresh) {
+    public static RouteTable page(PageAccess access, Snapshot.Source source, Duration fresh) {
         return page(access, source, fresh, new LongAnswers());
     }
 
-    private static Routes page(
-            Access access, Snapshot.Source source, Duration fresh, LongAnswers longAnswers) {
-        Routes routes = new Routes(SERVICE);
+    private static RouteTable page(
+            PageAccess access, Snapshot.Source source, Duration fresh, LongAnswers longAnswers) {
+        RouteTable routes = new RouteTable(SERVICE);
         Pages.addTo(routes, access, source, fresh, longAnswers);
         return routes;
     }
 
     /** The {@link #page} and the dry-run API. */
-    public static Routes pageAndApi(
-            Access access, Snapshot.Source source, Duration fresh, ReviewReader reader) {
+    public static RouteTable pageAndApi(
+            PageAccess access, Snapshot.Source source, Duration fresh, ReviewReader reader) {
         LongAnswers longAnswers = new LongAnswers();
-        Routes routes = page(access, source, fresh, longAnswers);
+        RouteTable routes = page(access, source, fresh, longAnswers);
         AnswerEndpoints.addTo(routes, access, source, longAnswers);
         ReviewEndpoint.addTo(routes, access, source, new PlacementReviews(reader));
         return routes;

@@ -4,12 +4,12 @@ import dev.holdfast.cluster.Dump;
 import dev.holdfast.cluster.document.UnreadableDocumentException;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.presets.Presets;
-import dev.holdfast.presets.format.Resources;
-import dev.holdfast.serving.Limits;
+import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.serving.ListenAt;
-import dev.holdfast.serving.Routes;
-import dev.holdfast.serving.Shell;
-import dev.holdfast.web.access.Access;
+import dev.holdfast.serving.ListenerLimits;
+import dev.holdfast.serving.RouteTable;
+import dev.holdfast.serving.ServerShell;
+import dev.holdfast.web.access.PageAccess;
 import dev.holdfast.web.api.AnswerEndpoints;
 import dev.holdfast.web.snapshot.LongAnswers;
 import dev.holdfast.web.snapshot.Snapshot;
@@ -30,31 +30,31 @@ public final class ServedPage implements AutoCloseable {
     /** The example cluster. */
     public static final Path DEMO = Path.of("../manifests/examples/demo/cluster");
 
-    private final Shell shell = new Shell();
+    private final ServerShell shell = new ServerShell();
     private final HttpClient client = HttpClient.newHttpClient();
     private final int port;
 
-    public ServedPage(Access access, Path cluster)
-            throws Shell.OpenFailed, UnreadableDocumentException {
+    public ServedPage(PageAccess access, Path cluster)
+            throws ServerShell.OpenFailed, UnreadableDocumentException {
         this(access, cluster, situation -> Snapshot.of(situation, ""));
     }
 
-    public ServedPage(Access access, Path cluster, Function<Situation, Snapshot> taking)
-            throws Shell.OpenFailed, UnreadableDocumentException {
+    public ServedPage(PageAccess access, Path cluster, Function<Situation, Snapshot> taking)
+            throws ServerShell.OpenFailed, UnreadableDocumentException {
         Dump read = Dump.read(List.of(cluster), Dump.Options.defaults());
         Snapshot snapshot =
                 taking.apply(
                         new Situation(
                                 read.view(),
                                 Presets.builtIn(),
-                                Resources.NONE,
+                                PresetResources.NONE,
                                 read.newest().orElseGet(Instant::now),
                                 read.view().hasEveryPod(),
                                 List.of()));
-        Routes routes = WebRoutes.page(access, () -> snapshot, Duration.ZERO);
+        RouteTable routes = WebRoutes.page(access, () -> snapshot, Duration.ZERO);
         AnswerEndpoints.addTo(routes, access, () -> snapshot, new LongAnswers());
         ListenAt anywhere = new ListenAt("127.0.0.1", 0, Optional.empty());
-        this.port = shell.openRoutes(anywhere, Limits.DEFAULT, routes);
+        this.port = shell.openRoutes(anywhere, ListenerLimits.DEFAULT, routes);
     }
 
     /** On loopback. */

@@ -1,10 +1,10 @@
 package dev.holdfast.app.ask;
 
-import dev.holdfast.app.exit.CommandFailed;
-import dev.holdfast.app.exit.ExitCode;
 import dev.holdfast.dryrun.Printout;
 import dev.holdfast.dryrun.Questions;
 import dev.holdfast.dryrun.Unanswerable;
+import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.exit.ExitCode;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,6 +20,7 @@ import picocli.CommandLine.Spec;
 /** {@code holdfast advise}. */
 @Command(
         name = "advise",
+        header = "What would make my databases safer?",
         description =
                 "Says what would make failing goals hold, and which members the data can do"
                         + " without.",
@@ -29,7 +30,7 @@ import picocli.CommandLine.Spec;
 public final class AdviseCommand implements Callable<Integer> {
     @Spec private CommandSpec spec;
     @Mixin private ClusterOptions source = new ClusterOptions();
-    @Mixin private Output.Plain output = new Output.Plain();
+    @Mixin private OutputOptions.Plain output = new OutputOptions.Plain();
 
     @Parameters(
             arity = "0..*",

@@ -1,6 +1,6 @@
 package dev.holdfast.app.ask;
 
-import dev.holdfast.cluster.live.Listing;
+import dev.holdfast.cluster.live.ClusterListing;
 import dev.holdfast.cluster.storage.StorageProfile;
 import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.presets.discovery.NamespaceFacts;
@@ -24,7 +24,7 @@ record ClusterLister(
         boolean forDump) {
 
     /** The objects that rules read, and those that presets read. */
-    record Listed(Listing listing, OperatorResources resources) {}
+    record Listed(ClusterListing listing, OperatorResources resources) {}
 
     /**
      * Only the settings of a database tell where it needs another one, so that namespace takes a
@@ -50,11 +50,11 @@ record ClusterLister(
                         listed.listing.read().view(), namespace, presets, listed.resources)
                 .stream()
                 .filter(other -> !listed.listing.namespaces().contains(other))
-                .filter(other -> Listing.hasPods(client, other));
+                .filter(other -> ClusterListing.hasPods(client, other));
     }
 
     private Listed only(List<String> namespaces) {
-        Listing listing = Listing.of(client, namespaces, profiles, forDump);
+        ClusterListing listing = ClusterListing.of(client, namespaces, profiles, forDump);
         ClusterView view = listing.read().view();
         return new Listed(
                 listing,

@@ -1,17 +1,18 @@
 package dev.holdfast.app.ask;
 
-import dev.holdfast.app.exit.CommandFailed;
-import dev.holdfast.app.exit.ExitCode;
-import dev.holdfast.app.kubeconfig.Kubeconfig;
 import dev.holdfast.cluster.Dump;
+import dev.holdfast.cluster.DumpFinding;
 import dev.holdfast.cluster.document.ObjectSink;
 import dev.holdfast.dryrun.PodName;
 import dev.holdfast.dryrun.Questions;
 import dev.holdfast.dryrun.Unanswerable;
 import dev.holdfast.dryrun.situation.Situation;
+import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.exit.ExitCode;
+import dev.holdfast.kube.config.Kubeconfig;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.presets.Presets;
-import dev.holdfast.presets.discovery.Judging;
+import dev.holdfast.presets.discovery.PresetMode;
 import dev.holdfast.presets.format.InvalidPresetException;
 import dev.holdfast.presets.format.Preset;
 import dev.holdfast.presets.generate.UnreadSettings;
@@ -51,7 +52,7 @@ final class ClusterOptions {
     @Option(
             names = "--preset",
             paramLabel = "FILE",
-            description = "what is usual for one more database without a policy; may be repeated")
+            description = "a preset for a database that Holdfast does not know; may be repeated")
     private List<Path> presets = new ArrayList<>();
 
     @Mixin private StateOptions options = new StateOptions();
@@ -139,7 +140,7 @@ final class ClusterOptions {
         List<Path> files = new ArrayList<>(state);
         files.addAll(more);
         List<Preset> known = presets();
-        State source = options.state(files, place, wanted, known, false, err);
+        ClusterState source = options.state(files, place, wanted, known, false, err);
         Dump read = files.isEmpty() ? source.read() : complete(source.read());
         source.requireUsable(withoutNodes);
         return new Situation(
@@ -151,7 +152,7 @@ final class ClusterOptions {
                 source.unread(),
                 source.budgets(),
                 source.coverage(),
-                policies.isEmpty() ? Judging.ALL : Judging.POLICIES_ONLY);
+                policies.isEmpty() ? PresetMode.ALL : PresetMode.POLICIES_ONLY);
     }
 
     /**
@@ -166,7 +167,7 @@ final class ClusterOptions {
         List<DataPlacementPolicy> given = given(more, err);
         Optional<String> place =
                 files.isEmpty() ? Optional.of(namespace().orElse("")) : Optional.empty();
-        State source = options.state(files, place, Set.of(), known, true, err);
+        ClusterState source = options.state(files, place, Set.of(), known, true, err);
         Dump read = files.isEmpty() ? source.read() : complete(source.read());
         source.requireUsable(ExitCode.DATA);
         return new DumpObjects(source, known, given).all(now.or(source::now).or(read::newest));
@@ -308,7 +309,7 @@ final class ClusterOptions {
 
     private static Dump complete(Dump read) throws CommandFailed {
         if (!read.errors().isEmpty()) {
-            throw CommandFailed.unreadable(read.errors());
+            throw CommandFailed.mistakes(DumpFinding.lines(read.errors()));
         }
         return read;
     }

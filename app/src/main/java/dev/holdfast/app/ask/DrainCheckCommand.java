@@ -1,7 +1,5 @@
 package dev.holdfast.app.ask;
 
-import dev.holdfast.app.exit.CommandFailed;
-import dev.holdfast.app.exit.ExitCode;
 import dev.holdfast.dryrun.NodeChoice;
 import dev.holdfast.dryrun.PodName;
 import dev.holdfast.dryrun.Printout;
@@ -9,6 +7,8 @@ import dev.holdfast.dryrun.Questions;
 import dev.holdfast.dryrun.Unanswerable;
 import dev.holdfast.dryrun.drain.DrainCheck;
 import dev.holdfast.eviction.StorageNode;
+import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.exit.ExitCode;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.web.api.NodeQuery;
 import java.io.File;
@@ -29,6 +29,7 @@ import picocli.CommandLine.Spec;
 /** {@code holdfast drain-check}. */
 @Command(
         name = "drain-check",
+        header = "May this node be drained, or this pod evicted?",
         description =
                 "Says whether nodes may be drained together or a pod evicted now, and what stands in"
                         + " the way. It also names PodDisruptionBudgets that hold the drain up."
@@ -50,13 +51,13 @@ public final class DrainCheckCommand implements Callable<Integer> {
 
     @Spec private CommandSpec spec;
     @Mixin private NodeSelection.Selector selector = new NodeSelection.Selector();
-    @Mixin private Replace replace = new Replace();
+    @Mixin private ReplaceOption replace = new ReplaceOption();
     @Mixin private ClusterOptions source = new ClusterOptions();
-    @Mixin private Required required = new Required();
-    @Mixin private Output.Plain output = new Output.Plain();
-    @Mixin private Ask ask = new Ask();
-    @Mixin private Watch watch = new Watch();
-    @Mixin private Server server = new Server();
+    @Mixin private RequireOption required = new RequireOption();
+    @Mixin private OutputOptions.WithVerbose output = new OutputOptions.WithVerbose();
+    @Mixin private AskOptions ask = new AskOptions();
+    @Mixin private WatchOption watch = new WatchOption();
+    @Mixin private ServerOptions server = new ServerOptions();
 
     @Parameters(
             arity = "0..*",

@@ -1,7 +1,7 @@
 package dev.holdfast.app.ask;
 
-import dev.holdfast.app.exit.CommandFailed;
-import dev.holdfast.app.exit.ExitCode;
+import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.exit.ExitCode;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,6 +27,7 @@ import tools.jackson.dataformat.yaml.YAMLWriteFeature;
 /** {@code holdfast dump}. */
 @Command(
         name = "dump",
+        header = "Save the cluster in a file, to ask later",
         description =
                 "Prints what the questions need of a cluster, without Secrets and without settings"
                         + " that no preset reads. It reads all namespaces unless -n names one.",

@@ -1,12 +1,12 @@
 package dev.holdfast.app.ask;
 
-import dev.holdfast.app.exit.CommandFailed;
-import dev.holdfast.app.exit.ExitCode;
 import dev.holdfast.cluster.DumpInfo;
-import dev.holdfast.cluster.document.Traced;
+import dev.holdfast.cluster.document.TracedTree;
 import dev.holdfast.cluster.object.BudgetReader;
 import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.cluster.operator.Operators;
+import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.exit.ExitCode;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.document.Printable;
 import dev.holdfast.policy.document.ValuePath;
@@ -14,7 +14,7 @@ import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.presets.dump.Excerpts;
 import dev.holdfast.presets.dump.ReadSettings;
 import dev.holdfast.presets.format.Preset;
-import dev.holdfast.presets.format.Source;
+import dev.holdfast.presets.format.SettingSource;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.Software;
@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * The objects of a dump: what readers have read, and the settings that presets and policies need.
  */
 final class DumpObjects {
-    private final State state;
+    private final ClusterState state;
     private final List<Preset> presets;
     private final ReadSettings settings;
     private final Excerpts excerpts = new Excerpts();
@@ -49,7 +49,7 @@ final class DumpObjects {
      * @param state read with copies
      * @param policies further ones that will judge the dump
      */
-    DumpObjects(State state, List<Preset> presets, List<DataPlacementPolicy> policies) {
+    DumpObjects(ClusterState state, List<Preset> presets, List<DataPlacementPolicy> policies) {
         this.state = state;
         this.presets = presets;
         ClusterView view = state.read().view();
@@ -124,14 +124,14 @@ final class DumpObjects {
     /** A copy of a pod or a template, with the settings that are read of it. */
     private Map<String, Object> pod(ObjectId id, Map<String, Object> copy, PodState pod)
             throws CommandFailed {
-        Set<Source> sources = settings.of(pod);
+        Set<SettingSource> sources = settings.of(pod);
         Map<String, Object> metadata = fields(copy.get("metadata"));
         Map<String, Object> annotations = fields(metadata.remove("annotations"));
         Map<String, String> read = new HashMap<>(pod.annotations());
         read.putAll(pod.software().reports());
         for (var each : read.entrySet()) {
             Optional<String> key = Optional.of(each.getKey());
-            Set<Source> its = some(sources, source -> source.annotation().equals(key));
+            Set<SettingSource> its = some(sources, source -> source.annotation().equals(key));
             if (groupAnnotations.getOrDefault(pod.namespace(), Set.of()).contains(each.getKey())) {
                 annotations.put(each.getKey(), each.getValue());
             } else if (!its.isEmpty()) {
@@ -164,9 +164,12 @@ final class DumpObjects {
     }
 
     private void addSettings(
-            ObjectId id, Map<String, Object> to, Software.Container container, Set<Source> sources)
+            ObjectId id,
+            Map<String, Object> to,
+            Software.Container container,
+            Set<SettingSource> sources)
             throws CommandFailed {
-        Set<Source> ofArguments = some(sources, source -> source.argument().isPresent());
+        Set<SettingSource> ofArguments = some(sources, source -> source.argument().isPresent());
         if (!ofArguments.isEmpty()) {
             String text = excerpt(id, String.join(" ", container.arguments()), ofArguments);
             to.put("args", text.isEmpty() ? List.of() : List.of(text));
@@ -175,7 +178,8 @@ final class DumpObjects {
         List<Object> env = new ArrayList<>();
         for (var each : new TreeMap<>(container.env()).entrySet()) {
             String name = each.getKey();
-            Set<Source> its = some(sources, source -> source.env().equals(Optional.of(name)));
+            Set<SettingSource> its =
+                    some(sources, source -> source.env().equals(Optional.of(name)));
             env.add(
                     switch (its.isEmpty() ? new Value.Hidden() : each.getValue()) {
                         case Value.Text(String text) ->
@@ -218,17 +222,17 @@ final class DumpObjects {
                 || (places.isEmpty() && planned.isEmpty() && !BudgetReader.reads(id))) {
             return Optional.empty();
         }
-        Traced traced = new Traced(object);
+        TracedTree traced = new TracedTree(object);
         // This reads the identity of any object, too.
         var _ = BudgetReader.among(List.of(traced.object()));
-        planned.forEach(path -> traced.at(path).forEach(Traced::keep));
-        Map<Traced, Set<Source>> readers = new HashMap<>();
+        planned.forEach(path -> traced.at(path).forEach(TracedTree::keep));
+        Map<TracedTree, Set<SettingSource>> readers = new HashMap<>();
         for (ReadSettings.Place place : places.orElse(Set.of())) {
-            List<Traced> values = List.of(traced);
+            List<TracedTree> values = List.of(traced);
             for (ValuePath path : place.way()) {
                 values = values.stream().flatMap(each -> each.at(path).stream()).toList();
             }
-            for (Traced value : values) {
+            for (TracedTree value : values) {
                 if (place.whole()) {
                     value.keep();
                 }
@@ -243,7 +247,8 @@ final class DumpObjects {
         return Optional.of(traced.copy());
     }
 
-    private void keep(ObjectId id, Traced value, Set<Source> sources) throws CommandFailed {
+    private void keep(ObjectId id, TracedTree value, Set<SettingSource> sources)
+            throws CommandFailed {
         if (value.peek() instanceof String text) {
             value.keepAs(excerpt(id, text, sources));
         } else if (!(value.peek() instanceof Map)
@@ -253,13 +258,14 @@ final class DumpObjects {
     }
 
     /** Most sources that end at an object only count it. */
-    private static boolean readsInside(Source source) {
+    private static boolean readsInside(SettingSource source) {
         return source.take()
-                .filter(take -> take != Source.Take.Count || source.find().isPresent())
+                .filter(take -> take != SettingSource.Take.Count || source.find().isPresent())
                 .isPresent();
     }
 
-    private String excerpt(ObjectId id, String text, Set<Source> sources) throws CommandFailed {
+    private String excerpt(ObjectId id, String text, Set<SettingSource> sources)
+            throws CommandFailed {
         return excerpts.of(text, sources)
                 .orElseThrow(() ->
                         new CommandFailed(
@@ -269,7 +275,8 @@ final class DumpObjects {
                                         + " another namespace with -n, or use kubectl get"));
     }
 
-    private static Set<Source> some(Set<Source> sources, Predicate<Source> wanted) {
+    private static Set<SettingSource> some(
+            Set<SettingSource> sources, Predicate<SettingSource> wanted) {
         return sources.stream().filter(wanted).collect(Collectors.toSet());
     }
 

@@ -1,10 +1,10 @@
 package dev.holdfast.app.ask;
 
-import dev.holdfast.app.exit.CommandFailed;
-import dev.holdfast.app.exit.ExitCode;
 import dev.holdfast.dryrun.Questions;
 import dev.holdfast.dryrun.Unanswerable;
-import dev.holdfast.dryrun.situation.Coverage;
+import dev.holdfast.dryrun.situation.NamespaceScope;
+import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.exit.ExitCode;
 import dev.holdfast.policy.PolicySpec.Enforcement;
 import dev.holdfast.policy.document.Printable;
 import dev.holdfast.presets.generate.Init;
@@ -24,6 +24,7 @@ import picocli.CommandLine.Spec;
 /** {@code holdfast init}. */
 @Command(
         name = "init",
+        header = "Print policies for databases that have none",
         description =
                 "Prints policies for the databases that have none, as is usual for each, to be read"
                         + " and applied.",
@@ -54,7 +55,7 @@ public final class InitCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         PrintWriter err = spec.commandLine().getErr();
         Questions cluster = source.judged(files, Optional.empty(), ExitCode.DATA, err);
-        Coverage coverage = cluster.situation().coverage();
+        NamespaceScope coverage = cluster.situation().coverage();
         Init init = cluster.init(enforce ? Enforcement.Enforce : Enforcement.Warn);
         if (!init.guesses().isEmpty()) {
             err.println(

@@ -1,8 +1,8 @@
 package dev.holdfast.app.ask;
 
-import dev.holdfast.app.exit.CommandFailed;
-import dev.holdfast.app.exit.ExitCode;
 import dev.holdfast.dryrun.lint.Lint;
+import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.exit.ExitCode;
 import dev.holdfast.reason.PolicyCode;
 import dev.holdfast.reason.Severity;
 import java.io.PrintWriter;
@@ -21,6 +21,7 @@ import picocli.CommandLine.Spec;
 /** {@code holdfast lint}. */
 @Command(
         name = "lint",
+        header = "Check policies and reports",
         description =
                 "Says what is wrong or doubtful about policies and DataReports, on their own or against a cluster.",
         footerHeading = "%nExamples:%n",
@@ -63,7 +64,7 @@ public final class LintCommand implements Callable<Integer> {
                             + " or none (default: error)")
     private FailOn failOn = FailOn.error;
 
-    @Mixin private Output.Plain output = new Output.Plain();
+    @Mixin private OutputOptions.Plain output = new OutputOptions.Plain();
 
     /** The answer for programs. */
     record Json(

@@ -1,15 +1,15 @@
 package dev.holdfast.app.ask;
 
-import dev.holdfast.app.exit.CommandFailed;
-import dev.holdfast.app.exit.ExitCode;
 import dev.holdfast.cluster.Dump;
+import dev.holdfast.cluster.DumpFinding;
 import dev.holdfast.cluster.DumpInfo;
-import dev.holdfast.cluster.Finding;
-import dev.holdfast.cluster.bundle.Gap;
+import dev.holdfast.cluster.bundle.BundleGap;
 import dev.holdfast.cluster.live.Kinds;
 import dev.holdfast.dryrun.lint.Lint;
 import dev.holdfast.dryrun.lint.ReportLint;
-import dev.holdfast.dryrun.situation.Coverage;
+import dev.holdfast.dryrun.situation.NamespaceScope;
+import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.exit.ExitCode;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.document.Printable;
 import dev.holdfast.report.DataReport;
@@ -45,7 +45,7 @@ record LintedPolicies(
         List<DataPlacementPolicy> policies,
         List<Lint.Item> unreadable,
         SortedMap<String, List<Lint.Item>> reports,
-        Coverage coverage) {
+        NamespaceScope coverage) {
     /**
      * Reads the policies, and the state if there is one. A policy of the state stands beside those
      * of the files, unless one of them has its name.
@@ -60,7 +60,7 @@ record LintedPolicies(
         List<DataPlacementPolicy> policies = new ArrayList<>();
         List<Lint.Item> unreadable = new ArrayList<>();
         SortedMap<String, List<Lint.Item>> reports = new TreeMap<>();
-        Coverage coverage = Coverage.ALL;
+        NamespaceScope coverage = NamespaceScope.ALL;
         boolean withState = files.isEmpty() || !state.isEmpty() || options.wantCluster();
         String usual = options.usualNamespace(withState && state.isEmpty()).orElse("default");
         Dump given = checked(StateFiles.manifests(files, usual, err));
@@ -70,7 +70,8 @@ record LintedPolicies(
                             .map(DataPlacementPolicy::namespace)
                             .collect(Collectors.toCollection(TreeSet::new));
             given.view().forEachReport(report -> wanted.add(report.report().namespace()));
-            State cluster = options.state(state, Optional.empty(), wanted, List.of(), false, err);
+            ClusterState cluster =
+                    options.state(state, Optional.empty(), wanted, List.of(), false, err);
             Dump read = checked(whole(cluster.read()));
             view = read.view().at(cluster.now().or(read::newest).orElseGet(Instant::now));
             if (files.isEmpty()) {
@@ -79,7 +80,7 @@ record LintedPolicies(
                 unreadable.addAll(unreadable(read, DataPlacementPolicy.KIND));
                 addReports(read, view, reports);
             } else {
-                Finding.lines(read.errors())
+                DumpFinding.lines(read.errors())
                         .forEach(error -> err.println("holdfast: warning: " + error));
             }
         }
@@ -111,7 +112,8 @@ record LintedPolicies(
                             + "; give one with --policy FILE or put it into the state");
         }
         if (hasPods(view, policies) && view.nodeCount() == 0) {
-            throw new CommandFailed(ExitCode.DATA, State.NO_NODES + State.HOW_TO_GET_ONE);
+            throw new CommandFailed(
+                    ExitCode.DATA, ClusterState.NO_NODES + ClusterState.HOW_TO_GET_ONE);
         }
         return new LintedPolicies(view, policies, unreadable, reports, coverage);
     }
@@ -131,7 +133,7 @@ record LintedPolicies(
         boolean mayBePolicies =
                 read.view().nodeCount() == 0
                         || read.gaps().stream()
-                                .map(Gap::resource)
+                                .map(BundleGap::resource)
                                 .anyMatch(name ->
                                         name.isEmpty() || name.startsWith(Kinds.POLICY.plural()));
         boolean skippedBefore =
@@ -140,7 +142,7 @@ record LintedPolicies(
                         .anyMatch(DumpInfo.Lack::hidesData);
         if (skippedBefore || (mayBePolicies && !read.unreadable().isEmpty())) {
             throw new CommandFailed(
-                    ExitCode.DATA, "a skipped file may have policies: mend it, or remove it");
+                    ExitCode.DATA, "a skipped file may have policies: fix it, or remove it");
         }
         return read;
     }
@@ -176,22 +178,23 @@ record LintedPolicies(
     }
 
     private static Dump checked(Dump read) throws CommandFailed {
-        List<Finding> broken =
+        List<DumpFinding> broken =
                 read.errors().stream()
                         .filter(error -> keyOf(error, DataPlacementPolicy.KIND).isEmpty())
                         .filter(error -> keyOf(error, DataReport.KIND).isEmpty())
                         .toList();
         if (!broken.isEmpty()) {
-            throw CommandFailed.unreadable(broken);
+            throw CommandFailed.mistakes(DumpFinding.lines(broken));
         }
         return read;
     }
 
     private static List<Lint.Item> unreadable(Dump read, String kind) {
         List<Lint.Item> items = new ArrayList<>();
-        for (Finding error : read.errors()) {
+        for (DumpFinding error : read.errors()) {
             var finding =
-                    dev.holdfast.policy.check.Finding.unreadable(error.path(), error.message());
+                    dev.holdfast.policy.check.PolicyFinding.unreadable(
+                            error.path(), error.message());
             keyOf(error, kind).ifPresent(key -> items.add(new Lint.Item(key, finding)));
         }
         return items;
@@ -201,7 +204,7 @@ record LintedPolicies(
      * The key of the object of this kind that an error is about. One without a namespace is of
      * default.
      */
-    private static Optional<String> keyOf(Finding error, String kind) {
+    private static Optional<String> keyOf(DumpFinding error, String kind) {
         return error.id()
                 .filter(id -> id.is(DataPlacementPolicy.GROUP, kind))
                 .map(id ->

@@ -1,13 +1,12 @@
 package dev.holdfast.app.ask;
 
 import dev.holdfast.cluster.Dump;
-import dev.holdfast.cluster.live.Listing;
-import dev.holdfast.cluster.object.ApiResource;
 import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.controller.facts.WatchedResources;
+import dev.holdfast.kube.ResourceList;
 import dev.holdfast.presets.format.Preset;
-import dev.holdfast.presets.format.Resources;
-import dev.holdfast.presets.format.Resources.Kind;
+import dev.holdfast.presets.format.PresetResources;
+import dev.holdfast.presets.format.PresetResources.Kind;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Collection;
 import java.util.HashMap;
@@ -25,8 +24,8 @@ import java.util.stream.Stream;
  * @param found those that there are
  * @param indexed the same by their kinds and namespaces
  */
-public record OperatorResources(Map<ObjectId, Map<?, ?>> found, Resources indexed)
-        implements Resources {
+public record OperatorResources(Map<ObjectId, Map<?, ?>> found, PresetResources indexed)
+        implements PresetResources {
     @Override
     public Optional<Map<String, Map<?, ?>>> in(Kind kind, String namespace) {
         return indexed.in(kind, namespace);
@@ -43,7 +42,7 @@ public record OperatorResources(Map<ObjectId, Map<?, ?>> found, Resources indexe
 
     /** Those of a dump that was read with {@link #types}. */
     public static OperatorResources of(Dump read) {
-        Resources all = Resources.of(read.others().values());
+        PresetResources all = PresetResources.of(read.others().values());
         Set<String> unlisted =
                 read.infos().stream()
                         .flatMap(info -> info.unlisted().stream())
@@ -64,8 +63,8 @@ public record OperatorResources(Map<ObjectId, Map<?, ?>> found, Resources indexe
      * @param namespaces those of the view; empty: all
      */
     static OperatorResources list(
-            KubernetesClient client, List<String> namespaces, Consumer<Resources> asking) {
-        Map<Place, Resources> listed = new HashMap<>();
+            KubernetesClient client, List<String> namespaces, Consumer<PresetResources> asking) {
+        Map<Place, PresetResources> listed = new HashMap<>();
         Map<ObjectId, Map<?, ?>> found = new HashMap<>();
         asking.accept((kind, in) ->
                 listed.computeIfAbsent(Place.of(kind, in, namespaces), it -> it.list(client, found))
@@ -73,7 +72,7 @@ public record OperatorResources(Map<ObjectId, Map<?, ?>> found, Resources indexe
         return new OperatorResources(
                 found,
                 (kind, in) ->
-                        listed.getOrDefault(Place.of(kind, in, namespaces), Resources.NONE)
+                        listed.getOrDefault(Place.of(kind, in, namespaces), PresetResources.NONE)
                                 .in(kind, in));
     }
 
@@ -88,17 +87,14 @@ public record OperatorResources(Map<ObjectId, Map<?, ?>> found, Resources indexe
             return new Place(kind, read.isEmpty() && !kind.equals(Kind.CONFIG_MAP) ? "" : wanted);
         }
 
-        Resources list(KubernetesClient client, Map<ObjectId, Map<?, ?>> found) {
-            ApiResource resource = WatchedResources.resource(kind);
-            Listing.Others others =
-                    Listing.others(
-                            client,
-                            namespace.isEmpty() ? List.of() : List.of(namespace),
-                            List.of(resource));
-            found.putAll(others.found());
-            return others.failed().isEmpty()
-                    ? Resources.of(others.found().values())
-                    : (_, _) -> Optional.empty();
+        PresetResources list(KubernetesClient client, Map<ObjectId, Map<?, ?>> found) {
+            if (!(ResourceList.of(
+                            client, WatchedResources.resource(kind), namespace, Long.MAX_VALUE)
+                    instanceof ResourceList.Found(var objects))) {
+                return (_, _) -> Optional.empty();
+            }
+            objects.forEach(object -> found.put(ObjectId.of(object), object));
+            return PresetResources.of(List.copyOf(objects));
         }
     }
 }

@@ -1,11 +1,11 @@
 package dev.holdfast.app.ask;
 
 import dev.holdfast.app.config.DryRunConfig;
-import dev.holdfast.app.exit.CommandFailed;
-import dev.holdfast.app.exit.ExitCode;
 import dev.holdfast.dryrun.Questions;
+import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.exit.ExitCode;
 import dev.holdfast.serving.ListenAt;
-import dev.holdfast.serving.Shell;
+import dev.holdfast.serving.ServerShell;
 import dev.holdfast.web.WebRoutes;
 import dev.holdfast.web.access.LocalAccess;
 import dev.holdfast.web.snapshot.Snapshot;
@@ -28,9 +28,10 @@ import picocli.CommandLine.Spec;
 /** {@code holdfast page}. */
 @Command(
         name = "page",
+        header = "Show the answers in a browser",
         description =
                 "Shows in your browser which databases survive what. Reads the cluster with your own"
-                        + " rights, and only this machine can open the page.",
+                        + " permissions, and only this machine can open the page.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  holdfast page               # the cluster of your kubeconfig",
@@ -40,7 +41,7 @@ import picocli.CommandLine.Spec;
 public final class PageCommand implements Callable<Integer> {
     @Spec private CommandSpec spec;
     @Mixin private ClusterOptions source = new ClusterOptions();
-    @Mixin private Required required = new Required();
+    @Mixin private RequireOption required = new RequireOption();
 
     @Parameters(
             arity = "0..*",
@@ -59,16 +60,17 @@ public final class PageCommand implements Callable<Integer> {
     public Integer call() throws CommandFailed {
         PrintWriter out = spec.commandLine().getOut();
         Clusters clusters = new Clusters(read(spec.commandLine().getErr()));
-        try (Shell shell = new Shell()) {
+        clusters.first.coverage().note().ifPresent(out::println);
+        try (ServerShell shell = new ServerShell()) {
             int open =
                     shell.openRoutes(
                             new ListenAt("127.0.0.1", port, Optional.empty()),
                             DryRunConfig.DEFAULT_LIMITS,
-                            WebRoutes.page(new LocalAccess(), clusters, Watch.PAUSE));
+                            WebRoutes.page(new LocalAccess(), clusters, WatchOption.PAUSE));
             out.println("Open http://127.0.0.1:" + open + " in your browser. Ctrl-C ends it.");
             out.flush();
             new CountDownLatch(1).await();
-        } catch (Shell.OpenFailed e) {
+        } catch (ServerShell.OpenFailed e) {
             throw new CommandFailed(
                     ExitCode.UNAVAILABLE, e.getMessage() + "; --port 0 takes a free port");
         } catch (InterruptedException _) {
@@ -99,7 +101,7 @@ public final class PageCommand implements Callable<Integer> {
 
         @Override
         public Snapshot read() throws Snapshot.NotKnown {
-            if (!source.isLive(files) || System.nanoTime() - readAt < Watch.PAUSE.toNanos()) {
+            if (!source.isLive(files) || System.nanoTime() - readAt < WatchOption.PAUSE.toNanos()) {
                 return first;
             }
             try {

@@ -1,8 +1,7 @@
 package dev.holdfast.app.ask;
 
-import dev.holdfast.app.exit.CommandFailed;
-import dev.holdfast.app.exit.ExitCode;
-import dev.holdfast.cluster.Applied;
+import dev.holdfast.cluster.AppliedObjects;
+import dev.holdfast.cluster.DumpFinding;
 import dev.holdfast.cluster.operator.Operators;
 import dev.holdfast.dryrun.Printout;
 import dev.holdfast.dryrun.Questions;
@@ -15,6 +14,8 @@ import dev.holdfast.dryrun.plan.PlacementReview.Status;
 import dev.holdfast.dryrun.plan.PlacementReview.Subject;
 import dev.holdfast.dryrun.plan.PlacementReview.Verdict;
 import dev.holdfast.dryrun.situation.Situation;
+import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.exit.ExitCode;
 import dev.holdfast.policy.document.Problem;
 import dev.holdfast.presets.Presets;
 import dev.holdfast.status.Wording;
@@ -39,6 +40,7 @@ import picocli.CommandLine.Parameters;
 /** {@code holdfast plan}. */
 @Command(
         name = "plan",
+        header = "What would happen after a change or a failure?",
         description =
                 "Says where the members of a database would run, and what its data would then"
                         + " survive. Nothing changes.",
@@ -55,10 +57,10 @@ import picocli.CommandLine.Parameters;
 public final class PlanCommand implements Callable<Integer> {
     @picocli.CommandLine.Spec private CommandSpec command;
     @Mixin private ClusterOptions source = new ClusterOptions();
-    @Mixin private Required required = new Required();
-    @Mixin private Output.Plain output = new Output.Plain();
-    @Mixin private Ask ask = new Ask();
-    @Mixin private Server server = new Server();
+    @Mixin private RequireOption required = new RequireOption();
+    @Mixin private OutputOptions.Plain output = new OutputOptions.Plain();
+    @Mixin private AskOptions ask = new AskOptions();
+    @Mixin private ServerOptions server = new ServerOptions();
 
     @Parameters(
             arity = "0..1",
@@ -95,7 +97,7 @@ public final class PlanCommand implements Callable<Integer> {
     public Integer call() throws CommandFailed {
         ask.check(source, List.of(), server);
         String namespace = source.usualNamespace();
-        Applied applied = applied(namespace);
+        AppliedObjects applied = applied(namespace);
         Status answer =
                 server.isAsked()
                         ? asked(spec(namespace, applied), applied)
@@ -106,7 +108,7 @@ public final class PlanCommand implements Callable<Integer> {
                 Printout.of(answer));
     }
 
-    private Spec spec(String namespace, Applied applied) {
+    private Spec spec(String namespace, AppliedObjects applied) {
         return new Spec(
                 name.map(given -> subject(given, namespace)).or(() -> onlyDatabase(applied)),
                 Optional.empty(),
@@ -131,7 +133,7 @@ public final class PlanCommand implements Callable<Integer> {
         return here || view.owner("default", name) == null ? ofContext : "default";
     }
 
-    private Status answered(String namespace, Applied applied) throws CommandFailed {
+    private Status answered(String namespace, AppliedObjects applied) throws CommandFailed {
         PrintWriter err = command.commandLine().getErr();
         Situation read = source.situation(List.of(), Optional.of(""), ExitCode.CANNOT_TELL, err);
         Situation situation =
@@ -149,7 +151,7 @@ public final class PlanCommand implements Callable<Integer> {
                 ReviewObjects.manifests(
                         source.candidates(situation.view(), err), applied, situation);
         if (!applied.errors().isEmpty()) {
-            throw CommandFailed.unreadable(applied.errors());
+            throw CommandFailed.mistakes(DumpFinding.lines(applied.errors()));
         }
         return switch (new Questions(situation, System::nanoTime).plan(changes, spec)) {
             case Conclusion.Answered answered -> answered.status();
@@ -157,7 +159,7 @@ public final class PlanCommand implements Callable<Integer> {
         };
     }
 
-    private Status asked(Spec spec, Applied applied) throws CommandFailed {
+    private Status asked(Spec spec, AppliedObjects applied) throws CommandFailed {
         PlacementReview review =
                 new PlacementReview(
                         PlacementReview.API_VERSION, PlacementReview.KIND, Map.of(), spec);
@@ -172,19 +174,19 @@ public final class PlanCommand implements Callable<Integer> {
                         AnyVersion::read);
         // An older server leaves resources out, and answers about the cluster as it is.
         if (!applied.databases().isEmpty() && status.operated().isEmpty()) {
-            throw Server.older(applied.databases().iterator().next().toString());
+            throw ServerOptions.older(applied.databases().iterator().next().toString());
         }
         if (applied.changes().isEmpty()
                 && !applied.resources().isEmpty()
                 && status.verdict() == Verdict.YES
                 && status.evidence().isEmpty()) {
-            throw Server.older(applied.resources().keySet().iterator().next().toString());
+            throw ServerOptions.older(applied.resources().keySet().iterator().next().toString());
         }
         return status;
     }
 
     /** A request is limited in size, and a chart has dashboards and rules that nothing reads. */
-    private static List<Map<?, ?>> sent(Applied applied) {
+    private static List<Map<?, ?>> sent(AppliedObjects applied) {
         List<Map<?, ?>> sent = new ArrayList<>(applied.objects());
         String users = sent.toString();
         Set<String> read = OperatorResources.types(Presets.builtIn());
@@ -200,11 +202,11 @@ public final class PlanCommand implements Callable<Integer> {
         return sent;
     }
 
-    private Applied applied(String namespace) throws CommandFailed {
-        Applied objects = new Applied(namespace);
+    private AppliedObjects applied(String namespace) throws CommandFailed {
+        AppliedObjects objects = new AppliedObjects(namespace);
         source.feed(manifests, objects);
         if (!objects.errors().isEmpty()) {
-            throw CommandFailed.unreadable(objects.errors());
+            throw CommandFailed.mistakes(DumpFinding.lines(objects.errors()));
         }
         if (!manifests.isEmpty() && !isPlannable(objects)) {
             throw new CommandFailed(
@@ -221,7 +223,7 @@ public final class PlanCommand implements Callable<Integer> {
     }
 
     /** The claims and test pods of a chart are no question by themselves. */
-    private boolean isPlannable(Applied applied) {
+    private boolean isPlannable(AppliedObjects applied) {
         boolean aside = name.isEmpty() && !applied.otherKinds().isEmpty();
         return !applied.databases().isEmpty()
                 || (name.isPresent() && !applied.resources().isEmpty())
@@ -232,8 +234,8 @@ public final class PlanCommand implements Callable<Integer> {
                                                 || change instanceof Change.PodPut));
     }
 
-    /** A question about one database needs no right to see other namespaces. */
-    private static Optional<Subject> onlyDatabase(Applied applied) {
+    /** A question about one database needs no permission to see other namespaces. */
+    private static Optional<Subject> onlyDatabase(AppliedObjects applied) {
         List<Subject> named = new ArrayList<>();
         for (Change change : applied.changes()) {
             if (change instanceof Change.StatefulSetPut(StatefulSetState statefulSet)) {

@@ -1,6 +1,6 @@
 package dev.holdfast.app.ask;
 
-import dev.holdfast.cluster.Applied;
+import dev.holdfast.cluster.AppliedObjects;
 import dev.holdfast.cluster.Dump;
 import dev.holdfast.cluster.InlineObjects;
 import dev.holdfast.cluster.object.ObjectId;
@@ -9,7 +9,7 @@ import dev.holdfast.dryrun.plan.Manifests;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.policy.document.Problem;
 import dev.holdfast.presets.format.Preset;
-import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.view.Change;
 import dev.holdfast.web.api.ReviewReader;
 import java.time.Instant;
@@ -45,7 +45,7 @@ public record ReviewObjects(List<StorageProfile> profiles, List<Preset> presets)
         Dump read =
                 new InlineObjects("spec.state", objects)
                         .asDump(profiles, OperatorResources.types(presets), problems);
-        State state = StateFiles.state(read, Set.of(), presets);
+        ClusterState state = StateFiles.state(read, Set.of(), presets);
         return new Situation(
                 read.view(),
                 presets,
@@ -72,7 +72,7 @@ public record ReviewObjects(List<StorageProfile> profiles, List<Preset> presets)
      *
      * @param first changes that come before them
      */
-    static Manifests manifests(List<Change> first, Applied applied, Situation situation) {
+    static Manifests manifests(List<Change> first, AppliedObjects applied, Situation situation) {
         Map<ObjectId, Map<?, ?>> present =
                 situation.resources() instanceof OperatorResources read ? read.found() : Map.of();
         return new Manifests(
@@ -84,7 +84,8 @@ public record ReviewObjects(List<StorageProfile> profiles, List<Preset> presets)
     }
 
     /** An applied object takes the place of the cluster's, whose status stays. */
-    private static Resources overlay(Map<ObjectId, Map<?, ?>> present, Applied applied) {
+    private static PresetResources overlay(
+            Map<ObjectId, Map<?, ?>> present, AppliedObjects applied) {
         List<Map<?, ?>> all = new ArrayList<>();
         applied.resources()
                 .forEach((id, object) -> {
@@ -94,7 +95,7 @@ public record ReviewObjects(List<StorageProfile> profiles, List<Preset> presets)
                     after.put("metadata", placed(object.get("metadata"), id));
                     all.add(after);
                 });
-        return Resources.of(all);
+        return PresetResources.of(all);
     }
 
     /** A manifest may leave its namespace to the command. */

@@ -1,17 +1,17 @@
 package dev.holdfast.app.ask;
 
-import dev.holdfast.app.exit.CommandFailed;
-import dev.holdfast.app.kubeconfig.Kubeconfig;
 import dev.holdfast.cluster.Dump;
-import dev.holdfast.cluster.Finding;
+import dev.holdfast.cluster.DumpFinding;
+import dev.holdfast.cluster.live.ClusterListing;
 import dev.holdfast.cluster.live.Kinds;
-import dev.holdfast.cluster.live.Listing;
 import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.cluster.object.ObjectReader;
 import dev.holdfast.cluster.storage.StorageProfile;
 import dev.holdfast.dryrun.PodName;
-import dev.holdfast.dryrun.situation.Coverage;
+import dev.holdfast.dryrun.situation.NamespaceScope;
 import dev.holdfast.dryrun.situation.Situation.Unread;
+import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.kube.config.Kubeconfig;
 import dev.holdfast.presets.format.Preset;
 import dev.holdfast.view.ClusterView;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -31,7 +31,7 @@ record RunningCluster(Kubeconfig cluster) {
      * @param forDump whether it is to be written out
      * @throws CommandFailed when it does not answer
      */
-    State state(
+    ClusterState state(
             List<String> namespaces,
             List<Preset> presets,
             List<StorageProfile> profiles,
@@ -42,7 +42,7 @@ record RunningCluster(Kubeconfig cluster) {
         try (KubernetesClient client = cluster.client(1)) {
             ClusterLister.Listed all =
                     new ClusterLister(client, presets, profiles, forDump).list(namespaces);
-            Listing listing = all.listing();
+            ClusterListing listing = all.listing();
             OperatorResources resources = all.resources();
 
             listing.refused()
@@ -50,7 +50,7 @@ record RunningCluster(Kubeconfig cluster) {
                             err.printf(
                                     "holdfast: warning: %s cannot be listed: %s%n",
                                     resource, cause));
-            return new State(
+            return new ClusterState(
                     listing.read(),
                     resources,
                     Optional.of(Instant.now()),
@@ -70,11 +70,11 @@ record RunningCluster(Kubeconfig cluster) {
                                                             Kinds.needed().contains(resource))))
                             .toList(),
                     namespaces.isEmpty(),
-                    Listing.budgets(
+                    ClusterListing.budgets(
                             client,
                             namespaces.isEmpty() ? List.of("") : namespaces,
                             budget -> resources.found().put(ObjectId.of(budget), budget)),
-                    namespaces.isEmpty() ? Coverage.ALL : Coverage.askedFor(namespaces),
+                    namespaces.isEmpty() ? NamespaceScope.ALL : NamespaceScope.askedFor(namespaces),
                     unusable(listing));
         } catch (KubernetesClientException e) {
             throw cluster.unavailable(e);
@@ -88,21 +88,21 @@ record RunningCluster(Kubeconfig cluster) {
      */
     boolean isOnlyPod(PodName pod) throws CommandFailed {
         try (KubernetesClient client = cluster.client(1)) {
-            return Listing.has(client, Kinds.POD, pod.namespace(), pod.name())
-                    && !Listing.has(client, Kinds.NODE, "", pod.name());
+            return ClusterListing.has(client, Kinds.POD, pod.namespace(), pod.name())
+                    && !ClusterListing.has(client, Kinds.NODE, "", pod.name());
         }
     }
 
     /** Any tenant may write such an object, so it must not end the answer for all others. */
     private static List<Unread> unreadable(Dump read, PrintWriter err) {
-        Finding.lines(read.errors()).forEach(line -> err.println("holdfast: warning: " + line));
+        DumpFinding.lines(read.errors()).forEach(line -> err.println("holdfast: warning: " + line));
         return read.errors().stream()
                 .map(error -> unreadable(read.view(), error))
                 .distinct()
                 .toList();
     }
 
-    private static Unread unreadable(ClusterView view, Finding error) {
+    private static Unread unreadable(ClusterView view, DumpFinding error) {
         String text =
                 "%s cannot be read (%s)"
                         .formatted(error.object(), (error.path() + " " + error.message()).strip());
@@ -123,12 +123,14 @@ record RunningCluster(Kubeconfig cluster) {
         return ObjectReader.isOfTenant(id) ? Optional.of(id.namespace()) : Optional.empty();
     }
 
-    private static Optional<String> unusable(Listing listing) {
+    private static Optional<String> unusable(ClusterListing listing) {
         if (listing.refused().containsKey("nodes") || listing.refused().containsKey("pods")) {
-            return Optional.of("nothing can be judged without the right to list nodes and pods");
+            return Optional.of(
+                    "nothing can be judged without the permission to list nodes and pods");
         }
         return listing.read().view().nodeCount() == 0
-                ? Optional.of(State.NO_NODES + "check that the context names the right cluster")
+                ? Optional.of(
+                        ClusterState.NO_NODES + "check that the context names the right cluster")
                 : Optional.empty();
     }
 }

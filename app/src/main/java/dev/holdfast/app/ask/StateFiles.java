@@ -1,17 +1,17 @@
 package dev.holdfast.app.ask;
 
-import dev.holdfast.app.exit.CommandFailed;
-import dev.holdfast.app.exit.ExitCode;
 import dev.holdfast.cluster.Dump;
+import dev.holdfast.cluster.DumpFinding;
 import dev.holdfast.cluster.DumpInfo;
-import dev.holdfast.cluster.Finding;
+import dev.holdfast.cluster.bundle.BundleGap;
 import dev.holdfast.cluster.bundle.DumpReader;
-import dev.holdfast.cluster.bundle.Gap;
 import dev.holdfast.cluster.document.ObjectSink;
 import dev.holdfast.cluster.document.UnreadableDocumentException;
 import dev.holdfast.cluster.storage.StorageProfile;
-import dev.holdfast.dryrun.situation.Coverage;
+import dev.holdfast.dryrun.situation.NamespaceScope;
 import dev.holdfast.dryrun.situation.Situation.Unread;
+import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.exit.ExitCode;
 import dev.holdfast.presets.dump.ReadSettings;
 import dev.holdfast.presets.format.Preset;
 import java.io.PrintWriter;
@@ -39,7 +39,7 @@ final class StateFiles {
      * @param forDump whether it is to be written out
      * @throws CommandFailed when one of these paths itself cannot be read
      */
-    static State state(
+    static ClusterState state(
             List<Path> files,
             Set<String> wanted,
             List<Preset> presets,
@@ -62,11 +62,11 @@ final class StateFiles {
     }
 
     /** The cluster that stood in files or in a request. */
-    static State state(Dump read, Set<String> wanted, List<Preset> presets) {
+    static ClusterState state(Dump read, Set<String> wanted, List<Preset> presets) {
         OperatorResources resources = OperatorResources.of(read);
         List<Unread> unread = unread(read, wanted);
         read.infos().forEach(info -> unread.addAll(unread(info, read, presets, resources)));
-        return new State(
+        return new ClusterState(
                 read,
                 resources,
                 Optional.empty(),
@@ -74,8 +74,8 @@ final class StateFiles {
                 read.everyPod(),
                 read.budgets(),
                 read.only()
-                        .map(names -> Coverage.collected(List.copyOf(names)))
-                        .orElse(Coverage.ALL),
+                        .map(names -> NamespaceScope.collected(List.copyOf(names)))
+                        .orElse(NamespaceScope.ALL),
                 unusable(read));
     }
 
@@ -123,13 +123,13 @@ final class StateFiles {
         if (read.unreadable().size() > NAMED) {
             warnings.add((read.unreadable().size() - NAMED) + " more files are skipped");
         }
-        warnings.addAll(Finding.lines(read.warnings()));
+        warnings.addAll(DumpFinding.lines(read.warnings()));
         warnings.forEach(warning -> err.println("holdfast: warning: " + warning));
     }
 
     private static List<Unread> unread(Dump read, Set<String> wanted) {
         List<Unread> unread = new ArrayList<>();
-        for (Gap gap : read.gaps()) {
+        for (BundleGap gap : read.gaps()) {
             unread.add(new Unread(gap.cause(), gap.namespace(), true, gap.hidesData()));
         }
         if (read.only().isPresent()) {
@@ -182,10 +182,10 @@ final class StateFiles {
                         .limit(1)
                         .toList();
         return Optional.of(
-                State.NO_NODES
+                ClusterState.NO_NODES
                         + String.join("", causes)
                         + (causes.isEmpty()
-                                ? State.HOW_TO_GET_ONE
+                                ? ClusterState.HOW_TO_GET_ONE
                                 : "save the output of kubectl get nodes -o yaml, and name that file, too"));
     }
 }

@@ -1,12 +1,12 @@
 package dev.holdfast.app.ask;
 
-import dev.holdfast.app.exit.CommandFailed;
-import dev.holdfast.app.exit.ExitCode;
-import dev.holdfast.app.kubeconfig.Kubeconfig;
 import dev.holdfast.cluster.storage.InvalidProfileException;
-import dev.holdfast.cluster.storage.Profiles;
 import dev.holdfast.cluster.storage.StorageProfile;
+import dev.holdfast.cluster.storage.StorageProfiles;
 import dev.holdfast.dryrun.PodName;
+import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.exit.ExitCode;
+import dev.holdfast.kube.config.Kubeconfig;
 import dev.holdfast.presets.format.Preset;
 import dev.holdfast.view.PodState;
 import java.io.PrintWriter;
@@ -51,7 +51,7 @@ final class StateOptions {
             names = "--profile",
             paramLabel = "FILE",
             description =
-                    "a profile of a further storage system, as in source.profiles of serve; may be"
+                    "the profile of another storage system, as in source.profiles of serve; may be"
                             + " repeated")
     private List<Path> profiles = new ArrayList<>();
 
@@ -99,7 +99,7 @@ final class StateOptions {
      * @param forDump whether it is to be written out
      * @throws CommandFailed when it cannot be read
      */
-    State state(
+    ClusterState state(
             List<Path> files,
             Optional<String> place,
             Set<String> wanted,
@@ -163,7 +163,7 @@ final class StateOptions {
 
     private List<StorageProfile> storage() throws CommandFailed {
         try {
-            return Profiles.with(profiles);
+            return StorageProfiles.with(profiles);
         } catch (InvalidProfileException e) {
             throw new CommandFailed(ExitCode.DATA, e.getMessage());
         }
@@ -195,7 +195,7 @@ final class StateOptions {
                     ExitCode.USAGE,
                     e.getMessage()
                             + ", or give the state of a cluster as a file: "
-                            + State.HOW_TO_GET_ONE);
+                            + ClusterState.HOW_TO_GET_ONE);
         }
     }
 }

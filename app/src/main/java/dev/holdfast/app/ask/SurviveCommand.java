@@ -1,15 +1,15 @@
 package dev.holdfast.app.ask;
 
-import dev.holdfast.app.exit.CommandFailed;
-import dev.holdfast.app.exit.ExitCode;
 import dev.holdfast.dryrun.Printout;
 import dev.holdfast.dryrun.Questions;
 import dev.holdfast.dryrun.Unanswerable;
 import dev.holdfast.dryrun.survive.FailOn;
 import dev.holdfast.dryrun.survive.Survive;
 import dev.holdfast.dryrun.survive.Survive.Detail;
+import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.exit.ExitCode;
 import dev.holdfast.policy.document.OldName;
-import dev.holdfast.web.api.Demands;
+import dev.holdfast.web.api.StricterOptions;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -31,6 +31,7 @@ import picocli.CommandLine.Spec;
 /** {@code holdfast survive}. */
 @Command(
         name = "survive",
+        header = "Which failures do my databases survive?",
         description =
                 "Says which failures your databases survive, and what to do about the others.",
         footerHeading = "%nExamples:%n",
@@ -48,11 +49,11 @@ import picocli.CommandLine.Spec;
 public final class SurviveCommand implements Callable<Integer> {
     @Spec private CommandSpec spec;
     @Mixin private ClusterOptions source = new ClusterOptions();
-    @Mixin private Required required = new Required();
-    @Mixin private Output.WithReport output = new Output.WithReport();
-    @Mixin private Ask ask = new Ask();
-    @Mixin private Watch watch = new Watch();
-    @Mixin private Server server = new Server();
+    @Mixin private RequireOption required = new RequireOption();
+    @Mixin private OutputOptions.WithReport output = new OutputOptions.WithReport();
+    @Mixin private AskOptions ask = new AskOptions();
+    @Mixin private WatchOption watch = new WatchOption();
+    @Mixin private ServerOptions server = new ServerOptions();
 
     @Parameters(
             arity = "0..*",
@@ -106,7 +107,7 @@ public final class SurviveCommand implements Callable<Integer> {
             query.put("namespace", source.namespace().orElse(""));
             query.putAll(required.query());
             if (failOn != FailOn.none) {
-                query.put(Demands.FAIL_ON, failOn.name());
+                query.put(StricterOptions.FAIL_ON, failOn.name());
             }
             details.forEach(detail -> query.put(detail.name().toLowerCase(Locale.ROOT), "true"));
             return server.ask(source, files, "/survive", query, output, out);

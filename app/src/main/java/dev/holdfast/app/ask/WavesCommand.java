@@ -1,12 +1,12 @@
 package dev.holdfast.app.ask;
 
-import dev.holdfast.app.exit.CommandFailed;
-import dev.holdfast.app.exit.ExitCode;
 import dev.holdfast.dryrun.NodeChoice;
 import dev.holdfast.dryrun.Printout;
 import dev.holdfast.dryrun.Questions;
 import dev.holdfast.dryrun.Unanswerable;
 import dev.holdfast.dryrun.waves.WaveOptions;
+import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.exit.ExitCode;
 import dev.holdfast.web.api.NodeQuery;
 import java.io.PrintWriter;
 import java.util.LinkedHashMap;
@@ -23,6 +23,7 @@ import picocli.CommandLine.Spec;
 /** {@code holdfast waves}. */
 @Command(
         name = "waves",
+        header = "Which nodes may be down together?",
         description =
                 "Says which nodes may be down together, and in which order. It also names the nodes"
                         + " that cannot go, and the PodDisruptionBudgets that make it slower. It"
@@ -39,12 +40,12 @@ import picocli.CommandLine.Spec;
 public final class WavesCommand implements Callable<Integer> {
     @Spec private CommandSpec spec;
     @Mixin private NodeSelection selection = new NodeSelection();
-    @Mixin private Replace replace = new Replace();
+    @Mixin private ReplaceOption replace = new ReplaceOption();
     @Mixin private ClusterOptions source = new ClusterOptions();
-    @Mixin private Required required = new Required();
-    @Mixin private Output.Plain output = new Output.Plain();
-    @Mixin private Ask ask = new Ask();
-    @Mixin private Server server = new Server();
+    @Mixin private RequireOption required = new RequireOption();
+    @Mixin private OutputOptions.WithVerbose output = new OutputOptions.WithVerbose();
+    @Mixin private AskOptions ask = new AskOptions();
+    @Mixin private ServerOptions server = new ServerOptions();
 
     @Option(
             names = "--max",

@@ -1,11 +1,11 @@
 package dev.holdfast.app.ask;
 
-import dev.holdfast.app.exit.CommandFailed;
-import dev.holdfast.app.exit.ExitCode;
 import dev.holdfast.dryrun.PodName;
 import dev.holdfast.dryrun.Printout;
 import dev.holdfast.dryrun.Questions;
 import dev.holdfast.dryrun.Unanswerable;
+import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.exit.ExitCode;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +20,7 @@ import picocli.CommandLine.Spec;
 /** {@code holdfast why}. */
 @Command(
         name = "why",
+        header = "Where may this pod run, and why not elsewhere?",
         description =
                 "Says on which nodes a pod may run and why not on the others, and where its data"
                         + " is.",
@@ -29,8 +30,8 @@ import picocli.CommandLine.Spec;
 public final class WhyCommand implements Callable<Integer> {
     @Spec private CommandSpec spec;
     @Mixin private ClusterOptions source = new ClusterOptions();
-    @Mixin private Output.Plain output = new Output.Plain();
-    @Mixin private Server server = new Server();
+    @Mixin private OutputOptions.Plain output = new OutputOptions.Plain();
+    @Mixin private ServerOptions server = new ServerOptions();
 
     @Parameters(
             paramLabel = "NAMESPACE/POD",

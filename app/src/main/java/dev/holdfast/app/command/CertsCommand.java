@@ -1,12 +1,12 @@
 package dev.holdfast.app.command;
 
-import dev.holdfast.app.exit.CommandFailed;
-import dev.holdfast.app.exit.ExitCode;
-import dev.holdfast.app.kubeconfig.Kubeconfig;
-import dev.holdfast.certs.Stored;
-import dev.holdfast.cluster.live.Causes;
+import dev.holdfast.certs.StoredAuthority;
 import dev.holdfast.controller.certificate.AuthorityStore;
 import dev.holdfast.controller.certificate.SecretStore;
+import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.exit.ExitCode;
+import dev.holdfast.kube.ApiErrors;
+import dev.holdfast.kube.config.Kubeconfig;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.MutatingWebhook;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhook;
@@ -33,6 +33,7 @@ import picocli.CommandLine.Spec;
 /** {@code holdfast certs}. */
 @Command(
         name = "certs",
+        header = "Show or renew the certificate authority",
         description = "Shows and renews the certificate authority of an installation.",
         synopsisSubcommandLabel = "COMMAND",
         footerHeading = "%nExamples:%n",
@@ -88,7 +89,7 @@ public final class CertsCommand implements Runnable {
             mixinStandardHelpOptions = true)
     int rotate() throws CommandFailed {
         return with(client -> {
-            request(client, Stored.ROTATE);
+            request(client, StoredAuthority.ROTATE);
             print(
                     """
                     The next root signs as soon as every webhook configuration has it.
@@ -119,7 +120,7 @@ public final class CertsCommand implements Runnable {
                             + " it; repeat with --yes");
         }
         return with(client -> {
-            request(client, Stored.REPAIR);
+            request(client, StoredAuthority.REPAIR);
             print(
                     """
                     The leader makes a new authority now.
@@ -144,7 +145,7 @@ public final class CertsCommand implements Runnable {
         try (KubernetesClient client = Kubeconfig.of(kubeconfig, Optional.empty()).client()) {
             return work.in(client);
         } catch (KubernetesClientException e) {
-            throw new CommandFailed(ExitCode.UNAVAILABLE, "the API server: " + Causes.of(e));
+            throw new CommandFailed(ExitCode.UNAVAILABLE, "the API server: " + ApiErrors.of(e));
         }
     }
 
@@ -162,7 +163,7 @@ public final class CertsCommand implements Runnable {
                     "there is no Secret " + namespace + "/" + secret + "; see -n and --secret");
         }
         Map<String, String> data = new HashMap<>(content.data());
-        data.put(Stored.REQUEST, what);
+        data.put(StoredAuthority.REQUEST, what);
         if (!store.write(content.version(), data)) {
             throw new CommandFailed(
                     ExitCode.UNAVAILABLE, "somebody else has just written the Secret; try again");

@@ -1,9 +1,9 @@
 package dev.holdfast.app.command;
 
 import dev.holdfast.certs.Authority;
+import dev.holdfast.certs.CertificateLifetimes;
 import dev.holdfast.certs.CertifiedKey;
-import dev.holdfast.certs.Stored;
-import dev.holdfast.certs.Terms;
+import dev.holdfast.certs.StoredAuthority;
 import dev.holdfast.policy.document.Printable;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -34,20 +34,20 @@ record CertsReport(List<String> problems, List<String> facts) {
      * @param data of the authority's Secret; empty when there is none
      */
     static CertsReport of(Map<String, String> data, List<Hooks> hooks, Instant now) {
-        return switch (Stored.of(data)) {
-            case Stored.Sound(Authority authority, boolean rotate) ->
+        return switch (StoredAuthority.of(data)) {
+            case StoredAuthority.Sound(Authority authority, boolean rotate) ->
                     of(authority, rotate, hooks, now);
-            case Stored.Absent() ->
+            case StoredAuthority.Absent() ->
                     problem(
                             "There is no certificate authority.",
                             "The leader makes it when admission or certificates.extender is"
                                     + " configured. See its log.");
-            case Stored.Damaged(String why) ->
+            case StoredAuthority.Damaged(String why) ->
                     problem(
                             "The Secret is damaged: " + Printable.escape(why) + ".",
                             "The leader writes it again within 10 minutes. To have a new"
                                     + " authority at once: holdfast certs repair --yes");
-            case Stored.GivenUp() ->
+            case StoredAuthority.GivenUp() ->
                     problem(
                             "A new authority was requested, and the leader has not made it yet.",
                             "If this lasts for a minute, see the log of the leader.");
@@ -61,10 +61,10 @@ record CertsReport(List<String> problems, List<String> facts) {
     private static CertsReport of(
             Authority authority, boolean rotate, List<Hooks> hooks, Instant now) {
         List<String> problems = new ArrayList<>();
-        Instant until = authority.signsUntil(Terms.DEFAULT);
+        Instant until = authority.signsUntil(CertificateLifetimes.DEFAULT);
         if (!now.isBefore(end(authority.current().certificate()))) {
             problems.add("The root that signs has expired.\n  Is an instance running that leads?");
-        } else if (now.isAfter(until.plus(Terms.DEFAULT.settling()))) {
+        } else if (now.isAfter(until.plus(CertificateLifetimes.DEFAULT.settling()))) {
             problems.add(
                     "The next root was to sign from "
                             + DAY.format(until)
@@ -76,7 +76,7 @@ record CertsReport(List<String> problems, List<String> facts) {
                 "%s signs since %s"
                         .formatted(
                                 name(authority.current().certificate()),
-                                DAY.format(authority.since(Terms.DEFAULT))));
+                                DAY.format(authority.since(CertificateLifetimes.DEFAULT))));
         facts.add(
                 rotate
                         ? name(authority.next().certificate())

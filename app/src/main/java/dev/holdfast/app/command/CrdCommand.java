@@ -17,6 +17,7 @@ import picocli.CommandLine.Spec;
 /** {@code holdfast crd}. */
 @Command(
         name = "crd",
+        header = "Print the CustomResourceDefinitions",
         description = "Prints the CustomResourceDefinition of DataPlacementPolicy, for kubectl.",
         footerHeading = "%nExamples:%n",
         footer = {

@@ -1,14 +1,14 @@
 package dev.holdfast.app.command;
 
 import dev.holdfast.app.ask.Colours;
-import dev.holdfast.app.config.Settings;
-import dev.holdfast.app.exit.CommandFailed;
-import dev.holdfast.app.exit.ExitCode;
+import dev.holdfast.app.config.ConfigurationKeys;
 import dev.holdfast.app.service.Service;
 import dev.holdfast.dryrun.Unanswerable;
 import dev.holdfast.dryrun.survive.SurviveText;
 import dev.holdfast.dryrun.text.Lines;
-import dev.holdfast.serving.Shell;
+import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.exit.ExitCode;
+import dev.holdfast.serving.ServerShell;
 import dev.holdfast.web.snapshot.Snapshot;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -24,6 +24,7 @@ import picocli.CommandLine.Spec;
 /** {@code holdfast demo}. */
 @Command(
         name = "demo",
+        header = "Serve an example cluster",
         description =
                 "Serves on an example cluster: 3 zones, 9 nodes, a Cassandra and a PostgreSQL.",
         footerHeading = "%nExamples:%n",
@@ -65,7 +66,7 @@ public final class DemoCommand implements Callable<Integer> {
         try {
             return serve(demo);
         } catch (CommandFailed e) {
-            if (e.getCause() instanceof Shell.OpenFailed) {
+            if (e.getCause() instanceof ServerShell.OpenFailed) {
                 throw e.followedBy(
                         List.of(
                                 "Beside another demo: holdfast demo --probes-port 0 --extender-port 0 --page-port 0"));
@@ -80,7 +81,7 @@ public final class DemoCommand implements Callable<Integer> {
 
     private int serve(Path demo) throws CommandFailed {
         return ServeCommand.serve(
-                Settings.NONE
+                ConfigurationKeys.NONE
                         .with("source.state", List.of(demo.resolve("cluster").toString()))
                         .with("extender.listen.port", extenderPort)
                         .with("probes.port", probesPort)

@@ -1,8 +1,8 @@
 package dev.holdfast.app.command;
 
-import dev.holdfast.app.exit.CommandFailed;
-import dev.holdfast.app.exit.ExitCode;
-import dev.holdfast.policy.document.Nearest;
+import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.exit.ExitCode;
+import dev.holdfast.policy.document.NearestWord;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -23,6 +23,7 @@ import picocli.CommandLine.Spec;
 /** {@code holdfast explain}: the pages of docs/codes, which the build puts beside this class. */
 @Command(
         name = "explain",
+        header = "Explain a code, such as HF4001",
         description = "Prints what a code or a condition means, and what to do.",
         footerHeading = "%nExamples:%n",
         footer = {"  holdfast explain HF4001", "  holdfast explain NoMembers"},
@@ -63,7 +64,7 @@ public final class ExplainCommand implements Callable<Integer> {
                         .map(MatchResult::group)
                         .distinct()
                         .toList();
-        return Nearest.to(wanted, known).map(near -> "; did you mean " + near + "?").orElse("");
+        return NearestWord.to(wanted, known).map(near -> "; did you mean " + near + "?").orElse("");
     }
 
     private static Optional<String> text(String file) {

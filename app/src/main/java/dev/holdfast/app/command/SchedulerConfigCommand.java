@@ -4,8 +4,8 @@ import dev.holdfast.app.config.Configuration;
 import dev.holdfast.app.config.ConfigurationFile;
 import dev.holdfast.app.config.ExtenderConfig;
 import dev.holdfast.app.config.InvalidConfiguration;
-import dev.holdfast.app.exit.CommandFailed;
-import dev.holdfast.app.exit.ExitCode;
+import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.exit.ExitCode;
 import dev.holdfast.policy.WellKnown;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -20,6 +20,7 @@ import picocli.CommandLine.Spec;
 /** {@code holdfast scheduler-config}. */
 @Command(
         name = "scheduler-config",
+        header = "Print a configuration for kube-scheduler",
         description =
                 "Prints a KubeSchedulerConfiguration that asks Holdfast, with the flags to start kube-scheduler with.",
         footerHeading = "%nExamples:%n",

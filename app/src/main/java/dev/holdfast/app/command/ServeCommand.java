@@ -3,11 +3,11 @@ package dev.holdfast.app.command;
 import com.sun.management.UnixOperatingSystemMXBean;
 import dev.holdfast.app.config.Configuration;
 import dev.holdfast.app.config.ConfigurationFile;
+import dev.holdfast.app.config.ConfigurationKeys;
 import dev.holdfast.app.config.InvalidConfiguration;
-import dev.holdfast.app.config.Settings;
-import dev.holdfast.app.exit.CommandFailed;
-import dev.holdfast.app.exit.ExitCode;
 import dev.holdfast.app.service.Service;
+import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.exit.ExitCode;
 import dev.holdfast.serving.log.LogQueue;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -25,6 +25,7 @@ import picocli.CommandLine.Option;
 /** {@code holdfast serve}. */
 @Command(
         name = "serve",
+        header = "Run the extender, the webhooks and the controller",
         description = "Serves kube-scheduler's calls, on a cluster or on a dump of one.",
         footerHeading = "%nExamples:%n",
         footer = {
@@ -51,7 +52,7 @@ public final class ServeCommand implements Callable<Integer> {
             names = "--profile",
             paramLabel = "FILE",
             description =
-                    "a profile of a further storage system, instead of source.profiles; may be repeated")
+                    "the profile of another storage system, instead of source.profiles; may be repeated")
     private List<Path> profiles = new ArrayList<>();
 
     @Option(
@@ -106,7 +107,7 @@ public final class ServeCommand implements Callable<Integer> {
      *
      * @param started is called once the listeners are open
      */
-    static int serve(Settings settings, Consumer<Service> started) throws CommandFailed {
+    static int serve(ConfigurationKeys settings, Consumer<Service> started) throws CommandFailed {
         Configuration configuration;
         try {
             configuration = settings.configuration();
@@ -141,11 +142,13 @@ public final class ServeCommand implements Callable<Integer> {
     }
 
     /** The keys of the file, and those of the flags over them. */
-    Settings settings() throws CommandFailed {
-        Settings settings;
+    ConfigurationKeys settings() throws CommandFailed {
+        ConfigurationKeys settings;
         try {
             settings =
-                    config.isPresent() ? ConfigurationFile.settings(config.get()) : Settings.NONE;
+                    config.isPresent()
+                            ? ConfigurationFile.settings(config.get())
+                            : ConfigurationKeys.NONE;
         } catch (InvalidConfiguration e) {
             throw e.asFailure();
         }
@@ -159,7 +162,7 @@ public final class ServeCommand implements Callable<Integer> {
         flags.put("probes.port", probesPort);
         flags.put("dryRun.listen.port", pagePort);
         flags.put("leader.deployment", deployment);
-        // A flag does not turn the hooks on.
+        // A flag does not turn the webhooks on.
         if (settings.get("admission").isPresent()) {
             flags.put("admission.listen.host", host);
             flags.put("admission.schedulerLease", schedulerLease);

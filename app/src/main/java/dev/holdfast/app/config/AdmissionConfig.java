@@ -3,8 +3,8 @@ package dev.holdfast.app.config;
 import dev.holdfast.extender.FailurePolicy;
 import dev.holdfast.policy.Schema;
 import dev.holdfast.policy.ServiceAccount;
-import dev.holdfast.serving.Limits;
 import dev.holdfast.serving.ListenAt;
+import dev.holdfast.serving.ListenerLimits;
 import dev.holdfast.view.Schedulers;
 import java.net.URI;
 import java.nio.file.Path;
@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The API server's hooks.
+ * The API server's webhooks.
  *
  * @param listen with certificates of our own authority where it has no {@code tls}
  * @param failurePolicy what happens to pods of policies with {@code Enforce} while no instance
@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
  * @param schedulerName what members get instead of {@code replaceSchedulers}; empty leaves it
  * @param replaceSchedulers those of {@link Schedulers#of} when absent
  * @param schedulerLease the Lease of that scheduler, in the instance's namespace
- * @param service how the API server reaches the hooks, in the instance's namespace
+ * @param service how the API server reaches the webhooks, in the instance's namespace
  * @param url how it reaches them instead, where it is not in the cluster's network
  * @param caBundle the authority of the certificate in {@code listen.tls}
  * @param operators service accounts that are operators of all policies
@@ -39,13 +39,13 @@ public record AdmissionConfig(
         Optional<HookUrl> url,
         Optional<Path> caBundle,
         @Schema.Size(max = Configuration.UNBOUNDED) List<Operator> operators) {
-    /** The default name of the Service. Certificates have it also where no hooks are served. */
+    /** The default name of the Service. Certificates have it also where no webhooks are served. */
     public static final String SERVICE_NAME = "holdfast";
 
     /** Two objects of 3 MiB, and what is around them. */
     private static final int BODY_BYTES = 7 * 1024 * 1024;
 
-    /** Below the timeout of the hooks. */
+    /** Below the timeout of the webhooks. */
     private static final Duration DEADLINE = Duration.ofSeconds(4);
 
     /** Bindings and evictions mostly wait for the API server. */
@@ -69,7 +69,7 @@ public record AdmissionConfig(
     /** A service account. */
     public record Operator(@Schema.Required String namespace, @Schema.Required String name) {}
 
-    /** Kubernetes takes https without a query or a fragment only; the hooks add their path. */
+    /** Kubernetes takes https without a query or a fragment only; the webhooks add their path. */
     public record HookUrl(URI uri) {
         public HookUrl {
             if (!"https".equals(uri.getScheme())
@@ -87,15 +87,15 @@ public record AdmissionConfig(
     }
 
     /** The limits, with the defaults. */
-    public Limits listenerLimits() {
+    public ListenerLimits listenerLimits() {
         return limits.orElse(
-                new Limits(
+                new ListenerLimits(
                         BODY_BYTES,
-                        Limits.DEFAULT.inFlight(),
-                        Limits.DEFAULT.connections(),
-                        Limits.DEFAULT.bodyTime(),
-                        Limits.DEFAULT.firstRequest(),
-                        Limits.DEFAULT.idle(),
+                        ListenerLimits.DEFAULT.inFlight(),
+                        ListenerLimits.DEFAULT.connections(),
+                        ListenerLimits.DEFAULT.bodyTime(),
+                        ListenerLimits.DEFAULT.firstRequest(),
+                        ListenerLimits.DEFAULT.idle(),
                         DEADLINE,
                         THREADS,
                         WAITING));

@@ -17,7 +17,7 @@ import java.util.Set;
  * @param drain how the process ends
  * @param warmUp what it does before it is ready
  * @param leader how instances choose the one that writes to the cluster
- * @param admission the API server's hooks; none are served when absent
+ * @param admission the API server's webhooks; none are served when absent
  * @param certificates our own certificate authority
  * @param dryRun the page and the dry-run API
  * @param protect how namespaces without the label for that are protected
@@ -61,7 +61,7 @@ public record Configuration(
 
     /** What holds where no key is set. */
     public static Configuration defaults() {
-        return Settings.NONE.configuration();
+        return ConfigurationKeys.NONE.configuration();
     }
 
     /** The address of probes and metrics. */

@@ -39,12 +39,12 @@ public final class ConfigurationFile {
      *
      * @throws InvalidConfiguration as {@link #read}
      */
-    public static Settings settings(Path file) throws InvalidConfiguration {
+    public static ConfigurationKeys settings(Path file) throws InvalidConfiguration {
         Object tree = Objects.requireNonNullElse(YamlTree.read(file), Map.of());
         if (!(tree instanceof Map<?, ?> keys)) {
             throw new InvalidConfiguration(file, List.of("must be a mapping of keys to values"));
         }
-        Settings settings = withLists(withoutOldNames(new Settings(keys)));
+        ConfigurationKeys settings = withLists(withoutOldNames(new ConfigurationKeys(keys)));
         List<Problem> problems = new ArrayList<>(settings.problems());
         findBlankValues("", keys, problems);
         if (!problems.isEmpty()) {
@@ -53,7 +53,7 @@ public final class ConfigurationFile {
         return settings;
     }
 
-    private static Settings withoutOldNames(Settings settings) {
+    private static ConfigurationKeys withoutOldNames(ConfigurationKeys settings) {
         OldName stance = OldName.STANCE;
         if (!(settings.get("extender").orElse(null) instanceof Map<?, ?> extender)
                 || !extender.containsKey(stance.old())) {
@@ -65,8 +65,8 @@ public final class ConfigurationFile {
         return settings.with("extender", translated);
     }
 
-    private static Settings withLists(Settings settings) {
-        Settings listed = settings;
+    private static ConfigurationKeys withLists(ConfigurationKeys settings) {
+        ConfigurationKeys listed = settings;
         for (String key : ONE_OR_MANY) {
             if (settings.get(key).orElse(null) instanceof String one) {
                 listed = listed.with(key, List.of(one));

@@ -1,7 +1,7 @@
 package dev.holdfast.app.config;
 
-import dev.holdfast.serving.Limits;
 import dev.holdfast.serving.ListenAt;
+import dev.holdfast.serving.ListenerLimits;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -23,14 +23,14 @@ public record DryRunConfig(ListenConfig listen, LimitsConfig limits) {
             new ListenAt("127.0.0.1", 9445, Optional.empty());
 
     /** Where no key of {@code limits} is set. */
-    public static final Limits DEFAULT_LIMITS =
-            new Limits(
-                    Limits.DEFAULT.bodyBytes(),
+    public static final ListenerLimits DEFAULT_LIMITS =
+            new ListenerLimits(
+                    ListenerLimits.DEFAULT.bodyBytes(),
                     AT_A_TIME,
                     AT_A_TIME,
-                    Limits.DEFAULT.bodyTime(),
-                    Limits.DEFAULT.firstRequest(),
-                    Limits.DEFAULT.idle(),
+                    ListenerLimits.DEFAULT.bodyTime(),
+                    ListenerLimits.DEFAULT.firstRequest(),
+                    ListenerLimits.DEFAULT.idle(),
                     DEADLINE,
                     THREADS,
                     AT_A_TIME);
@@ -41,7 +41,7 @@ public record DryRunConfig(ListenConfig listen, LimitsConfig limits) {
     }
 
     /** The limits, with the defaults. */
-    public Limits listenerLimits() {
+    public ListenerLimits listenerLimits() {
         return limits.orElse(DEFAULT_LIMITS);
     }
 

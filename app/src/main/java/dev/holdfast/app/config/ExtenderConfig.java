@@ -2,8 +2,8 @@ package dev.holdfast.app.config;
 
 import dev.holdfast.extender.FailurePolicy;
 import dev.holdfast.policy.Schema;
-import dev.holdfast.serving.Limits;
 import dev.holdfast.serving.ListenAt;
+import dev.holdfast.serving.ListenerLimits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -32,8 +32,8 @@ public record ExtenderConfig(
     }
 
     /** The limits, with the defaults. */
-    public Limits listenerLimits() {
-        return limits.orElse(Limits.DEFAULT);
+    public ListenerLimits listenerLimits() {
+        return limits.orElse(ListenerLimits.DEFAULT);
     }
 
     /**
@@ -47,7 +47,7 @@ public record ExtenderConfig(
     /** A warning if a kube-scheduler with the default timeout gives up before the deadline. */
     public Optional<String> deadlineWarning() {
         Duration deadline = listenerLimits().deadline();
-        Duration usualTimeout = Limits.DEFAULT.deadline().plus(LAST_ANSWER);
+        Duration usualTimeout = ListenerLimits.DEFAULT.deadline().plus(LAST_ANSWER);
         if (deadline.compareTo(usualTimeout) < 0) {
             return Optional.empty();
         }

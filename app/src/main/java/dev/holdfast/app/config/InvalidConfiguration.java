@@ -1,8 +1,8 @@
 package dev.holdfast.app.config;
 
-import dev.holdfast.app.exit.CommandFailed;
-import dev.holdfast.app.exit.ExitCode;
 import dev.holdfast.cluster.document.UnreadableDocumentException;
+import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.exit.ExitCode;
 import dev.holdfast.policy.document.Printable;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.holdfast.app.config;
 
 import dev.holdfast.policy.Schema;
-import dev.holdfast.serving.Limits;
+import dev.holdfast.serving.ListenerLimits;
 import java.time.Duration;
 import java.util.Optional;
 
-/** The keys of a listener's {@link Limits}. Each listener has its own defaults. */
+/** The keys of a listener's {@link ListenerLimits}. Each listener has its own defaults. */
 public record LimitsConfig(
         @Schema.Range(min = 1, max = MOST) Optional<Integer> bodyBytes,
         @Schema.Range(min = 1, max = MOST) Optional<Integer> inFlight,
@@ -16,8 +16,8 @@ public record LimitsConfig(
         Optional<Duration> deadline) {
     static final int MOST = 1 << 30;
 
-    Limits orElse(Limits defaults) {
-        return new Limits(
+    ListenerLimits orElse(ListenerLimits defaults) {
+        return new ListenerLimits(
                 bodyBytes.orElse(defaults.bodyBytes()),
                 inFlight.orElse(defaults.inFlight()),
                 connections.orElse(defaults.connections()),

@@ -1,9 +1,11 @@
 package dev.holdfast.app.report;
 
-import dev.holdfast.app.exit.CommandFailed;
-import dev.holdfast.app.exit.ExitCode;
-import dev.holdfast.app.kubeconfig.Kubeconfig;
-import dev.holdfast.dryrun.Format;
+import dev.holdfast.dryrun.OutputFormat;
+import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.exit.ExitCode;
+import dev.holdfast.kube.config.Kubeconfig;
+import dev.holdfast.operations.report.ReportOnce;
+import dev.holdfast.operations.report.ReportScope;
 import dev.holdfast.presets.Presets;
 import dev.holdfast.presets.format.InvalidPresetException;
 import dev.holdfast.presets.format.Preset;
@@ -21,6 +23,7 @@ import picocli.CommandLine.Spec;
 /** {@code holdfast report}. Every start makes one, so it names no class of the reporters. */
 @Command(
         name = "report",
+        header = "Run the reporter, which asks the databases",
         description =
                 "Asks your databases which members are current, and keeps a DataReport for each."
                         + " It must reach the addresses of their pods.",
@@ -105,15 +108,15 @@ public final class ReportCommand implements Callable<Integer> {
     public Integer call() throws CommandFailed {
         check();
         List<Preset> known = presets();
-        Scope scope =
-                new Scope(
+        ReportScope scope =
+                new ReportScope(
                         Kubeconfig.of(kubeconfig, context),
                         namespace.orElse(""),
                         known,
                         hostNetwork);
         if (once) {
             return new ReportOnce(scope, spec.commandLine().getOut(), spec.commandLine().getErr())
-                    .run(Format.valueOf(output.orElse(Choice.table).name()), dryRun);
+                    .run(OutputFormat.valueOf(output.orElse(Choice.table).name()), dryRun);
         }
         return ReportService.run(scope, new ListenAt(host, port, Optional.empty()));
     }

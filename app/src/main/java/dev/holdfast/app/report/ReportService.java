@@ -1,14 +1,18 @@
 package dev.holdfast.app.report;
 
-import dev.holdfast.app.exit.CommandFailed;
-import dev.holdfast.app.exit.ExitCode;
-import dev.holdfast.cluster.live.ClusterClient;
+import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.exit.ExitCode;
+import dev.holdfast.kube.ClusterClient;
+import dev.holdfast.operations.report.ClusterReports;
+import dev.holdfast.operations.report.ClusterSecrets;
+import dev.holdfast.operations.report.ReportScope;
+import dev.holdfast.operations.report.WatchedTargets;
 import dev.holdfast.reporters.link.DirectRoutes;
-import dev.holdfast.reporters.run.Loop;
+import dev.holdfast.reporters.run.ReportLoop;
 import dev.holdfast.reporters.run.Round;
-import dev.holdfast.serving.Limits;
 import dev.holdfast.serving.ListenAt;
-import dev.holdfast.serving.Shell;
+import dev.holdfast.serving.ListenerLimits;
+import dev.holdfast.serving.ServerShell;
 import dev.holdfast.serving.log.LogQueue;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -35,14 +39,14 @@ final class ReportService {
      *
      * @throws CommandFailed when it cannot start
      */
-    static int run(Scope scope, ListenAt probes) throws CommandFailed {
+    static int run(ReportScope scope, ListenAt probes) throws CommandFailed {
         ReportService service = new ReportService();
         try (KubernetesClient client = scope.cluster().client();
-                Shell shell = new Shell()) {
+                ServerShell shell = new ServerShell()) {
             service.serve(scope, client, shell, probes);
         } catch (KubernetesClientException e) {
             throw scope.cluster().unavailable(e);
-        } catch (Shell.OpenFailed e) {
+        } catch (ServerShell.OpenFailed e) {
             throw CommandFailed.because(ExitCode.UNAVAILABLE, e);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
@@ -52,8 +56,9 @@ final class ReportService {
         return ExitCode.OK;
     }
 
-    private void serve(Scope scope, KubernetesClient client, Shell shell, ListenAt probes)
-            throws CommandFailed, Shell.OpenFailed, InterruptedException {
+    private void serve(
+            ReportScope scope, KubernetesClient client, ServerShell shell, ListenAt probes)
+            throws CommandFailed, ServerShell.OpenFailed, InterruptedException {
         // The loop asks again by itself, and with newer facts.
         KubernetesClient impatient = ClusterClient.impatient(client);
         ClusterReports store = new ClusterReports(impatient, scope.namespace());
@@ -63,9 +68,10 @@ final class ReportService {
             Round round =
                     new Round(
                             targets.toMembers(new DirectRoutes(scope.hostNetwork())),
-                            new ClusterSecrets(impatient, Scope.ACCOUNT),
+                            new ClusterSecrets(impatient, ReportScope.ACCOUNT),
                             clock);
-            try (Loop loop = new Loop(targets::all, round, store, clock, shell.registry())) {
+            try (ReportLoop loop =
+                    new ReportLoop(targets::all, round, store, clock, shell.registry())) {
                 shell.health().require("databases", targets::notReady);
                 shell.health()
                         .require(
@@ -73,7 +79,7 @@ final class ReportService {
                                 () ->
                                         Optional.of("they are not read yet")
                                                 .filter(_ -> !loop.isReady()));
-                int port = shell.openProbes(probes, Limits.DEFAULT);
+                int port = shell.openProbes(probes, ListenerLimits.DEFAULT);
                 Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(this::end));
                 LOG.atInfo().addKeyValue("probes", port).log("started");
                 if (awaitFirstLists(targets)) {

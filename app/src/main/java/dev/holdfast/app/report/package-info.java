@@ -1,6 +1,4 @@
-/**
- * Gives the reporters the databases of a cluster: for {@code holdfast report} and {@code --ask}.
- */
+/** {@code holdfast report}: its options and its service. */
 @NullMarked
 package dev.holdfast.app.report;
 

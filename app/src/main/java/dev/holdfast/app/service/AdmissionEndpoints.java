@@ -1,10 +1,10 @@
 package dev.holdfast.app.service;
 
-import dev.holdfast.admission.FirstPodHook;
-import dev.holdfast.admission.HookAnswer;
-import dev.holdfast.admission.PodHook;
-import dev.holdfast.admission.PolicyHook;
-import dev.holdfast.admission.ProbeHook;
+import dev.holdfast.admission.FirstPodWebhook;
+import dev.holdfast.admission.PodWebhook;
+import dev.holdfast.admission.PolicyWebhook;
+import dev.holdfast.admission.ProbeWebhook;
+import dev.holdfast.admission.WebhookAnswer;
 import dev.holdfast.cluster.object.ObjectReader;
 import dev.holdfast.cluster.object.ObservedObject;
 import dev.holdfast.cluster.storage.StorageReader;
@@ -34,11 +34,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/** The API server's hooks as endpoints under {@code /admission/}, logged. */
+/** The API server's webhooks as endpoints under {@code /admission/}, logged. */
 final class AdmissionEndpoints {
     static final String SERVICE = "admission";
 
-    /** Hooks are called less often than the extender, and the first call is the slowest by far. */
+    /**
+     * Webhooks are called less often than the extender, and the first call is the slowest by far.
+     */
     private static final int SHARE = 10;
 
     private static final Logger LOG = LoggerFactory.getLogger(AdmissionEndpoints.class);
@@ -56,7 +58,7 @@ final class AdmissionEndpoints {
     }
 
     /**
-     * The hooks.
+     * The webhooks.
      *
      * @param scheduler which one members get
      * @param guarding bindings and evictions are not guarded without it
@@ -64,30 +66,30 @@ final class AdmissionEndpoints {
     static List<Endpoint> of(
             Supplier<ViewState> views,
             Supplier<Schedulers> scheduler,
-            Optional<Guarding> guarding) {
+            Optional<GuardService> guarding) {
         return new AdmissionEndpoints(true).all(views, scheduler, guarding);
     }
 
     private List<Endpoint> all(
             Supplier<ViewState> views,
             Supplier<Schedulers> scheduler,
-            Optional<Guarding> guarding) {
-        PodHook pods =
-                new PodHook(views, AdmissionEndpoints::pod, scheduler, InstantSource.system());
+            Optional<GuardService> guarding) {
+        PodWebhook pods =
+                new PodWebhook(views, AdmissionEndpoints::pod, scheduler, InstantSource.system());
         List<Endpoint> all = new ArrayList<>();
         all.add(endpoint("pods", Runs.ON_EVENT_LOOP, pods::review));
-        FirstPodHook firstPods =
-                new FirstPodHook(
+        FirstPodWebhook firstPods =
+                new FirstPodWebhook(
                         views,
                         tree -> pod(WITH_SOFTWARE, tree),
                         scheduler,
-                        guarding.map(Guarding::owners),
+                        guarding.map(GuardService::owners),
                         new NewPods(Presets.builtIn())::mayGetPolicy,
                         InstantSource.system());
         all.add(endpoint("first-pods", Runs.ON_VIRTUAL_THREAD, firstPods::review));
-        all.add(endpoint("probe", Runs.ON_EVENT_LOOP, ProbeHook::review));
+        all.add(endpoint("probe", Runs.ON_EVENT_LOOP, ProbeWebhook::review));
         // The checks try placements, which may take long.
-        all.add(endpoint("policies", Runs.ON_VIRTUAL_THREAD, new PolicyHook(views)::review));
+        all.add(endpoint("policies", Runs.ON_VIRTUAL_THREAD, new PolicyWebhook(views)::review));
         guarding.ifPresent(
                 guard -> guard.hooks().forEach((name, hook) -> all.add(waiting(name, hook))));
         return all;
@@ -101,7 +103,7 @@ final class AdmissionEndpoints {
             ClusterView view,
             Supplier<ViewState> views,
             Supplier<Schedulers> scheduler,
-            Optional<Guarding> guarding) {
+            Optional<GuardService> guarding) {
         Map<String, List<byte[]>> bodies =
                 Map.of(
                         "pods", WarmUpBodies.pods(view),
@@ -131,7 +133,7 @@ final class AdmissionEndpoints {
         throw new IllegalArgumentException("it is no Pod of v1");
     }
 
-    private Endpoint endpoint(String name, Runs runs, Function<byte[], HookAnswer> function) {
+    private Endpoint endpoint(String name, Runs runs, Function<byte[], WebhookAnswer> function) {
         return new Endpoint(
                 SERVICE,
                 name,
@@ -141,15 +143,16 @@ final class AdmissionEndpoints {
                 Optional.empty());
     }
 
-    /** A hook that answers later. It gives up when the API server does. */
-    private Endpoint waiting(String name, Function<Request, CompletableFuture<HookAnswer>> hook) {
+    /** A webhook that answers later. It gives up when the API server does. */
+    private Endpoint waiting(
+            String name, Function<Request, CompletableFuture<WebhookAnswer>> hook) {
         return new Endpoint(
                 SERVICE,
                 name,
                 path(name),
                 Runs.ON_VIRTUAL_THREAD,
                 request -> {
-                    CompletableFuture<HookAnswer> answer = hook.apply(request);
+                    CompletableFuture<WebhookAnswer> answer = hook.apply(request);
                     request.gone().onSuccess(_ -> answer.cancel(false));
                     return Future.fromCompletionStage(answer).map(said -> reply(name, said));
                 },
@@ -160,7 +163,7 @@ final class AdmissionEndpoints {
         return "/" + SERVICE + "/" + hook;
     }
 
-    private Reply reply(String hook, HookAnswer answer) {
+    private Reply reply(String hook, WebhookAnswer answer) {
         Level level = level(answer);
         if (logs && LOG.isEnabledForLevel(level)) {
             LOG.atLevel(level)
@@ -176,7 +179,7 @@ final class AdmissionEndpoints {
     }
 
     /** What a wrong webhook configuration brings comes again and again: it is told once. */
-    private Level level(HookAnswer answer) {
+    private Level level(WebhookAnswer answer) {
         return switch (answer.outcome()) {
             case EXEMPTED -> Level.WARN;
             // The API server tells nobody why it was not answered.

@@ -2,16 +2,16 @@ package dev.holdfast.app.service;
 
 import dev.holdfast.app.config.Configuration;
 import dev.holdfast.app.config.SourceConfig;
-import dev.holdfast.app.exit.CommandFailed;
-import dev.holdfast.app.exit.ExitCode;
 import dev.holdfast.cluster.live.LiveOptions;
 import dev.holdfast.cluster.rest.RestEndpoint;
 import dev.holdfast.cluster.storage.InvalidProfileException;
-import dev.holdfast.cluster.storage.Profiles;
 import dev.holdfast.cluster.storage.StorageProfile;
+import dev.holdfast.cluster.storage.StorageProfiles;
 import dev.holdfast.controller.certificate.OwnCertificates;
 import dev.holdfast.eviction.DisruptionBudgets;
-import dev.holdfast.presets.format.Resources;
+import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.exit.ExitCode;
+import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.Schedulers;
 import dev.holdfast.view.ViewState;
@@ -60,7 +60,7 @@ sealed interface ClusterSource permits DumpSource, LiveSource {
 
     private static List<StorageProfile> profiles(SourceConfig source) throws CommandFailed {
         try {
-            return Profiles.with(source.profiles());
+            return StorageProfiles.with(source.profiles());
         } catch (InvalidProfileException e) {
             throw new CommandFailed(ExitCode.DATA, e.getMessage());
         }
@@ -79,7 +79,7 @@ sealed interface ClusterSource permits DumpSource, LiveSource {
     boolean everyPod();
 
     /** What presets read besides the view, as it is now. */
-    Resources resources();
+    PresetResources resources();
 
     /** The schedulers, with what is known of our own now. */
     Schedulers schedulers();

@@ -1,15 +1,15 @@
 package dev.holdfast.app.service;
 
 import dev.holdfast.app.ask.OperatorResources;
-import dev.holdfast.app.exit.CommandFailed;
-import dev.holdfast.app.exit.ExitCode;
 import dev.holdfast.cluster.Dump;
-import dev.holdfast.cluster.Finding;
+import dev.holdfast.cluster.DumpFinding;
 import dev.holdfast.cluster.document.UnreadableDocumentException;
 import dev.holdfast.cluster.storage.StorageProfile;
 import dev.holdfast.eviction.DisruptionBudgets;
+import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.exit.ExitCode;
 import dev.holdfast.presets.Presets;
-import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.presets.generate.UnreadSettings;
 import dev.holdfast.view.Schedulers;
 import dev.holdfast.view.ViewState;
@@ -27,7 +27,7 @@ record DumpSource(
         Instant now,
         Schedulers schedulers,
         DisruptionBudgets budgets,
-        Resources resources,
+        PresetResources resources,
         boolean everyPod)
         implements ClusterSource {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterSource.class);
@@ -42,7 +42,7 @@ record DumpSource(
                                     profiles,
                                     OperatorResources.types(Presets.builtIn()),
                                     Dump.MAX_BYTES));
-            Finding.lines(read.warnings()).forEach(warning -> LOG.atWarn().log("{}", warning));
+            DumpFinding.lines(read.warnings()).forEach(warning -> LOG.atWarn().log("{}", warning));
             // A service has no way to say that something is unknown because of a file.
             if (!read.lacks().isEmpty()) {
                 throw CommandFailed.mistakes(
@@ -52,12 +52,12 @@ record DumpSource(
             }
             read.unreadable().forEach(file -> LOG.atWarn().log("{}", file));
             if (!read.errors().isEmpty()) {
-                throw CommandFailed.unreadable(read.errors());
+                throw CommandFailed.mistakes(DumpFinding.lines(read.errors()));
             }
             if (read.view().nodeCount() == 0) {
                 LOG.atWarn().log("the state has no nodes");
             }
-            Resources resources = OperatorResources.of(read);
+            PresetResources resources = OperatorResources.of(read);
             return new DumpSource(
                     new ViewState.Ready(
                             UnreadSettings.applied(read.view(), Presets.builtIn(), resources)),

@@ -1,10 +1,10 @@
 package dev.holdfast.app.service;
 
-import dev.holdfast.extender.Effort;
 import dev.holdfast.extender.Extender;
 import dev.holdfast.extender.ExtenderAnswer;
 import dev.holdfast.extender.ExtenderOutcome;
 import dev.holdfast.extender.Sampling;
+import dev.holdfast.extender.WorkLimit;
 import dev.holdfast.serving.Endpoint;
 import dev.holdfast.serving.Endpoint.Runs;
 import dev.holdfast.serving.Reply;
@@ -28,7 +28,7 @@ import org.slf4j.event.Level;
 
 /**
  * The extender's verbs as endpoints, counted and logged. Filter and prioritize are tried on the
- * event loop with {@link Effort#QUICK}. A call that needs more starts again on a virtual thread.
+ * event loop with {@link WorkLimit#QUICK}. A call that needs more starts again on a virtual thread.
  */
 final class ExtenderEndpoints {
     private static final Logger LOG = LoggerFactory.getLogger(ExtenderEndpoints.class);
@@ -41,7 +41,7 @@ final class ExtenderEndpoints {
 
     /** Filter or prioritize. */
     private interface Verb {
-        Optional<ExtenderAnswer> answer(byte[] body, Effort effort);
+        Optional<ExtenderAnswer> answer(byte[] body, WorkLimit effort);
     }
 
     private ExtenderEndpoints(Consumer<Sampling> sampling, MeterRegistry registry) {
@@ -79,7 +79,7 @@ final class ExtenderEndpoints {
 
     /** Nearly every call is answered so, on the event loop. */
     private Function<byte[], Optional<Reply>> quickly(String name, Verb verb) {
-        return body -> verb.answer(body, Effort.QUICK).map(answer -> observe(name, answer));
+        return body -> verb.answer(body, WorkLimit.QUICK).map(answer -> observe(name, answer));
     }
 
     private Endpoint onVirtualThread(
@@ -96,10 +96,10 @@ final class ExtenderEndpoints {
         Endpoint endpoint =
                 endpoint(
                                 name,
-                                body -> reply(verb.answer(body, Effort.FULL).orElseThrow()),
+                                body -> reply(verb.answer(body, WorkLimit.FULL).orElseThrow()),
                                 Optional.empty())
                         .withQuickAttempt(body ->
-                                verb.answer(body, Effort.QUICK).map(ExtenderEndpoints::reply));
+                                verb.answer(body, WorkLimit.QUICK).map(ExtenderEndpoints::reply));
         return new WarmUp.Rehearsal(endpoint, 2, bodies);
     }
 
@@ -138,7 +138,8 @@ final class ExtenderEndpoints {
             LOG.atWarn()
                     .addKeyValue("verb", verb)
                     .addKeyValue("answer", new String(answer.body(), StandardCharsets.UTF_8))
-                    .log("kube-scheduler asks in a way that cannot work; said once");
+                    .log(
+                            "kube-scheduler is configured wrongly for this extender; this is logged once");
         }
         Level level = level(answer.outcome());
         if (LOG.isEnabledForLevel(level)) {

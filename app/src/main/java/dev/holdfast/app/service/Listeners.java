@@ -4,17 +4,17 @@ import dev.holdfast.app.ask.ReviewObjects;
 import dev.holdfast.app.config.AdmissionConfig;
 import dev.holdfast.app.config.Configuration;
 import dev.holdfast.app.config.DryRunConfig;
-import dev.holdfast.cluster.live.ClusterClient;
-import dev.holdfast.cluster.storage.Profiles;
+import dev.holdfast.cluster.storage.StorageProfiles;
 import dev.holdfast.controller.certificate.OwnCertificates;
+import dev.holdfast.kube.ClusterClient;
 import dev.holdfast.presets.Presets;
 import dev.holdfast.serving.Endpoint;
 import dev.holdfast.serving.ListenAt;
-import dev.holdfast.serving.Routes;
-import dev.holdfast.serving.Shell;
+import dev.holdfast.serving.RouteTable;
+import dev.holdfast.serving.ServerShell;
 import dev.holdfast.web.WebRoutes;
-import dev.holdfast.web.access.Access;
 import dev.holdfast.web.access.LocalAccess;
+import dev.holdfast.web.access.PageAccess;
 import dev.holdfast.web.access.TokenAccess;
 import dev.holdfast.web.snapshot.Snapshot;
 import java.time.Duration;
@@ -34,17 +34,17 @@ final class Listeners {
     private static final Duration FRESH = Duration.ofSeconds(5);
 
     private final Configuration configuration;
-    private final Shell shell;
+    private final ServerShell shell;
     private final ClusterSource source;
 
-    Listeners(Configuration configuration, Shell shell, ClusterSource source) {
+    Listeners(Configuration configuration, ServerShell shell, ClusterSource source) {
         this.configuration = configuration;
         this.shell = shell;
         this.source = source;
     }
 
     /** Opens the listener for kube-scheduler, and returns its port. */
-    int openExtender(List<Endpoint> endpoints) throws Shell.OpenFailed {
+    int openExtender(List<Endpoint> endpoints) throws ServerShell.OpenFailed {
         ListenAt listen = configuration.extender().listenAt();
         return shell.openCalls(
                 configuration.certificates().extender() ? managed(listen, true) : listen,
@@ -53,8 +53,8 @@ final class Listeners {
                 endpoints);
     }
 
-    /** Opens the listener for the API server, if hooks are served, and returns its port. */
-    Optional<Integer> openAdmission(Optional<Guarding> guarding) throws Shell.OpenFailed {
+    /** Opens the listener for the API server, if webhooks are served, and returns its port. */
+    Optional<Integer> openAdmission(Optional<GuardService> guarding) throws ServerShell.OpenFailed {
         if (configuration.admission().isEmpty()) {
             return Optional.empty();
         }
@@ -77,12 +77,12 @@ final class Listeners {
     }
 
     /** Opens the listener for the page and the dry-run API, and returns its port. */
-    int openPage(DryRunConfig dryRun, Snapshot.Source clusters) throws Shell.OpenFailed {
+    int openPage(DryRunConfig dryRun, Snapshot.Source clusters) throws ServerShell.OpenFailed {
         ListenAt listen =
                 dryRun.isManaged() ? managed(dryRun.listenAt(), false) : dryRun.listenAt();
-        Access access =
+        PageAccess access =
                 source.client()
-                        .<Access>map(client ->
+                        .<PageAccess>map(client ->
                                 new TokenAccess(
                                         new ClusterAccounts(ClusterClient.impatient(client)),
                                         listen.tls().isPresent(),
@@ -90,11 +90,11 @@ final class Listeners {
                         .orElseGet(LocalAccess::new);
         ReviewObjects reader =
                 new ReviewObjects(
-                        Profiles.with(configuration.source().profiles()), Presets.builtIn());
-        Routes routes = WebRoutes.pageAndApi(access, clusters, FRESH, reader);
+                        StorageProfiles.with(configuration.source().profiles()), Presets.builtIn());
+        RouteTable routes = WebRoutes.pageAndApi(access, clusters, FRESH, reader);
         try {
             return shell.openRoutes(listen, dryRun.listenerLimits(), routes);
-        } catch (Shell.OpenFailed e) {
+        } catch (ServerShell.OpenFailed e) {
             if (!listen.equals(DryRunConfig.DEFAULT_ADDRESS)) {
                 throw e;
             }

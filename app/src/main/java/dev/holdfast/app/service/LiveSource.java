@@ -1,20 +1,20 @@
 package dev.holdfast.app.service;
 
 import dev.holdfast.app.config.Configuration;
-import dev.holdfast.app.exit.CommandFailed;
-import dev.holdfast.app.kubeconfig.Kubeconfig;
 import dev.holdfast.cluster.live.LiveCluster;
 import dev.holdfast.cluster.live.LiveOptions;
 import dev.holdfast.cluster.live.LiveView;
-import dev.holdfast.cluster.live.Protect;
+import dev.holdfast.cluster.live.ProtectedNamespaces;
 import dev.holdfast.cluster.live.ViewListener;
 import dev.holdfast.controller.facts.PresetFactMaker;
 import dev.holdfast.controller.facts.WatchedResources;
 import dev.holdfast.controller.metrics.ControllerMetrics;
 import dev.holdfast.controller.metrics.SourceGauges;
 import dev.holdfast.eviction.DisruptionBudgets;
+import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.kube.config.Kubeconfig;
 import dev.holdfast.presets.Presets;
-import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.view.Schedulers;
 import dev.holdfast.view.ViewState;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -26,7 +26,7 @@ import java.util.Optional;
 record LiveSource(
         KubernetesClient apiServer,
         LiveCluster cluster,
-        Hooks hooks,
+        WebhookSetup hooks,
         WatchedSchedulers watchedSchedulers)
         implements ClusterSource {
     /**
@@ -45,18 +45,18 @@ record LiveSource(
                 resources.add(
                         Kubeconfig.of(configuration.source().kubeconfig(), Optional.empty())
                                 .client());
-        Protect protect =
-                Protect.of(
+        ProtectedNamespaces protect =
+                ProtectedNamespaces.of(
                         configuration.protect().enforcement(),
-                        Instance.namespace(client, configuration.leader()));
+                        InstanceName.namespace(client, configuration.leader()));
         LiveCluster cluster = new LiveCluster(options.protecting(protect));
-        Hooks hooks = Hooks.of(client, configuration, protect, registry);
+        WebhookSetup hooks = WebhookSetup.of(client, configuration, protect, registry);
         WatchedSchedulers schedulers =
                 resources.add(WatchedSchedulers.start(client, configuration, registry));
         ViewListener listener = ViewListener.NONE;
         if (configuration.leader().elect()) {
-            Leader leader =
-                    Leader.start(
+            LeaderService leader =
+                    LeaderService.start(
                             client, configuration.leader(), cluster, hooks, schedulers, registry);
             listener = resources.add(leader).listener();
         }
@@ -90,7 +90,7 @@ record LiveSource(
     }
 
     @Override
-    public Resources resources() {
+    public PresetResources resources() {
         return new WatchedResources(cluster.objects());
     }
 

@@ -40,7 +40,7 @@ final class SamplingWatch implements AutoCloseable {
                         .register(registry);
         this.dropped =
                 Counter.builder("holdfast.extender.samples.dropped")
-                        .description("Filter calls that were not looked at for their samples")
+                        .description("Filter calls that were not checked for their samples")
                         .register(registry);
     }
 

@@ -1,9 +1,9 @@
 package dev.holdfast.app.service;
 
-import dev.holdfast.cluster.live.ClusterClient;
-import dev.holdfast.cluster.live.Listing;
-import dev.holdfast.dryrun.situation.Coverage;
+import dev.holdfast.cluster.live.ClusterListing;
+import dev.holdfast.dryrun.situation.NamespaceScope;
 import dev.holdfast.dryrun.situation.Situation;
+import dev.holdfast.kube.ClusterClient;
 import dev.holdfast.presets.Presets;
 import dev.holdfast.presets.format.Preset;
 import dev.holdfast.view.ClusterView;
@@ -40,7 +40,7 @@ final class ServedClusters implements Snapshot.Source {
     public Snapshot withBudgets(Snapshot read) {
         return source.client()
                 .map(ClusterClient::impatient)
-                .map(client -> read.with(Listing.budgets(client, List.of(""), _ -> {})))
+                .map(client -> read.with(ClusterListing.budgets(client, List.of(""), _ -> {})))
                 .orElse(read);
     }
 
@@ -87,6 +87,6 @@ final class ServedClusters implements Snapshot.Source {
                 everyPod,
                 unread,
                 source.budgets(),
-                Coverage.ALL);
+                NamespaceScope.ALL);
     }
 }

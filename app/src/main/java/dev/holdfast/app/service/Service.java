@@ -1,14 +1,14 @@
 package dev.holdfast.app.service;
 
 import dev.holdfast.app.config.Configuration;
-import dev.holdfast.app.exit.CommandFailed;
-import dev.holdfast.app.exit.ExitCode;
 import dev.holdfast.controller.event.PodEvents;
 import dev.holdfast.controller.metrics.PolicyCensus;
+import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.exit.ExitCode;
 import dev.holdfast.extender.Extender;
-import dev.holdfast.serving.Limits;
+import dev.holdfast.serving.ListenerLimits;
 import dev.holdfast.serving.OldGeneration;
-import dev.holdfast.serving.Shell;
+import dev.holdfast.serving.ServerShell;
 import dev.holdfast.serving.WarmUp;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.ViewState;
@@ -30,7 +30,7 @@ public final class Service implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Service.class);
 
     private final Configuration configuration;
-    private final Shell shell;
+    private final ServerShell shell;
     private final ClusterSource source;
     private final Snapshot.Source clusters;
     private final Ports ports;
@@ -41,7 +41,7 @@ public final class Service implements AutoCloseable {
 
     private Service(
             Configuration configuration,
-            Shell shell,
+            ServerShell shell,
             ClusterSource source,
             Snapshot.Source clusters,
             Ports ports,
@@ -64,13 +64,13 @@ public final class Service implements AutoCloseable {
      */
     public static Service start(Configuration configuration) throws CommandFailed {
         configuration.extender().deadlineWarning().ifPresent(LOG::warn);
-        Shell shell = new Shell();
+        ServerShell shell = new ServerShell();
         // Chores end before the last requests are answered, watches after.
         OpenResources chores = new OpenResources();
         OpenResources watches = new OpenResources();
         try {
             return start(configuration, shell, chores, watches);
-        } catch (Shell.OpenFailed e) {
+        } catch (ServerShell.OpenFailed e) {
             close(chores, shell, watches);
             throw CommandFailed.because(ExitCode.UNAVAILABLE, e);
         } catch (CommandFailed | RuntimeException e) {
@@ -80,17 +80,20 @@ public final class Service implements AutoCloseable {
     }
 
     private static Service start(
-            Configuration configuration, Shell shell, OpenResources chores, OpenResources watches)
-            throws CommandFailed, Shell.OpenFailed {
+            Configuration configuration,
+            ServerShell shell,
+            OpenResources chores,
+            OpenResources watches)
+            throws CommandFailed, ServerShell.OpenFailed {
         MeterRegistry registry = shell.registry();
         shell.health().require("start", () -> Optional.of("the service starts"));
-        int probesPort = shell.openProbes(configuration.probesAt(), Limits.DEFAULT);
+        int probesPort = shell.openProbes(configuration.probesAt(), ListenerLimits.DEFAULT);
 
         ClusterSource source = ClusterSource.open(configuration, registry, watches);
-        Optional<Guarding> guarding =
+        Optional<GuardService> guarding =
                 source.live()
                         .filter(_ -> configuration.admission().isPresent())
-                        .map(live -> chores.add(new Guarding(live, configuration, registry)));
+                        .map(live -> chores.add(new GuardService(live, configuration, registry)));
         Supplier<ViewState> views =
                 guarding.isPresent() ? guarding.get()::withRecentBindings : source::state;
         Extender extender =
@@ -98,7 +101,7 @@ public final class Service implements AutoCloseable {
                         views, InstantSource.system(), configuration.extender().failurePolicy());
         Optional<PodEvents> events =
                 source.client()
-                        .map(client -> new PodEvents(client, Instance.NAME, Clock.systemUTC()));
+                        .map(client -> new PodEvents(client, InstanceName.NAME, Clock.systemUTC()));
         SamplingWatch sampling = chores.add(SamplingWatch.start(events, registry));
         Snapshot.Source clusters = new ServedClusters(source);
 
@@ -129,10 +132,10 @@ public final class Service implements AutoCloseable {
     /** Asks about the cluster's own members, as soon as there is a view. */
     private static WarmUp warmUp(
             Configuration configuration,
-            Shell shell,
+            ServerShell shell,
             ClusterSource source,
             Extender extender,
-            Optional<Guarding> guarding) {
+            Optional<GuardService> guarding) {
         Function<ClusterView, List<WarmUp.Rehearsal>> rehearsals =
                 view -> {
                     List<WarmUp.Rehearsal> all =
@@ -156,7 +159,7 @@ public final class Service implements AutoCloseable {
         return ports.extender();
     }
 
-    /** The port of the API server's hooks; empty when none are served. */
+    /** The port of the API server's webhooks; empty when none are served. */
     public Optional<Integer> admissionPort() {
         return ports.admission();
     }
@@ -198,7 +201,7 @@ public final class Service implements AutoCloseable {
         close(chores, shell, watches);
     }
 
-    private static void close(OpenResources chores, Shell shell, OpenResources watches) {
+    private static void close(OpenResources chores, ServerShell shell, OpenResources watches) {
         chores.close();
         shell.close();
         watches.close();

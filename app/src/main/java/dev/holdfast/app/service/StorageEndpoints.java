@@ -1,10 +1,10 @@
 package dev.holdfast.app.service;
 
 import dev.holdfast.app.config.StorageConfig;
-import dev.holdfast.app.exit.CommandFailed;
-import dev.holdfast.app.exit.ExitCode;
 import dev.holdfast.cluster.rest.RestEndpoint;
 import dev.holdfast.cluster.storage.StorageProfile;
+import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.exit.ExitCode;
 import java.util.ArrayList;
 import java.util.List;
 

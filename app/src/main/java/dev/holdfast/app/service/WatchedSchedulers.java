@@ -2,8 +2,8 @@ package dev.holdfast.app.service;
 
 import dev.holdfast.app.config.AdmissionConfig;
 import dev.holdfast.app.config.Configuration;
-import dev.holdfast.cluster.live.ClusterClient;
 import dev.holdfast.controller.SchedulerWatch;
+import dev.holdfast.kube.ClusterClient;
 import dev.holdfast.view.Schedulers;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.micrometer.core.instrument.Gauge;
@@ -17,7 +17,7 @@ record WatchedSchedulers(Schedulers configured, Optional<SchedulerWatch> watch)
     /** The client stays the caller's. */
     static WatchedSchedulers start(
             KubernetesClient client, Configuration configuration, MeterRegistry registry) {
-        String namespace = Instance.namespace(client, configuration.leader());
+        String namespace = InstanceName.namespace(client, configuration.leader());
         Optional<SchedulerWatch> watch =
                 configuration
                         .admission()

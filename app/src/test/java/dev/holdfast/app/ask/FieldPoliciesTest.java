@@ -3,19 +3,19 @@ package dev.holdfast.app.ask;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.app.FieldCase;
-import dev.holdfast.app.exit.CommandFailed;
-import dev.holdfast.app.exit.ExitCode;
 import dev.holdfast.dryrun.Questions;
 import dev.holdfast.dryrun.Unanswerable;
 import dev.holdfast.dryrun.lint.Lint;
 import dev.holdfast.dryrun.overview.Overview;
 import dev.holdfast.dryrun.survive.Survive;
+import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.exit.ExitCode;
 import dev.holdfast.policy.PolicySpec.Enforcement;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.presets.Presets;
 import dev.holdfast.presets.format.Preset;
 import dev.holdfast.presets.generate.Init;
-import dev.holdfast.status.Health;
+import dev.holdfast.status.DatabaseHealth;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -153,12 +153,12 @@ final class FieldPoliciesTest {
                 answers.put(policy + " zone " + zone, database.zones().get(zone).result());
             }
             for (Overview.OfNode node : overview.nodes()) {
-                Health health =
+                DatabaseHealth health =
                         node.databases().stream()
                                 .filter(hit -> hit.policy().equals(policy))
                                 .map(Overview.Hit::health)
                                 .findFirst()
-                                .orElse(Health.WORKS);
+                                .orElse(DatabaseHealth.WORKS);
                 answers.put(policy + " node " + node.name(), health.result());
             }
             for (Survive.OfRole role : cluster.surviveBy(policy).roles()) {

@@ -4,10 +4,10 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.app.Run;
-import dev.holdfast.app.exit.ExitCode;
 import dev.holdfast.cluster.Dump;
 import dev.holdfast.cluster.document.ObjectSink;
-import dev.holdfast.cluster.storage.Profiles;
+import dev.holdfast.cluster.storage.StorageProfiles;
+import dev.holdfast.exit.ExitCode;
 import dev.holdfast.presets.Presets;
 import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.presets.format.Preset;
@@ -147,7 +147,7 @@ final class OperatorResourcesTest {
         Dump read =
                 Dump.of(
                         sink -> feed(example, sink),
-                        Profiles.builtIn(),
+                        StorageProfiles.builtIn(),
                         OperatorResources.types(PRESETS));
         assertThat(read.errors()).isEmpty();
 

@@ -3,7 +3,7 @@ package dev.holdfast.app.ask;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.app.Run;
-import dev.holdfast.app.exit.ExitCode;
+import dev.holdfast.exit.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,7 +63,7 @@ final class PlanCommandTest {
         Run run = plan("containers:\n", affinity);
 
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.CANNOT_TELL);
-        assertThat(run.out()).startsWith("Unknown: not looked at: its required podAffinity.");
+        assertThat(run.out()).startsWith("Unknown: not checked: its required podAffinity.");
     }
 
     @Test

@@ -104,7 +104,7 @@ final class PlanOperatorsTest {
                                 postgres(
                                         "instances: 3, topologySpreadConstraints: [{topologyKey: rack}], "
                                                 + BY_ZONE)))
-                .startsWith("2 Unknown: not looked at: its topologySpreadConstraints");
+                .startsWith("2 Unknown: not checked: its topologySpreadConstraints");
     }
 
     private static String spread(int instances, String more) {
@@ -134,7 +134,7 @@ final class PlanOperatorsTest {
     void aSpreadConstraintIsNotFollowedForInstancesThatHaveVolumes() {
         cluster.pod("pg-1", "Cluster", INSTANCE, "a1").pod("pg-2", "Cluster", INSTANCE, "b1");
 
-        assertThat(plan(spread(2, ""))).startsWith("2 Unknown: not looked at: its topology");
+        assertThat(plan(spread(2, ""))).startsWith("2 Unknown: not checked: its topology");
     }
 
     @Test

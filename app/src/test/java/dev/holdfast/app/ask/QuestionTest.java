@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.app.Acme;
 import dev.holdfast.app.Run;
-import dev.holdfast.app.exit.ExitCode;
+import dev.holdfast.exit.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -79,7 +79,8 @@ final class StorageSystemsTest {
         Run refused = tight.run("drain-check", "c1");
         assertThat(refused.exitCode()).isEqualTo(1);
         assertThat(refused.out())
-                .containsIgnoringWhitespaces("without the vote of c1 in the quorum of portworx");
+                .containsIgnoringWhitespaces(
+                        "without the vote of node c1 in the quorum of portworx");
         assertThat(tight.run("drain-check", "storage/agent", "--storage-node=c1").exitCode())
                 .isEqualTo(1);
         assertThat(tight.run("drain-check", "b2").exitCode()).isZero();

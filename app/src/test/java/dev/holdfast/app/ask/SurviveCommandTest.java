@@ -3,7 +3,7 @@ package dev.holdfast.app.ask;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.app.Run;
-import dev.holdfast.app.exit.ExitCode;
+import dev.holdfast.exit.ExitCode;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -29,12 +29,12 @@ final class SurviveCommandTest {
         String advice = Run.of("survive", DEMO, "--advice").out();
 
         assertThat(plain)
-                .contains("More: --advice")
+                .contains("--advice (other fixes)")
                 .doesNotContain("Data now:")
                 .doesNotContain("To survive");
         assertThat(exposure)
-                .contains(
-                        "Data now: 0 % unavailable, 50 % at the limit, 50 % with copies to spare");
+                .containsIgnoringWhitespaces(
+                        "Data now: 0 % unavailable, 50 % one loss from an outage, 50 % with copies to spare");
         assertThat(advice).contains("To survive `lose 1 zone`");
     }
 

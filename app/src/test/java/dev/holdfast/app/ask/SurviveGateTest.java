@@ -71,7 +71,9 @@ final class SurviveGateTest {
 
         assertThat(said(cluster.ask("survive")))
                 .contains(
-                        "db/good yes yes declared", "db/wiki - yes* declared", "* After a restart");
+                        "db/good yes yes declared",
+                        "db/wiki not asked yes* declared",
+                        "* After a restart");
     }
 
     @Test
@@ -109,7 +111,7 @@ final class SurviveGateTest {
         cluster.statefulSet(
                 "packed" + "-long".repeat(10), "app: packed", MAJORITY, "a1", "a2", "b1");
 
-        Run run = cluster.ask("survive");
+        Run run = cluster.ask("survive", "--verbose");
         assertThat(said(run))
                 .startsWith("0 ")
                 .containsSubsequence(
@@ -127,6 +129,41 @@ final class SurviveGateTest {
         assertThat(json.at("/summary/databases/2/policy").asString()).isEqualTo("db/good");
         assertThat(exitCode("no")).isEqualTo(1);
         assertThat(exitCode("unknown")).isEqualTo(1);
+    }
+
+    @Test
+    void manyDatabasesFitOneScreenUnlessAllIsAskedFor() {
+        cluster.nodes(NODES);
+        for (int i = 10; i < 40; i++) {
+            cluster.statefulSet("good" + i, "app: good" + i, MAJORITY, "a1", "b1", "c1");
+        }
+        cluster.statefulSet("packed", "app: packed", MAJORITY, "a1", "a2", "b1");
+
+        Run brief = cluster.ask("survive");
+
+        assertThat(brief.out().lines()).hasSizeLessThanOrEqualTo(40);
+        assertThat(said(brief))
+                .containsSubsequence(
+                        "db/packed NO",
+                        "and 21 more",
+                        "31 databases: 1 NO",
+                        "db/packed:",
+                        "NO: without zone a",
+                        "--verbose")
+                .doesNotContain("db/good10:");
+        assertThat(cluster.ask("survive", "--verbose").out()).contains("db/good10:", "db/good39:");
+    }
+
+    @Test
+    void drainCheckSpeaksOnlyOfTheDatabasesThatAreInTheWay() {
+        cluster.nodes(NODES).statefulSet("good", "app: good", MAJORITY, "a1", "b1", "c1");
+        cluster.statefulSet("packed", "app: packed", MAJORITY, "a1", "a1", "b1");
+
+        assertThat(said(cluster.ask("drain-check", "a1")))
+                .contains("No policy covers db/packed-0", "--verbose")
+                .doesNotContain("No policy covers db/good-0");
+        assertThat(said(cluster.ask("drain-check", "a1", "--verbose")))
+                .contains("No policy covers db/good-0");
     }
 
     @Test

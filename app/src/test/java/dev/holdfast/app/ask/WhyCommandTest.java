@@ -4,11 +4,11 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.app.Run;
-import dev.holdfast.cluster.Assembly;
+import dev.holdfast.cluster.ViewAssembly;
 import dev.holdfast.cluster.object.ObjectReader;
 import dev.holdfast.cluster.storage.CopyIndex.Trust;
-import dev.holdfast.cluster.storage.Profiles;
 import dev.holdfast.cluster.storage.StorageProfile;
+import dev.holdfast.cluster.storage.StorageProfiles;
 import dev.holdfast.cluster.storage.StorageReader;
 import dev.holdfast.dryrun.why.VolumeCopies;
 import dev.holdfast.dryrun.why.Why;
@@ -127,9 +127,9 @@ final class WhyCommandTest {
     }
 
     private static ClusterView view(Trust trust) {
-        List<StorageProfile> profiles = Profiles.builtIn();
+        List<StorageProfile> profiles = StorageProfiles.builtIn();
         ObjectReader reader = new ObjectReader(new StorageReader(profiles));
-        Assembly assembly = new Assembly(profiles, _ -> {});
+        ViewAssembly assembly = new ViewAssembly(profiles, _ -> {});
         for (String document : CLUSTER.split("---\n", -1)) {
             Map<String, Object> object =
                     new YAMLMapper()

@@ -3,11 +3,11 @@ package dev.holdfast.app.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.app.Run;
-import dev.holdfast.app.exit.ExitCode;
 import dev.holdfast.certs.Authority;
-import dev.holdfast.certs.Rules;
-import dev.holdfast.certs.Stored;
-import dev.holdfast.certs.Terms;
+import dev.holdfast.certs.CertificateLifetimes;
+import dev.holdfast.certs.RotationRules;
+import dev.holdfast.certs.StoredAuthority;
+import dev.holdfast.exit.ExitCode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -19,7 +19,8 @@ final class CertsReportTest {
     private static final Instant NOW = Instant.parse("2026-03-01T12:00:00Z");
 
     private final Authority authority =
-            new Rules(Terms.DEFAULT, List.of("holdfast.holdfast.svc")).created(1, NOW);
+            new RotationRules(CertificateLifetimes.DEFAULT, List.of("holdfast.holdfast.svc"))
+                    .created(1, NOW);
 
     private CertsReport report(Instant now, String... bundles) {
         return CertsReport.of(
@@ -60,7 +61,7 @@ final class CertsReportTest {
     void aMissingOrDamagedSecretIsAProblem() {
         Map<String, String> damaged = new HashMap<>(authority.data());
         damaged.remove("next.key");
-        Map<String, String> givenUp = Map.of(Stored.REQUEST, Stored.REPAIR);
+        Map<String, String> givenUp = Map.of(StoredAuthority.REQUEST, StoredAuthority.REPAIR);
 
         assertThat(CertsReport.of(Map.of(), List.of(), NOW).problems()).hasSize(1);
         assertThat(CertsReport.of(damaged, List.of(), NOW).toString())

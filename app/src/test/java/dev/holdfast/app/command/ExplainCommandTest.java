@@ -3,7 +3,7 @@ package dev.holdfast.app.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.app.Run;
-import dev.holdfast.app.exit.ExitCode;
+import dev.holdfast.exit.ExitCode;
 import dev.holdfast.reason.PolicyCode;
 import dev.holdfast.reason.ReasonCode;
 import org.junit.jupiter.api.Test;

@@ -8,8 +8,8 @@ import dev.holdfast.cluster.rest.RestEndpoint.Timing;
 import dev.holdfast.cluster.rest.RestEndpoint.TlsFiles;
 import dev.holdfast.controller.placeholder.PlaceholderSettings;
 import dev.holdfast.extender.FailurePolicy;
-import dev.holdfast.serving.Limits;
 import dev.holdfast.serving.ListenAt;
+import dev.holdfast.serving.ListenerLimits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -187,7 +187,7 @@ final class ConfigurationFileTest {
         assertThat(read.extender().failurePolicy()).isEqualTo(FailurePolicy.Ignore);
         assertThat(read.extender().listenerLimits())
                 .isEqualTo(
-                        new Limits(
+                        new ListenerLimits(
                                 2,
                                 3,
                                 4,

@@ -1,10 +1,10 @@
 package dev.holdfast.app.fuzz;
 
 import dev.holdfast.cluster.Dump;
-import dev.holdfast.cluster.document.Documents;
+import dev.holdfast.cluster.document.DocumentReader;
 import dev.holdfast.cluster.document.UnreadableDocumentException;
-import dev.holdfast.cluster.storage.Profiles;
 import dev.holdfast.cluster.storage.StorageProfile;
+import dev.holdfast.cluster.storage.StorageProfiles;
 import dev.holdfast.status.PolicyReview;
 import dev.holdfast.view.ClusterView;
 import java.io.ByteArrayInputStream;
@@ -14,7 +14,7 @@ import java.util.Set;
 /** Objects as {@code kubectl get -o yaml} or {@code -o json} writes them. */
 public final class DumpFuzz {
     private static final long LONGEST = 1 << 20;
-    private static final List<StorageProfile> PROFILES = Profiles.with(List.of());
+    private static final List<StorageProfile> PROFILES = StorageProfiles.with(List.of());
 
     private DumpFuzz() {}
 
@@ -24,7 +24,7 @@ public final class DumpFuzz {
                 Dump.of(
                         sink -> {
                             try {
-                                Documents.read(
+                                DocumentReader.read(
                                         new ByteArrayInputStream(dump), "input", LONGEST, sink);
                             } catch (UnreadableDocumentException _) {
                                 // This is the answer to most inputs.

@@ -4,7 +4,7 @@ import dev.holdfast.app.ask.ReviewObjects;
 import dev.holdfast.cluster.Dump;
 import dev.holdfast.dryrun.plan.AnswerFields;
 import dev.holdfast.dryrun.situation.Situation;
-import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.serving.Reply;
 import dev.holdfast.web.api.PlacementReviews;
 import java.util.List;
@@ -12,7 +12,8 @@ import java.util.List;
 /** PlacementReviews, as the dry-run API gets them. */
 public final class PlanFuzz {
     private static final Situation RUNNING =
-            new Situation(Cluster.VIEW, List.of(), Resources.NONE, Cluster.NOW, true, List.of());
+            new Situation(
+                    Cluster.VIEW, List.of(), PresetResources.NONE, Cluster.NOW, true, List.of());
     private static final PlacementReviews REVIEWS =
             new PlacementReviews(new ReviewObjects(Dump.Options.defaults().profiles(), List.of()));
 

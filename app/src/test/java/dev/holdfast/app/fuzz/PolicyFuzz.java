@@ -1,12 +1,12 @@
 package dev.holdfast.app.fuzz;
 
-import dev.holdfast.cluster.document.Documents;
+import dev.holdfast.cluster.document.DocumentReader;
 import dev.holdfast.cluster.document.UnreadableDocumentException;
 import dev.holdfast.placement.Placement;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.check.ClusterFacts;
 import dev.holdfast.policy.check.PolicyValidator;
-import dev.holdfast.policy.document.Decoded;
+import dev.holdfast.policy.document.DecodedPolicy;
 import dev.holdfast.policy.document.PolicyDecoder;
 import dev.holdfast.policy.document.PolicyEncoder;
 import dev.holdfast.status.PolicyReview;
@@ -24,7 +24,7 @@ public final class PolicyFuzz {
     /** A policy is refused with problems, or means the same after it was written and read again. */
     public static void fuzzerTestOneInput(byte[] document) {
         try {
-            Documents.read(
+            DocumentReader.read(
                     new ByteArrayInputStream(document),
                     "input",
                     LONGEST,
@@ -35,14 +35,15 @@ public final class PolicyFuzz {
     }
 
     private static void judge(Map<String, Object> object) {
-        if (!(PolicyDecoder.decode(object) instanceof Decoded.Ok(DataPlacementPolicy policy))) {
+        if (!(PolicyDecoder.decode(object)
+                instanceof DecodedPolicy.Ok(DataPlacementPolicy policy))) {
             return;
         }
         boolean refused =
                 PolicyValidator.refused(PolicyValidator.validate(policy, ClusterFacts.NONE));
         if (!refused
                 && !PolicyDecoder.decode(PolicyEncoder.encode(policy))
-                        .equals(new Decoded.Ok(policy))) {
+                        .equals(new DecodedPolicy.Ok(policy))) {
             throw new IllegalStateException("it is another policy when it is read again");
         }
         ClusterView view = Cluster.VIEW.apply(new Change.PolicyPut(policy));

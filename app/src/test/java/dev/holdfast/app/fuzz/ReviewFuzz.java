@@ -1,17 +1,17 @@
 package dev.holdfast.app.fuzz;
 
 import dev.holdfast.admission.GuardCalls;
-import dev.holdfast.admission.GuardHooks;
-import dev.holdfast.admission.HookAnswer;
-import dev.holdfast.admission.PodHook;
-import dev.holdfast.admission.PolicyHook;
-import dev.holdfast.admission.WorkloadHooks;
+import dev.holdfast.admission.GuardWebhooks;
+import dev.holdfast.admission.PodWebhook;
+import dev.holdfast.admission.PolicyWebhook;
+import dev.holdfast.admission.WebhookAnswer;
+import dev.holdfast.admission.WorkloadWebhooks;
 import dev.holdfast.cluster.object.ObjectReader;
 import dev.holdfast.cluster.object.ObservedObject;
 import dev.holdfast.cluster.storage.StorageReader;
 import dev.holdfast.guard.CurrentState;
 import dev.holdfast.guard.Guard;
-import dev.holdfast.guard.Owners;
+import dev.holdfast.guard.MemberOwners;
 import dev.holdfast.guard.Restarts;
 import dev.holdfast.guard.ScaleDowns;
 import dev.holdfast.view.PodState;
@@ -30,27 +30,27 @@ import java.util.function.UnaryOperator;
 public final class ReviewFuzz {
     private static final ObjectReader READER = new ObjectReader(new StorageReader(List.of()));
     private static final ViewState STATE = new ViewState.Ready(Cluster.VIEW);
-    private static final PodHook PODS =
-            new PodHook(
+    private static final PodWebhook PODS =
+            new PodWebhook(
                     () -> STATE,
                     ReviewFuzz::pod,
                     () -> Schedulers.of("holdfast-scheduler"),
                     () -> Cluster.NOW);
-    private static final PolicyHook POLICIES = new PolicyHook(() -> STATE);
+    private static final PolicyWebhook POLICIES = new PolicyWebhook(() -> STATE);
     private static final GuardCalls CALLS = new GuardCalls(() -> STATE, _ -> {});
     private static final Guard GUARD =
             new Guard(silentServer(), UnaryOperator.identity(), () -> Cluster.NOW, Runnable::run);
-    private static final GuardHooks GUARDED = new GuardHooks(CALLS, GUARD);
-    private static final WorkloadHooks WORKLOADS =
-            new WorkloadHooks(
+    private static final GuardWebhooks GUARDED = new GuardWebhooks(CALLS, GUARD);
+    private static final WorkloadWebhooks WORKLOADS =
+            new WorkloadWebhooks(
                     CALLS,
                     GUARD,
-                    new Restarts(GUARD, silentServer(), (Owners) silentServer()),
-                    new ScaleDowns(silentServer(), (Owners) silentServer()),
+                    new Restarts(GUARD, silentServer(), (MemberOwners) silentServer()),
+                    new ScaleDowns(silentServer(), (MemberOwners) silentServer()),
                     Set.of(),
                     () -> Cluster.NOW);
     private static final Duration PATIENCE = Duration.ofSeconds(29);
-    private static final List<Function<byte[], HookAnswer>> HOOKS =
+    private static final List<Function<byte[], WebhookAnswer>> HOOKS =
             List.of(
                     PODS::review,
                     POLICIES::review,
@@ -76,16 +76,16 @@ public final class ReviewFuzz {
         return (CurrentState)
                 Proxy.newProxyInstance(
                         ReviewFuzz.class.getClassLoader(),
-                        new Class<?>[] {CurrentState.class, Owners.class},
+                        new Class<?>[] {CurrentState.class, MemberOwners.class},
                         (_, _, _) -> {
                             throw new IOException("no answer");
                         });
     }
 
-    /** Whatever comes, each hook answers. */
+    /** Whatever comes, each webhook answers. */
     public static void fuzzerTestOneInput(byte[] body) {
-        for (Function<byte[], HookAnswer> hook : HOOKS) {
-            HookAnswer answer = hook.apply(body);
+        for (Function<byte[], WebhookAnswer> hook : HOOKS) {
+            WebhookAnswer answer = hook.apply(body);
             Cluster.check(answer.status(), answer.body());
         }
     }

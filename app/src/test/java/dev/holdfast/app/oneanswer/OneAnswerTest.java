@@ -13,7 +13,7 @@ import dev.holdfast.dryrun.PodName;
 import dev.holdfast.dryrun.Questions;
 import dev.holdfast.dryrun.Unanswerable;
 import dev.holdfast.dryrun.drain.DrainCheck;
-import dev.holdfast.dryrun.drain.NodeTable;
+import dev.holdfast.dryrun.drain.DrainTable;
 import dev.holdfast.dryrun.overview.Overview;
 import dev.holdfast.dryrun.plan.Manifests;
 import dev.holdfast.dryrun.plan.PlacementReview;
@@ -28,12 +28,13 @@ import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.eviction.Eviction;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.StorageNode;
+import dev.holdfast.fit.NodeFit;
 import dev.holdfast.guard.Guard;
 import dev.holdfast.guard.Verdict;
-import dev.holdfast.move.check.Decision;
 import dev.holdfast.move.check.MoveCheck;
+import dev.holdfast.move.check.MoveDecision;
 import dev.holdfast.policy.PolicyStatus.Result;
-import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Change;
@@ -41,7 +42,6 @@ import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.DatabaseFacts;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
-import dev.holdfast.whatif.NodeRoom;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -131,7 +131,7 @@ final class OneAnswerTest {
         forAllClusters((cluster, seen) -> {
             Guard guard =
                     new Guard(
-                            new ViewAsApiServer(cluster.view(), Resources.NONE),
+                            new ViewAsApiServer(cluster.view(), PresetResources.NONE),
                             view -> view,
                             InstantSource.fixed(NOW),
                             Runnable::run);
@@ -196,7 +196,7 @@ final class OneAnswerTest {
     @Test
     void theTableOfNodesShowsDrainCheckOfEach() {
         forAllClusters((cluster, seen) -> {
-            for (NodeTable.Row row : cluster.questions().drainEach(true).rows()) {
+            for (DrainTable.Row row : cluster.questions().drainEach(true).rows()) {
                 assertThat(row.check())
                         .isEqualTo(cluster.questions().drain(List.of(row.node()), true));
                 seen.add(row.check().verdict());
@@ -368,8 +368,8 @@ final class OneAnswerTest {
                                         .with(List.of(new Change.NodePut(node.cordoned())));
                         Questions questions = new Questions(cordoned, () -> 0);
                         boolean moves =
-                                questions.move(pod, Decision.Aim.ANY_PLACE, true)
-                                        instanceof Decision.Go;
+                                questions.move(pod, MoveDecision.Aim.ANY_PLACE, true)
+                                        instanceof MoveDecision.Go;
 
                         if (!questions.evict(pod).answer().allowed()) {
                             assertThat(moves).as(name).isFalse();
@@ -378,19 +378,19 @@ final class OneAnswerTest {
                                 .allowed()) {
                             assertThat(questions.park(pod))
                                     .as(name)
-                                    .isInstanceOf(Decision.Refused.class);
+                                    .isInstanceOf(MoveDecision.Refused.class);
                         }
                         ClusterView plain = cordoned.view();
                         decides |=
                                 moves
                                         != new MoveCheck(
                                                                 plain,
-                                                                new NodeRoom(plain),
+                                                                new NodeFit(plain),
                                                                 DisruptionBudgets.NONE,
                                                                 NOW,
                                                                 true)
-                                                        .of(member, Decision.Aim.ANY_PLACE)
-                                                instanceof Decision.Go;
+                                                        .of(member, MoveDecision.Aim.ANY_PLACE)
+                                                instanceof MoveDecision.Go;
                     }
                     return decides;
                 });

@@ -9,7 +9,7 @@ import dev.holdfast.cluster.document.UnreadableDocumentException;
 import dev.holdfast.dryrun.Questions;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.presets.Presets;
-import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.view.ClusterView;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,7 +43,7 @@ final class PresetCluster {
     private final List<String> objects = new ArrayList<>();
     private final Path file;
     private final Dump dump;
-    private final Resources resources;
+    private final PresetResources resources;
 
     PresetCluster(int seed, Path folder) throws IOException, UnreadableDocumentException {
         random = new Random(new Random(seed).nextLong());
@@ -248,7 +248,7 @@ final class PresetCluster {
         return file;
     }
 
-    Resources resources() {
+    PresetResources resources() {
         return resources;
     }
 

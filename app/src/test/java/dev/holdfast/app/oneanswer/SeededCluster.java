@@ -5,7 +5,7 @@ import static dev.holdfast.testkit.Answers.NOW;
 import dev.holdfast.dryrun.Questions;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.policy.Amount;
-import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeAffinity;
@@ -150,7 +150,7 @@ final class SeededCluster {
     /** What people would ask, when this could not be read. */
     Questions questions(Situation.Unread... unread) {
         return new Questions(
-                new Situation(view(), List.of(), Resources.NONE, NOW, true, List.of(unread)),
+                new Situation(view(), List.of(), PresetResources.NONE, NOW, true, List.of(unread)),
                 () -> 0);
     }
 }

@@ -1,9 +1,9 @@
 package dev.holdfast.app.oneanswer;
 
 import dev.holdfast.presets.discovery.NamespaceFacts;
-import dev.holdfast.presets.facts.Offer;
+import dev.holdfast.presets.facts.OfferedDatabases;
 import dev.holdfast.presets.format.Preset;
-import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.DatabaseFacts;
@@ -17,13 +17,18 @@ public final class ServiceFacts {
 
     /** A view with the facts of one namespace, and of those that it needs. */
     public static ClusterView added(
-            ClusterView view, String namespace, List<Preset> presets, Resources resources) {
+            ClusterView view, String namespace, List<Preset> presets, PresetResources resources) {
         List<Change> changes = new ArrayList<>();
-        Function<String, Offer> others =
+        Function<String, OfferedDatabases> others =
                 other -> {
                     NamespaceFacts needed =
                             NamespaceFacts.of(
-                                    view, other, presets, resources, _ -> Offer.NOTHING, true);
+                                    view,
+                                    other,
+                                    presets,
+                                    resources,
+                                    _ -> OfferedDatabases.NOTHING,
+                                    true);
                     changes.add(new Change.FactsPut(other, needed.facts()));
                     return needed.offer();
                 };

@@ -6,7 +6,7 @@ import dev.holdfast.guard.Ledger;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.presets.Presets;
 import dev.holdfast.presets.facts.HealthSigns;
-import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.DatabaseFacts;
 import dev.holdfast.view.PodState;
@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /** An API server that has just what a view has, for the guard's dry runs. */
-record ViewAsApiServer(ClusterView view, Resources resources) implements CurrentState {
+record ViewAsApiServer(ClusterView view, PresetResources resources) implements CurrentState {
     private static final String VERSION = "1";
 
     @Override

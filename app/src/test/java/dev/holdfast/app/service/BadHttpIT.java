@@ -2,7 +2,7 @@ package dev.holdfast.app.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.app.exit.CommandFailed;
+import dev.holdfast.exit.CommandFailed;
 import dev.holdfast.harness.Wire;
 import java.io.IOException;
 import java.net.http.HttpResponse;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.app.Run;
 import dev.holdfast.app.config.Configuration;
-import dev.holdfast.app.config.Settings;
-import dev.holdfast.app.exit.CommandFailed;
+import dev.holdfast.app.config.ConfigurationKeys;
+import dev.holdfast.exit.CommandFailed;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -84,7 +84,7 @@ final class DemoIT {
     @Test
     void aDumpIsShownOnThisMachineOnly() {
         Configuration everywhere =
-                Settings.NONE
+                ConfigurationKeys.NONE
                         .with("source.state", List.of(DEMO.resolve("cluster").toString()))
                         .with("dryRun.listen.host", "0.0.0.0")
                         .configuration();

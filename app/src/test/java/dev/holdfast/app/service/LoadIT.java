@@ -230,7 +230,7 @@ final class LoadIT {
         assertThat(of(wide)).contains("HF2004: ");
         assertThat(of(inPod)).satisfiesAnyOf(LoadIT::isLate, LoadIT::isWrong);
         assertThat(most - before).as("growth in bytes, from " + before).isLessThan(MOST_GROWTH);
-        assertThat(Files.readString(log)).containsOnlyOnce("asks in a way that cannot work");
+        assertThat(Files.readString(log)).containsOnlyOnce("is configured wrongly");
         assertThat(get("/readyz").statusCode()).isEqualTo(200);
     }
 

@@ -29,7 +29,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * What a real kube-scheduler 1.37 asked is answered today as it was then, and told alike by the
- * command line. The tests on the control plane write these files anew with {@code
+ * command line. The tests on the control plane write these files again with {@code
  * -Dholdfast.record=DIRECTORY}.
  */
 final class RecordedConversationsTest {

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.cluster.document.UnreadableDocumentException;
 import dev.holdfast.dryrun.plan.PlacementReview;
 import dev.holdfast.serving.RoutedRequest;
-import dev.holdfast.serving.Shell;
-import dev.holdfast.web.access.Access;
+import dev.holdfast.serving.ServerShell;
+import dev.holdfast.web.access.PageAccess;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.util.Optional;
@@ -29,7 +29,7 @@ final class ReviewEndpointIT {
 
     private final ServedPage page = new ServedPage(new DbaAccess(), ServedPage.DEMO);
 
-    ReviewEndpointIT() throws Shell.OpenFailed, UnreadableDocumentException {}
+    ReviewEndpointIT() throws ServerShell.OpenFailed, UnreadableDocumentException {}
 
     @AfterEach
     void close() {
@@ -37,7 +37,7 @@ final class ReviewEndpointIT {
     }
 
     /** Whoever has a token may see the namespace "db". */
-    private static final class DbaAccess implements Access {
+    private static final class DbaAccess implements PageAccess {
         @Override
         public Decision decide(RoutedRequest request, Optional<String> namespace) {
             if (request.header("authorization").isEmpty()) {

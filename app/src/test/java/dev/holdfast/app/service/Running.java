@@ -1,8 +1,8 @@
 package dev.holdfast.app.service;
 
 import dev.holdfast.app.config.Configuration;
-import dev.holdfast.app.config.Settings;
-import dev.holdfast.app.exit.CommandFailed;
+import dev.holdfast.app.config.ConfigurationKeys;
+import dev.holdfast.exit.CommandFailed;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 /** A service for a test, and calls to it through its sockets. */
 public final class Running implements AutoCloseable {
     private static final Duration BETWEEN_POLLS = Duration.ofMillis(20);
-    private static final Settings FREE_PORTS =
-            Settings.NONE
+    private static final ConfigurationKeys FREE_PORTS =
+            ConfigurationKeys.NONE
                     .with("extender.listen.port", 0)
                     .with("probes.port", 0)
                     .with("dryRun.listen.port", 0)
@@ -40,7 +40,7 @@ public final class Running implements AutoCloseable {
     }
 
     /** The settings of a service on an API server, on free ports of loopback. */
-    public static Settings settingsFor(Path kubeconfig) {
+    public static ConfigurationKeys settingsFor(Path kubeconfig) {
         return FREE_PORTS.with("source.kubeconfig", kubeconfig.toString());
     }
 

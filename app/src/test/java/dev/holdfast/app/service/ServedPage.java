@@ -3,17 +3,17 @@ package dev.holdfast.app.service;
 import dev.holdfast.app.ask.ReviewObjects;
 import dev.holdfast.cluster.Dump;
 import dev.holdfast.cluster.document.UnreadableDocumentException;
-import dev.holdfast.cluster.storage.Profiles;
+import dev.holdfast.cluster.storage.StorageProfiles;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.presets.Presets;
-import dev.holdfast.presets.format.Resources;
-import dev.holdfast.serving.Limits;
+import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.serving.ListenAt;
-import dev.holdfast.serving.Routes;
-import dev.holdfast.serving.Shell;
+import dev.holdfast.serving.ListenerLimits;
+import dev.holdfast.serving.RouteTable;
+import dev.holdfast.serving.ServerShell;
 import dev.holdfast.serving.TlsSource;
 import dev.holdfast.web.WebRoutes;
-import dev.holdfast.web.access.Access;
+import dev.holdfast.web.access.PageAccess;
 import dev.holdfast.web.snapshot.Snapshot;
 import java.io.IOException;
 import java.net.URI;
@@ -31,30 +31,32 @@ final class ServedPage implements AutoCloseable {
     /** The example cluster. */
     static final Path DEMO = Path.of("../manifests/examples/demo/cluster");
 
-    private final Shell shell = new Shell();
+    private final ServerShell shell = new ServerShell();
     private final HttpClient client = HttpClient.newHttpClient();
     private final String url;
 
-    ServedPage(Access access, Path cluster) throws Shell.OpenFailed, UnreadableDocumentException {
+    ServedPage(PageAccess access, Path cluster)
+            throws ServerShell.OpenFailed, UnreadableDocumentException {
         this(access, cluster, Optional.empty());
     }
 
-    ServedPage(Access access, Path cluster, Optional<TlsSource> tls)
-            throws Shell.OpenFailed, UnreadableDocumentException {
+    ServedPage(PageAccess access, Path cluster, Optional<TlsSource> tls)
+            throws ServerShell.OpenFailed, UnreadableDocumentException {
         Dump read = Dump.read(List.of(cluster), Dump.Options.defaults());
         Snapshot snapshot =
                 Snapshot.of(
                         new Situation(
                                 read.view(),
                                 Presets.builtIn(),
-                                Resources.NONE,
+                                PresetResources.NONE,
                                 read.newest().orElseGet(Instant::now),
                                 true,
                                 List.of()),
                         "");
-        ReviewObjects reader = new ReviewObjects(Profiles.builtIn(), Presets.builtIn());
-        Routes routes = WebRoutes.pageAndApi(access, () -> snapshot, Duration.ZERO, reader);
-        int port = shell.openRoutes(new ListenAt("127.0.0.1", 0, tls), Limits.DEFAULT, routes);
+        ReviewObjects reader = new ReviewObjects(StorageProfiles.builtIn(), Presets.builtIn());
+        RouteTable routes = WebRoutes.pageAndApi(access, () -> snapshot, Duration.ZERO, reader);
+        int port =
+                shell.openRoutes(new ListenAt("127.0.0.1", 0, tls), ListenerLimits.DEFAULT, routes);
         this.url = (tls.isPresent() ? "https://localhost:" : "http://127.0.0.1:") + port;
     }
 

@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.holdfast.app.Run;
-import dev.holdfast.app.exit.ExitCode;
 import dev.holdfast.certs.Authority;
+import dev.holdfast.certs.CertificateLifetimes;
+import dev.holdfast.certs.CertificateUsage;
 import dev.holdfast.certs.CertifiedKey;
-import dev.holdfast.certs.Rules;
-import dev.holdfast.certs.Terms;
-import dev.holdfast.certs.Use;
+import dev.holdfast.certs.RotationRules;
 import dev.holdfast.cluster.document.UnreadableDocumentException;
-import dev.holdfast.serving.Shell;
+import dev.holdfast.exit.ExitCode;
+import dev.holdfast.serving.ServerShell;
 import dev.holdfast.serving.TlsMaterial;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
@@ -35,7 +35,7 @@ final class ServerOptionIT {
     private final ReviewingApiServer server = new ReviewingApiServer();
     private final ServedPage page = new ServedPage(server.access(false), ServedPage.DEMO);
 
-    ServerOptionIT() throws IOException, Shell.OpenFailed, UnreadableDocumentException {}
+    ServerOptionIT() throws IOException, ServerShell.OpenFailed, UnreadableDocumentException {}
 
     @AfterEach
     void close() {
@@ -263,11 +263,11 @@ final class ServerOptionIT {
 
     @Test
     void aServerWhoseAuthorityNobodyTrustsGetsNoToken(@TempDir Path folder)
-            throws IOException, Shell.OpenFailed, UnreadableDocumentException {
+            throws IOException, ServerShell.OpenFailed, UnreadableDocumentException {
         Instant now = Instant.now();
-        Rules rules = new Rules(Terms.DEFAULT, List.of("localhost"));
+        RotationRules rules = new RotationRules(CertificateLifetimes.DEFAULT, List.of("localhost"));
         Authority authority = rules.created(0, now);
-        CertifiedKey leaf = rules.leaf(Use.SERVER, Optional.empty(), authority, now);
+        CertifiedKey leaf = rules.leaf(CertificateUsage.SERVER, Optional.empty(), authority, now);
         TlsMaterial tls =
                 new TlsMaterial(
                         Buffer.buffer(leaf.certificatePem()),

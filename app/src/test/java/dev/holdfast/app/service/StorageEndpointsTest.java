@@ -3,10 +3,10 @@ package dev.holdfast.app.service;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.holdfast.app.config.Settings;
-import dev.holdfast.app.exit.CommandFailed;
+import dev.holdfast.app.config.ConfigurationKeys;
 import dev.holdfast.cluster.rest.RestEndpoint;
-import dev.holdfast.cluster.storage.Profiles;
+import dev.holdfast.cluster.storage.StorageProfiles;
+import dev.holdfast.exit.CommandFailed;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,11 +51,11 @@ final class StorageEndpointsTest {
             keys.put("tls", Map.of("ca", "ca.pem"));
         }
         return StorageEndpoints.of(
-                Settings.NONE
+                ConfigurationKeys.NONE
                         .with("source.storage", List.of(keys))
                         .configuration()
                         .source()
                         .storage(),
-                Profiles.with(List.of()));
+                StorageProfiles.with(List.of()));
     }
 }

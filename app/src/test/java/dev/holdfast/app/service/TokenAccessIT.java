@@ -3,7 +3,7 @@ package dev.holdfast.app.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.cluster.document.UnreadableDocumentException;
-import dev.holdfast.serving.Shell;
+import dev.holdfast.serving.ServerShell;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -16,7 +16,7 @@ final class TokenAccessIT {
     private final ReviewingApiServer server = new ReviewingApiServer();
     private final ServedPage page = new ServedPage(server.access(false), ServedPage.DEMO);
 
-    TokenAccessIT() throws IOException, Shell.OpenFailed, UnreadableDocumentException {}
+    TokenAccessIT() throws IOException, ServerShell.OpenFailed, UnreadableDocumentException {}
 
     @AfterEach
     void close() {

@@ -3,7 +3,7 @@ package dev.holdfast.app.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.cluster.Dump;
-import dev.holdfast.serving.Caller;
+import dev.holdfast.serving.CallerIdentity;
 import dev.holdfast.serving.Request;
 import dev.holdfast.serving.WarmUp;
 import dev.holdfast.view.ClusterView;
@@ -32,7 +32,7 @@ final class WarmUpBodiesTest {
         for (WarmUp.Rehearsal each : rehearsals) {
             assertThat(each.bodies()).isNotEmpty();
             for (byte[] body : each.bodies()) {
-                Request request = new Request(body, new Caller("us", Optional.empty()));
+                Request request = new Request(body, new CallerIdentity("us", Optional.empty()));
                 assertThat(each.endpoint().function().apply(request).result().status())
                         .isEqualTo(200);
             }

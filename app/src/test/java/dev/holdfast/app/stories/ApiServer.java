@@ -3,7 +3,7 @@ package dev.holdfast.app.stories;
 import dev.holdfast.eviction.DisruptionBudget;
 import dev.holdfast.guard.CurrentState;
 import dev.holdfast.guard.Ledger;
-import dev.holdfast.guard.Owners;
+import dev.holdfast.guard.MemberOwners;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.DatabaseFacts;
@@ -20,7 +20,7 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /** What the guard reads and writes. It has one caller at a time, so no write conflicts. */
-final class ApiServer implements CurrentState, Owners {
+final class ApiServer implements CurrentState, MemberOwners {
     private final Supplier<ClusterView> view;
     private final BiFunction<ClusterView, PolicyMembers, DatabaseFacts> facts;
     private final Map<String, Ledger> ledgers = new HashMap<>();

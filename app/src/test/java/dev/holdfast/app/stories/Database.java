@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.holdfast.presets.Presets;
 import dev.holdfast.presets.format.Preset;
-import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.format.PresetResources;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -18,7 +18,7 @@ record Database(
         Preset preset,
         String image,
         List<Part> parts,
-        Resources resources,
+        PresetResources resources,
         Troubles.Kind troubles) {
     private static final YAMLMapper YAML = new YAMLMapper();
 
@@ -50,7 +50,7 @@ record Database(
                 entry.has("resource")
                         ? Map.of("db", YAML.convertValue(entry.get("resource"), Map.class))
                         : Map.of();
-        Resources resources =
+        PresetResources resources =
                 (kind, _) ->
                         Optional.of(
                                 preset.resource()

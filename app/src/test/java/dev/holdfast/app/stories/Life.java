@@ -10,12 +10,12 @@ import dev.holdfast.dryrun.PodName;
 import dev.holdfast.dryrun.Unanswerable;
 import dev.holdfast.dryrun.advice.Suggestion;
 import dev.holdfast.dryrun.survive.Survive;
-import dev.holdfast.eviction.Caller;
+import dev.holdfast.eviction.EvictionCaller;
 import dev.holdfast.guard.Guard;
 import dev.holdfast.guard.Restarts;
 import dev.holdfast.guard.ScaleDowns;
 import dev.holdfast.guard.Verdict;
-import dev.holdfast.move.check.Decision;
+import dev.holdfast.move.check.MoveDecision;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.status.Survival;
 import dev.holdfast.view.Change;
@@ -33,8 +33,10 @@ import java.util.TreeMap;
 
 /** Does the steps of a story to a world, as people and failures would. */
 final class Life {
-    private static final Caller OPERATOR = new Caller("operator", Set.of("operator"));
-    private static final Caller CONTROLLER = new Caller(Caller.STATEFULSET_CONTROLLER, Set.of());
+    private static final EvictionCaller OPERATOR =
+            new EvictionCaller("operator", Set.of("operator"));
+    private static final EvictionCaller CONTROLLER =
+            new EvictionCaller(EvictionCaller.STATEFULSET_CONTROLLER, Set.of());
 
     enum Kind {
         SCALE,
@@ -213,7 +215,7 @@ final class Life {
 
     private void scale(String name, int replicas) throws IOException {
         StatefulSetState scaled = world.set(name).withReplicas(replicas);
-        Verdict verdict = judge(scaled, Caller.PERSON);
+        Verdict verdict = judge(scaled, EvictionCaller.PERSON);
         log.add(
                 "  %s to %d%s"
                         .formatted(
@@ -230,7 +232,7 @@ final class Life {
         world.members.values().removeIf(scaled::scalesAway);
     }
 
-    private Verdict judge(StatefulSetState scaled, Caller caller) throws IOException {
+    private Verdict judge(StatefulSetState scaled, EvictionCaller caller) throws IOException {
         return new ScaleDowns(world.api, world.api)
                 .judge(world.view(), NAMESPACE, scaled.name(), _ -> scaled, caller, world.now());
     }
@@ -380,9 +382,9 @@ final class Life {
     }
 
     private void move(PodName name, Suggestion advice) throws IOException, Unanswerable {
-        if (world.questions(world.view()).move(name, Decision.Aim.BETTER_PLACE, false)
-                        instanceof Decision.Go go
-                && go.way() != Decision.Way.WAIT) {
+        if (world.questions(world.view()).move(name, MoveDecision.Aim.BETTER_PLACE, false)
+                        instanceof MoveDecision.Go go
+                && go.way() != MoveDecision.Way.WAIT) {
             Harm.unless(
                     !go.deletesData() || advice.cautions().toString().contains("cannot be undone"),
                     ADVICE_HELPS,

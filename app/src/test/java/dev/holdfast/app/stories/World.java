@@ -9,7 +9,7 @@ import dev.holdfast.guard.Guard;
 import dev.holdfast.policy.PolicySpec.Enforcement;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.presets.facts.HealthSigns;
-import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.presets.generate.Generation;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Change;
@@ -109,7 +109,7 @@ final class World {
     }
 
     /** The operator's resource is deleted with its StatefulSets. */
-    private Resources resources() {
+    private PresetResources resources() {
         return view.statefulSets(NAMESPACE).isEmpty()
                 ? (_, _) -> Optional.of(Map.of())
                 : setting.database.resources();

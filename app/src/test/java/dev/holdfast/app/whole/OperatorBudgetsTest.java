@@ -73,7 +73,7 @@ final class OperatorBudgetsTest extends Asked {
     void onlyZalandoMovesASingleInstance() throws IOException {
         assertThat(ask(zalando("a1"), "waves a1")).startsWith("0 ");
         assertThat(ask(cloudNativePg("a1"), "waves a1"))
-                .contains("a1 can never go", "spec.enablePDB");
+                .contains("a1 cannot go until", "spec.enablePDB");
     }
 
     @Test
@@ -86,11 +86,12 @@ final class OperatorBudgetsTest extends Asked {
                                 "a1 b1 c1")
                         .budget("shop/mine", "maxUnavailable: 0", "cnpg.io/cluster: pg");
 
-        assertThat(ask(cluster, "waves a1")).contains("a1 can never go", "shop/mine never allows");
+        assertThat(ask(cluster, "waves a1"))
+                .contains("a1 cannot go until", "shop/mine never allows");
     }
 
     @ParameterizedTest
-    @CsvSource({"yellow, cannot go now", "green, can never go"})
+    @CsvSource({"yellow, cannot go now", "green, cannot go until"})
     void theClosedBudgetOfEckOpensOnlyWithItsHealth(String health, String verdict)
             throws IOException {
         Cluster cluster =

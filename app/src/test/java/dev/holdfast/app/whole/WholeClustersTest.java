@@ -98,8 +98,8 @@ final class WholeClustersTest {
                         monitoring/alertmanager-kps peers: unknown fail
                         monitoring/grafana members: unknown hold
                         monitoring/prometheus-kps shards: unknown hold
-                        rook-ceph/ceph-rook-ceph mons: unknown hold
-                        rook-ceph/ceph-rook-ceph osds: unknown hold
+                        rook-ceph/ceph-rook mons: unknown hold
+                        rook-ceph/ceph-rook osds: unknown hold
                         shop/postgres-pg postgres: unknown hold
                         shop/rabbitmq servers: unknown unknown
                         shop/redis-bitnami copies: unknown hold

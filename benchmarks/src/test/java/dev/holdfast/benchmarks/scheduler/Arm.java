@@ -8,7 +8,7 @@ enum Arm {
     ECHO(Asked.ECHO, Pods.MEMBERS),
     /** Members of sets of three, asked of Holdfast. */
     MEMBERS(Asked.HOLDFAST, Pods.MEMBERS),
-    /** Members whose pods name the three nodes with their data, as the pod hook pins them. */
+    /** Members whose pods name the three nodes with their data, as the pod webhook pins them. */
     PINNED(Asked.HOLDFAST, Pods.PINNED),
     /**
      * Members for whom the leader has written a nominated node before kube-scheduler takes them up.

@@ -2,7 +2,7 @@ package dev.holdfast.cluster.bundle;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.holdfast.cluster.document.Documents;
+import dev.holdfast.cluster.document.DocumentReader;
 import dev.holdfast.cluster.document.UnreadableDocumentException;
 import java.io.EOFException;
 import java.io.IOException;
@@ -36,14 +36,14 @@ final class Archive {
 
     private final String name;
     private final long maxBytes;
-    private final Entry.Visitor visitor;
+    private final BundleFile.Visitor visitor;
     private long expanded;
     private boolean empty = true;
 
     /**
      * @param maxBytes the most that all of it may expand to
      */
-    Archive(String name, long maxBytes, Entry.Visitor visitor) {
+    Archive(String name, long maxBytes, BundleFile.Visitor visitor) {
         this.name = name;
         this.maxBytes = maxBytes;
         this.visitor = visitor;
@@ -59,7 +59,7 @@ final class Archive {
     }
 
     void readTar(InputStream in) throws IOException {
-        Meter bytes = new Meter(in, LONGEST_HEADER);
+        ByteLimit bytes = new ByteLimit(in, LONGEST_HEADER);
         try (TarArchiveInputStream tar = new TarArchiveInputStream(bytes, "UTF-8")) {
             long end = 0;
             long stated = 0;
@@ -74,8 +74,8 @@ final class Archive {
                 requireWithinLimits(entries, stated);
                 requireWithinLimits(entries, bytes.count() + entry.getRealSize());
                 bytes.limit(maxBytes);
-                if (!entry.isDirectory() && Entry.isRead(entry.getName())) {
-                    visit(entry.getName(), () -> new Meter(tar, Long.MAX_VALUE));
+                if (!entry.isDirectory() && BundleFile.isRead(entry.getName())) {
+                    visit(entry.getName(), () -> new ByteLimit(tar, Long.MAX_VALUE));
                 }
                 tar.transferTo(OutputStream.nullOutputStream());
                 end = Math.ceilDiv(bytes.count(), BLOCK) * BLOCK;
@@ -100,7 +100,7 @@ final class Archive {
         try (ZipFile zip = new ZipFile(file.toFile(), ISO_8859_1)) {
             requireWithinLimits(zip.size(), 0);
             List<? extends ZipEntry> entries =
-                    zip.stream().filter(entry -> Entry.isRead(path(entry))).toList();
+                    zip.stream().filter(entry -> BundleFile.isRead(path(entry))).toList();
             long bytes = 0;
             for (ZipEntry entry : entries) {
                 requireWithinLimits(0, entry.getSize());
@@ -133,7 +133,7 @@ final class Archive {
         };
     }
 
-    private void visit(String path, Entry.Content content) throws IOException {
+    private void visit(String path, BundleFile.Content content) throws IOException {
         if (path.length() > LONGEST_NAME) {
             throw pastLimit("has a name of more than the allowed " + LONGEST_NAME + " characters");
         }
@@ -143,10 +143,10 @@ final class Archive {
         try (InputStream packed = content.open()) {
             InputStream plain;
             try {
-                plain = Documents.plain(packed);
+                plain = DocumentReader.plain(packed);
             } catch (IOException e) {
                 visitor.visit(
-                        new Entry(
+                        new BundleFile(
                                 whole,
                                 place,
                                 () -> {
@@ -155,8 +155,8 @@ final class Archive {
                 return;
             }
             // A stated size may be false, and a file may be compressed once more.
-            Meter bytes = new Meter(plain, maxBytes - expanded);
-            visitor.visit(new Entry(whole, place, () -> bytes));
+            ByteLimit bytes = new ByteLimit(plain, maxBytes - expanded);
+            visitor.visit(new BundleFile(whole, place, () -> bytes));
             expanded += bytes.count();
             requireWithinLimits(0, expanded);
         }
@@ -178,7 +178,7 @@ final class Archive {
 
     private void requireFiles() throws UnreadableDocumentException {
         if (empty) {
-            throw new UnreadableDocumentException(name, Entry.NONE);
+            throw new UnreadableDocumentException(name, BundleFile.NONE);
         }
     }
 }

@@ -2,7 +2,7 @@ package dev.holdfast.cluster.bundle;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.holdfast.cluster.document.Documents;
+import dev.holdfast.cluster.document.DocumentReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -29,23 +29,24 @@ final class CollectionErrors {
     private CollectionErrors() {}
 
     /** The resource that a file of Troubleshoot has the errors of; empty for any other file. */
-    static Optional<String> subject(Place place) {
+    static Optional<String> subject(BundlePath place) {
         String name = place.resource();
-        return place.maker() == Maker.TROUBLESHOOT && name.endsWith(OF_TROUBLESHOOT)
+        return place.maker() == BundleTool.TROUBLESHOOT && name.endsWith(OF_TROUBLESHOOT)
                 ? Optional.of(
-                        Place.resource(name.substring(0, name.length() - OF_TROUBLESHOOT.length())))
+                        BundlePath.resource(
+                                name.substring(0, name.length() - OF_TROUBLESHOOT.length())))
                 : Optional.empty();
     }
 
     /** A list of errors, or an error for each namespace or for each custom resource. */
-    static List<Gap> ofTroubleshoot(Entry file, String subject) {
+    static List<BundleGap> ofTroubleshoot(BundleFile file, String subject) {
         String resource = subject.equals(CUSTOM) ? "" : subject;
         try {
             byte[] text = bytes(file);
             @Nullable Object errors =
                     new String(text, UTF_8).isBlank()
                             ? null
-                            : Documents.value(new ByteArrayInputStream(text), file.name());
+                            : DocumentReader.value(new ByteArrayInputStream(text), file.name());
             if (errors instanceof Map<?, ?> each) {
                 return each.keySet().stream()
                         .map(key -> gap(file, subject, key.toString().split("/", 2)))
@@ -60,7 +61,7 @@ final class CollectionErrors {
         }
     }
 
-    private static Gap gap(Entry file, String subject, String[] key) {
+    private static BundleGap gap(BundleFile file, String subject, String[] key) {
         if (subject.equals(CUSTOM)) {
             boolean isResource = key[0].matches("[a-z0-9-]+\\.[a-z0-9.-]+");
             return isResource ? gap(file, key[0], key.length > 1 ? key[1] : "") : gap(file, "", "");
@@ -70,8 +71,8 @@ final class CollectionErrors {
     }
 
     /** A line for each request that failed. */
-    static List<Gap> ofRancher(Entry file) {
-        List<Gap> gaps = new ArrayList<>();
+    static List<BundleGap> ofRancher(BundleFile file) {
+        List<BundleGap> gaps = new ArrayList<>();
         try {
             for (String line : new String(bytes(file), UTF_8).lines().toList()) {
                 Matcher request = REQUEST.matcher(line);
@@ -89,14 +90,14 @@ final class CollectionErrors {
         return gaps;
     }
 
-    private static byte[] bytes(Entry file) throws IOException {
+    private static byte[] bytes(BundleFile file) throws IOException {
         try (InputStream in = file.content().open()) {
-            return new Meter(in, LONGEST).readAllBytes();
+            return new ByteLimit(in, LONGEST).readAllBytes();
         }
     }
 
-    private static Gap gap(Entry file, String resource, String namespace) {
-        return new Gap(
+    private static BundleGap gap(BundleFile file, String resource, String namespace) {
+        return new BundleGap(
                 resource,
                 namespace,
                 "%s says that %s%s could not be collected"

@@ -2,9 +2,9 @@ package dev.holdfast.cluster.bundle;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.holdfast.cluster.document.Documents;
+import dev.holdfast.cluster.document.DocumentReader;
 import dev.holdfast.cluster.document.ObjectSink;
-import dev.holdfast.cluster.document.Unread;
+import dev.holdfast.cluster.document.UnreadFields;
 import dev.holdfast.cluster.document.UnreadableDocumentException;
 import dev.holdfast.cluster.object.ObjectId;
 import java.io.IOException;
@@ -29,7 +29,7 @@ public final class DumpReader {
     private final long maxBytes;
     private final ObjectSink sink;
     private final boolean bundles;
-    private final Inventory inventory = new Inventory();
+    private final BundleInventory inventory = new BundleInventory();
 
     private DumpReader(long maxBytes, ObjectSink sink, boolean bundles) {
         this.bundles = bundles;
@@ -39,12 +39,12 @@ public final class DumpReader {
 
     /**
      * Reads all. The sink also gets the first objects of a file that then turns out to be
-     * unreadable: {@link Inventory#isDropped} tells them.
+     * unreadable: {@link BundleInventory#isDropped} tells them.
      *
      * @param maxBytes the most that one file or archive may expand to
      * @throws UnreadableDocumentException when one of these paths itself cannot be read to its end
      */
-    public static Inventory read(List<Path> paths, long maxBytes, ObjectSink sink)
+    public static BundleInventory read(List<Path> paths, long maxBytes, ObjectSink sink)
             throws UnreadableDocumentException {
         return new DumpReader(maxBytes, sink, true).all(paths);
     }
@@ -62,7 +62,7 @@ public final class DumpReader {
         }
     }
 
-    private Inventory all(List<Path> paths) throws UnreadableDocumentException {
+    private BundleInventory all(List<Path> paths) throws UnreadableDocumentException {
         for (Path path : paths) {
             if (Files.isDirectory(path)) {
                 Folder.read(path, this::entry);
@@ -84,7 +84,7 @@ public final class DumpReader {
     private void named(Path file) throws UnreadableDocumentException {
         String name = file.toString();
         try (InputStream packed = Files.newInputStream(file);
-                InputStream in = Documents.plain(packed)) {
+                InputStream in = DocumentReader.plain(packed)) {
             String start = start(in);
             if (Archive.isTar(start)) {
                 new Archive(name, maxBytes, this::entry).readTar(in);
@@ -102,21 +102,21 @@ public final class DumpReader {
         }
     }
 
-    private void entry(Entry entry) {
+    private void entry(BundleFile entry) {
         if (entry.path().endsWith(CollectionErrors.OF_RANCHER)) {
             inventory.lacks(CollectionErrors.ofRancher(entry));
             return;
         }
-        if (entry.path().endsWith("/" + Entry.LOGS)) {
+        if (entry.path().endsWith("/" + BundleFile.LOGS)) {
             inventory.foundLogs(entry);
             return;
         }
-        Optional<Place> place = bundles ? Place.of(entry.path()) : Optional.empty();
+        Optional<BundlePath> place = bundles ? BundlePath.of(entry.path()) : Optional.empty();
         inventory.found(entry, place);
         Optional<String> failed = place.flatMap(CollectionErrors::subject);
         if (failed.isPresent()) {
             inventory.lacks(CollectionErrors.ofTroubleshoot(entry, failed.get()));
-        } else if (place.filter(Place::again).isEmpty()) {
+        } else if (place.filter(BundlePath::again).isEmpty()) {
             try {
                 objects(entry, place);
             } catch (UnreadableDocumentException e) {
@@ -127,17 +127,18 @@ public final class DumpReader {
         }
     }
 
-    private void objects(Entry entry, Optional<Place> place) throws IOException {
+    private void objects(BundleFile entry, Optional<BundlePath> place) throws IOException {
         try (InputStream packed = entry.content().open();
-                InputStream in = Documents.plain(packed)) {
+                InputStream in = DocumentReader.plain(packed)) {
             String start = start(in);
-            boolean expected = place.filter(Dialect::tellsKind).isPresent() && !start.isBlank();
+            boolean expected =
+                    place.filter(BundleDialect::tellsKind).isPresent() && !start.isBlank();
             if (place.isEmpty() && isEmpty(start)) {
                 inventory.empty(entry.name(), entry.path());
             } else if (!expected && !hasObjects(start)) {
                 inventory.withoutObjects(entry);
             } else if (place.isPresent()) {
-                InputStream text = Dialect.text(place.get(), entry.path(), in);
+                InputStream text = BundleDialect.text(place.get(), entry.path(), in);
                 document(text, start, entry.name(), new Placed(place.get()));
             } else {
                 document(in, start, entry.name(), bundles ? new Loose(entry) : sink);
@@ -148,13 +149,13 @@ public final class DumpReader {
     private void document(InputStream in, String start, String name, ObjectSink to)
             throws UnreadableDocumentException {
         if (WithoutLogs.mayBe(start)) {
-            WithoutLogs lists = new WithoutLogs(new Meter(in, maxBytes));
-            Documents.read(lists, name, maxBytes, to);
+            WithoutLogs lists = new WithoutLogs(new ByteLimit(in, maxBytes));
+            DocumentReader.read(lists, name, maxBytes, to);
             if (lists.isDump()) {
-                inventory.madeBy(Maker.CLUSTER_INFO);
+                inventory.madeBy(BundleTool.CLUSTER_INFO);
             }
         } else {
-            Documents.read(in, name, maxBytes, to);
+            DocumentReader.read(in, name, maxBytes, to);
         }
     }
 
@@ -185,9 +186,9 @@ public final class DumpReader {
      * matters, its path tells.
      */
     private final class Loose implements ObjectSink {
-        private final Entry entry;
+        private final BundleFile entry;
 
-        Loose(Entry entry) {
+        Loose(BundleFile entry) {
             this.entry = entry;
         }
 
@@ -211,28 +212,28 @@ public final class DumpReader {
         }
 
         @Override
-        public Unread unread() {
+        public UnreadFields unread() {
             return sink.unread();
         }
     }
 
     /** Takes the objects of a file that a known tool wrote. */
     private final class Placed implements ObjectSink {
-        private final Place place;
+        private final BundlePath place;
 
-        Placed(Place place) {
+        Placed(BundlePath place) {
             this.place = place;
         }
 
         @Override
         public void accept(Map<String, Object> written, String file, int line) {
-            Map<String, Object> object = Dialect.object(place, written);
+            Map<String, Object> object = BundleDialect.object(place, written);
             ObjectId id = ObjectId.of(object);
             if (id.is("", "Namespace")) {
                 inventory.exists(id.name());
             } else if (id.kind().isEmpty()) {
                 inventory.spoiled(file, "has an object without a kind");
-            } else if (Dialect.hidesItsPlace(object)) {
+            } else if (BundleDialect.hidesItsPlace(object)) {
                 inventory.spoiled(file, "has an object whose name or place is redacted");
             } else {
                 sink.accept(object, file, line);
@@ -240,7 +241,7 @@ public final class DumpReader {
         }
 
         @Override
-        public Unread unread() {
+        public UnreadFields unread() {
             return sink.unread();
         }
     }

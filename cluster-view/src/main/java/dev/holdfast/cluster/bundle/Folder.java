@@ -15,12 +15,13 @@ import java.util.TreeMap;
 
 /** The files below a directory, in the same order always. Links are followed. */
 final class Folder extends SimpleFileVisitor<Path> {
-    private final Map<Path, Entry.Content> found = new TreeMap<>();
+    private final Map<Path, BundleFile.Content> found = new TreeMap<>();
 
     private Folder() {}
 
     /** A directory below it that cannot be listed is an entry that cannot be opened. */
-    static void read(Path directory, Entry.Visitor visitor) throws UnreadableDocumentException {
+    static void read(Path directory, BundleFile.Visitor visitor)
+            throws UnreadableDocumentException {
         Folder folder = new Folder();
         try {
             Files.walkFileTree(
@@ -29,20 +30,21 @@ final class Folder extends SimpleFileVisitor<Path> {
             throw new UnreadableDocumentException(directory.toString(), "cannot be listed: " + e);
         }
         if (folder.found.isEmpty()) {
-            throw new UnreadableDocumentException(directory.toString(), Entry.NONE);
+            throw new UnreadableDocumentException(directory.toString(), BundleFile.NONE);
         }
         String top = String.valueOf(directory.toAbsolutePath().normalize().getFileName());
-        for (Map.Entry<Path, Entry.Content> file : folder.found.entrySet()) {
+        for (Map.Entry<Path, BundleFile.Content> file : folder.found.entrySet()) {
             String path = top + "/" + directory.relativize(file.getKey());
             visitor.visit(
-                    new Entry(file.getKey().toString(), path.replace('\\', '/'), file.getValue()));
+                    new BundleFile(
+                            file.getKey().toString(), path.replace('\\', '/'), file.getValue()));
         }
     }
 
     @Override
     public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
         // A pipe would block. A link that leads nowhere is a file that cannot be read.
-        if (!attributes.isOther() && Entry.isRead(file.getFileName().toString())) {
+        if (!attributes.isOther() && BundleFile.isRead(file.getFileName().toString())) {
             found.put(file, () -> Files.newInputStream(file));
         }
         return FileVisitResult.CONTINUE;

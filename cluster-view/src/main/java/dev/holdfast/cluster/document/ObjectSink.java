@@ -27,7 +27,7 @@ public interface ObjectSink {
     default void suspicious(String file, int line, String message) {}
 
     /** The fields that may be left out of the trees. Any thread may ask. */
-    default Unread unread() {
-        return Unread.NOTHING;
+    default UnreadFields unread() {
+        return UnreadFields.NOTHING;
     }
 }

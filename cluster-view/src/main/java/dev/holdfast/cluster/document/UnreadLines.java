@@ -15,10 +15,10 @@ final class UnreadLines {
     private UnreadLines() {}
 
     /** A field whose lines follow, and the column of its name. */
-    private record Open(int column, Unread unread) {}
+    private record Open(int column, UnreadFields unread) {}
 
     /** The items, which end with a line break, without what is not read. */
-    static String emptied(String items, Unread kinds) {
+    static String emptied(String items, UnreadFields kinds) {
         StringBuilder kept = new StringBuilder(items.length());
         Deque<Open> open = new ArrayDeque<>();
         int copied = 0;
@@ -42,7 +42,7 @@ final class UnreadLines {
                 open.pop();
             }
             boolean firstField = item || open.size() == depth;
-            Unread outer = open.element().unread;
+            UnreadFields outer = open.element().unread;
             if (outer.isAll()) {
                 kept.append(items, copied, start);
                 copied = end;
@@ -52,14 +52,14 @@ final class UnreadLines {
                 if (colon < 0) {
                     // kubectl writes no such line here. The parser gets all the rest of the object.
                     open.clear();
-                    open.push(new Open(0, Unread.NOTHING));
+                    open.push(new Open(0, UnreadFields.NOTHING));
                     continue;
                 }
-                Unread field = outer.at(items.substring(name, colon));
+                UnreadFields field = outer.at(items.substring(name, colon));
                 open.push(
                         new Open(
                                 name - start,
-                                field.isAll() || colon + 1 == end ? field : Unread.NOTHING));
+                                field.isAll() || colon + 1 == end ? field : UnreadFields.NOTHING));
                 if (field.isAll()) {
                     if (firstField) {
                         // Without any name its object would be null.
@@ -75,11 +75,11 @@ final class UnreadLines {
         return kept.append(items, copied, items.length()).toString();
     }
 
-    private static Unread ofItem(String items, int start, Unread kinds) {
+    private static UnreadFields ofItem(String items, int start, UnreadFields kinds) {
         int kind = start + ITEM.length();
         return items.startsWith(ITEM, start)
                 ? kinds.at(items.substring(kind, items.indexOf('\n', kind)))
-                : Unread.NOTHING;
+                : UnreadFields.NOTHING;
     }
 
     /** Where the colon behind a plain name is; -1 for another line, or one that opens a bracket. */

@@ -1,9 +1,8 @@
 package dev.holdfast.cluster.live;
 
-import dev.holdfast.cluster.object.ApiResource;
+import dev.holdfast.kube.ApiResource;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.report.DataReport;
-import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -30,7 +29,7 @@ public final class Kinds {
     /** Nodes. */
     public static final ApiResource NODE = new ApiResource("", "v1", "nodes", "Node", false);
 
-    /** Namespaces. An installation may lack the right to list them. */
+    /** Namespaces. An installation may lack the permission to list them. */
     public static final ApiResource NAMESPACE =
             new ApiResource("", "v1", "namespaces", "Namespace", false);
 
@@ -73,19 +72,5 @@ public final class Kinds {
         return resource.group().isEmpty()
                 ? resource.plural()
                 : resource.plural() + "." + resource.group();
-    }
-
-    /** A resource as fabric8 wants it described. */
-    public static ResourceDefinitionContext context(ApiResource resource) {
-        var context =
-                new ResourceDefinitionContext.Builder()
-                        .withVersion(resource.version())
-                        .withPlural(resource.plural())
-                        .withKind(resource.kind())
-                        .withNamespaced(resource.namespaced());
-        if (!resource.group().isEmpty()) {
-            context.withGroup(resource.group());
-        }
-        return context.build();
     }
 }

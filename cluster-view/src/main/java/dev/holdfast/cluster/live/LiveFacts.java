@@ -1,6 +1,6 @@
 package dev.holdfast.cluster.live;
 
-import dev.holdfast.cluster.Assembly;
+import dev.holdfast.cluster.ViewAssembly;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.DatabaseFacts;
@@ -43,10 +43,10 @@ final class LiveFacts {
 
     private final FactMaker maker;
     private final OperatorObjects objects;
-    private final Assembly assembly;
+    private final ViewAssembly assembly;
     private final WatchedNamespaces namespaces;
     private final Predicate<String> exists;
-    private final Changes changes;
+    private final AffectedNamespaces changes;
     private final NeededNamespaces needs = new NeededNamespaces();
     private final Map<String, Known> known = new HashMap<>();
     private final Set<String> due = new LinkedHashSet<>();
@@ -78,10 +78,10 @@ final class LiveFacts {
     LiveFacts(
             FactMaker maker,
             OperatorObjects objects,
-            Assembly assembly,
+            ViewAssembly assembly,
             WatchedNamespaces namespaces,
             Predicate<String> exists,
-            Changes changes) {
+            AffectedNamespaces changes) {
         this.maker = maker;
         this.objects = objects;
         this.assembly = assembly;

@@ -1,8 +1,8 @@
 package dev.holdfast.cluster.live;
 
 import dev.holdfast.cluster.rest.RestEndpoint;
-import dev.holdfast.cluster.storage.Profiles;
 import dev.holdfast.cluster.storage.StorageProfile;
+import dev.holdfast.cluster.storage.StorageProfiles;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +30,7 @@ public record LiveOptions(
         List<StorageProfile> profiles,
         List<RestEndpoint> endpoints,
         Optional<String> podSelector,
-        Protect protect,
+        ProtectedNamespaces protect,
         Duration probe,
         Duration staleAfter,
         Duration lostAfter) {
@@ -47,7 +47,7 @@ public record LiveOptions(
         return Stream.of(
                         endpoints.stream().map(RestEndpoint::profile),
                         profiles.stream(),
-                        Profiles.builtInRest().stream())
+                        StorageProfiles.builtInRest().stream())
                 .flatMap(each -> each)
                 .distinct()
                 .toList();
@@ -66,7 +66,7 @@ public record LiveOptions(
     }
 
     /** The same with other namespaces protected. */
-    public LiveOptions protecting(Protect other) {
+    public LiveOptions protecting(ProtectedNamespaces other) {
         return new LiveOptions(
                 profiles, endpoints, podSelector, other, probe, staleAfter, lostAfter);
     }
@@ -98,10 +98,10 @@ public record LiveOptions(
      */
     public static LiveOptions defaults() {
         return new LiveOptions(
-                Profiles.builtIn(),
+                StorageProfiles.builtIn(),
                 List.of(),
                 Optional.empty(),
-                Protect.BY_LABEL,
+                ProtectedNamespaces.BY_LABEL,
                 Duration.ofSeconds(5),
                 Duration.ofSeconds(30),
                 Duration.ofMinutes(5));

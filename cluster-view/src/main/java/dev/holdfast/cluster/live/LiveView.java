@@ -1,7 +1,9 @@
 package dev.holdfast.cluster.live;
 
-import dev.holdfast.cluster.object.ApiResource;
 import dev.holdfast.cluster.object.ObjectId;
+import dev.holdfast.kube.ApiErrors;
+import dev.holdfast.kube.ApiResource;
+import dev.holdfast.kube.ClusterClient;
 import dev.holdfast.policy.document.Problem;
 import dev.holdfast.view.ClusterView;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
@@ -90,11 +92,11 @@ public final class LiveView implements AutoCloseable {
 
     /**
      * Why the view is not complete yet; empty from when it first was, but while everything is
-     * listed anew after etcd was restored.
+     * listed again after etcd was restored.
      */
     public Optional<String> notReady() {
         return startsOver
-                ? Optional.of("etcd was restored, and everything is listed anew")
+                ? Optional.of("etcd was restored, and everything is listed again")
                 : Optional.ofNullable(updater.missing());
     }
 
@@ -125,7 +127,7 @@ public final class LiveView implements AutoCloseable {
 
     /**
      * How many times etcd was restored from a backup. Whoever watches the API server beside this
-     * view must list anew then.
+     * view must list again then.
      */
     public long restores() {
         return restores.get();
@@ -162,7 +164,7 @@ public final class LiveView implements AutoCloseable {
                 looker.execute(this::look);
             }
         } catch (KubernetesClientException e) {
-            String cause = Causes.of(e);
+            String cause = ApiErrors.of(e);
             updater.health().unanswered(cause);
             if (!cause.equals(unreachable)) {
                 unreachable = cause;
@@ -188,10 +190,10 @@ public final class LiveView implements AutoCloseable {
                 }
             }
             look(Kinds.REPORT, unknown);
-            updater.tell(new Event.Looked(unknown));
+            updater.tell(new ViewEvent.Looked(unknown));
             updater.sources().forEach(source -> source.ask(impatient, ResourceWatch.LAST_ATTEMPT));
         } catch (RuntimeException e) {
-            LOG.atWarn().setCause(e).log("look for storage systems failed");
+            LOG.atWarn().setCause(e).log("the discovery of storage systems failed");
         } finally {
             looking.set(false);
         }
@@ -223,7 +225,7 @@ public final class LiveView implements AutoCloseable {
             LOG.atWarn()
                     .addKeyValue("revision", now)
                     .addKeyValue("before", revision)
-                    .log("etcd went back to an earlier state; everything is listed anew");
+                    .log("etcd went back to an earlier state; everything is listed again");
             startsOver = true;
             restores.incrementAndGet();
             try {
@@ -240,10 +242,10 @@ public final class LiveView implements AutoCloseable {
         try {
             if (!served.contains(resource) && impatient.supports(version, resource.kind())) {
                 served.add(resource);
-                updater.tell(new Event.Served(resource));
+                updater.tell(new ViewEvent.Served(resource));
             }
         } catch (KubernetesClientException e) {
-            unknown.put(resource, Causes.of(e));
+            unknown.put(resource, ApiErrors.of(e));
         }
     }
 

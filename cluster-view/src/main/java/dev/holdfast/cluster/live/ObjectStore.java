@@ -1,6 +1,7 @@
 package dev.holdfast.cluster.live;
 
 import dev.holdfast.cluster.object.ObjectId;
+import dev.holdfast.kube.ObjectTree;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

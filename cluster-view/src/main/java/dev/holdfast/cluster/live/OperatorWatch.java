@@ -1,7 +1,9 @@
 package dev.holdfast.cluster.live;
 
-import dev.holdfast.cluster.object.ApiResource;
 import dev.holdfast.cluster.object.ObjectId;
+import dev.holdfast.kube.ApiErrors;
+import dev.holdfast.kube.ApiLists;
+import dev.holdfast.kube.ApiResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
@@ -119,7 +121,7 @@ final class OperatorWatch implements AutoCloseable {
             shared.firstLists.acquire();
             try {
                 watch =
-                        Listing.served(shared.impatient, kind, namespace)
+                        ApiLists.served(shared.impatient, kind, namespace)
                                 .map(served -> watch(served, objects))
                                 .orElse(null);
                 if (watch != null && !comes(watch)) {
@@ -142,8 +144,9 @@ final class OperatorWatch implements AutoCloseable {
             return watch != null;
         } catch (RuntimeException e) {
             failed(
-                    e instanceof KubernetesClientException refusal && Causes.isForbidden(refusal),
-                    Causes.of(e));
+                    e instanceof KubernetesClientException refusal
+                            && ApiErrors.isForbidden(refusal),
+                    ApiErrors.of(e));
             return false;
         } finally {
             if (watch != null) {

@@ -1,6 +1,6 @@
 package dev.holdfast.cluster.live;
 
-import dev.holdfast.cluster.object.Shared;
+import dev.holdfast.cluster.object.SharedValues;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.client.informers.cache.ItemStore;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * An informer's store that keeps of each object only what is needed to tell changes and deletions:
  * its name, shared with the view, and its version. What rules read is in the view; for tens of
- * thousands of objects metadata alone would take more than that. Objects given back are made anew
+ * thousands of objects metadata alone would take more than that. Objects given back are recreated
  * and have nothing but the name, the version and, where asked for, the uid. An informer puts and
  * removes under one lock, and reads without.
  */
@@ -55,7 +55,7 @@ public final class ReducedStore implements ItemStore<GenericKubernetesResource> 
         ObjectMeta metadata = object.getMetadata();
         byte @Nullable [] before =
                 known.computeIfAbsent(namespace(metadata), _ -> new ConcurrentHashMap<>())
-                        .put(Shared.of(metadata.getName()), pack(metadata));
+                        .put(SharedValues.of(metadata.getName()), pack(metadata));
         return before == null ? null : new Stub(namespace(metadata), metadata.getName(), before);
     }
 
@@ -132,7 +132,7 @@ public final class ReducedStore implements ItemStore<GenericKubernetesResource> 
     /**
      * What is given back. An informer holds one for each object at once when a list ends, and asks
      * most of them for nothing but their key: metadata, five times as large, is made on demand,
-     * anew each time.
+     * again each time.
      */
     private static final class Stub extends GenericKubernetesResource {
         @Serial private static final long serialVersionUID = 1;

@@ -1,9 +1,11 @@
 package dev.holdfast.cluster.live;
 
-import dev.holdfast.cluster.object.ApiResource;
 import dev.holdfast.cluster.object.MalformedObjectException;
 import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.cluster.object.ObservedObject;
+import dev.holdfast.kube.ApiErrors;
+import dev.holdfast.kube.ApiResource;
+import dev.holdfast.kube.ObjectTree;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -51,7 +53,7 @@ final class ResourceWatch implements FirstLists.Resource {
     private final String namespace;
     private final Optional<String> selector;
     private final Function<Map<?, ?>, Optional<ObservedObject>> reader;
-    private final Consumer<Event> updater;
+    private final Consumer<ViewEvent> updater;
     private final KubernetesClient client;
     private final ReducedStore store = ReducedStore.ofVersions();
     private volatile SharedIndexInformer<GenericKubernetesResource> informer;
@@ -77,7 +79,7 @@ final class ResourceWatch implements FirstLists.Resource {
             String namespace,
             Optional<String> selector,
             Function<Map<?, ?>, Optional<ObservedObject>> reader,
-            Consumer<Event> updater) {
+            Consumer<ViewEvent> updater) {
         this.resource = resource;
         this.namespace = namespace;
         this.selector = selector;
@@ -94,8 +96,8 @@ final class ResourceWatch implements FirstLists.Resource {
                         .runnableInformer(0);
         made.removeNamespaceIndex();
         made.exceptionHandler((_, failure) -> {
-            forbidden = Causes.isForbidden(failure);
-            failed(Causes.of(failure));
+            forbidden = ApiErrors.isForbidden(failure);
+            failed(ApiErrors.of(failure));
             return true;
         });
         made.addEventHandler(new Handler());
@@ -109,12 +111,12 @@ final class ResourceWatch implements FirstLists.Resource {
             ApiResource resource,
             String namespace,
             Optional<String> selector) {
-        var all = client.genericKubernetesResources(Kinds.context(resource));
+        var all = client.genericKubernetesResources(resource.context());
         var some = namespace.isEmpty() ? all.inAnyNamespace() : all.inNamespace(namespace);
         return selector.isPresent() ? some.withLabelSelector(selector.get()) : some;
     }
 
-    /** Starts without waiting; the first list is told as {@link Event.Listed}. */
+    /** Starts without waiting; the first list is told as {@link ViewEvent.Listed}. */
     @Override
     public void start() {
         started = System.nanoTime();
@@ -131,8 +133,8 @@ final class ResourceWatch implements FirstLists.Resource {
     }
 
     /**
-     * Lists everything anew, whatever versions the objects had; tells of those that are gone. Waits
-     * a moment for the list, so that not all sources list at once.
+     * Lists everything again, whatever versions the objects had; tells of those that are gone.
+     * Waits a moment for the list, so that not all sources list at once.
      */
     void startOver() {
         SharedIndexInformer<GenericKubernetesResource> next;
@@ -197,7 +199,7 @@ final class ResourceWatch implements FirstLists.Resource {
         return stopped;
     }
 
-    /** Whether the last attempt failed for the lack of a right. */
+    /** Whether the last attempt failed for the lack of a permission. */
     boolean isForbidden() {
         return forbidden;
     }
@@ -293,7 +295,7 @@ final class ResourceWatch implements FirstLists.Resource {
                 startOver();
             }
         } catch (KubernetesClientException e) {
-            failed(Causes.of(e));
+            failed(ApiErrors.of(e));
         }
     }
 
@@ -333,9 +335,10 @@ final class ResourceWatch implements FirstLists.Resource {
             ObjectId id = id(object);
             try {
                 Optional<ObservedObject> fact = reader.apply(ObjectTree.of(resource, object));
-                fact.ifPresent(said -> updater.accept(new Event.Put(ResourceWatch.this, id, said)));
+                fact.ifPresent(
+                        said -> updater.accept(new ViewEvent.Put(ResourceWatch.this, id, said)));
             } catch (MalformedObjectException e) {
-                updater.accept(new Event.Refused(ResourceWatch.this, id, e.problems()));
+                updater.accept(new ViewEvent.Refused(ResourceWatch.this, id, e.problems()));
             }
         }
 
@@ -346,13 +349,13 @@ final class ResourceWatch implements FirstLists.Resource {
 
         @Override
         public void onDelete(GenericKubernetesResource object, boolean stateUnknown) {
-            updater.accept(new Event.Gone(ResourceWatch.this, id(object)));
+            updater.accept(new ViewEvent.Gone(ResourceWatch.this, id(object)));
         }
 
         @Override
         public void onList(String resourceVersion, boolean remainedEmpty) {
             heard = System.nanoTime();
-            updater.accept(new Event.Listed(ResourceWatch.this));
+            updater.accept(new ViewEvent.Listed(ResourceWatch.this));
         }
     }
 }

@@ -1,7 +1,7 @@
 package dev.holdfast.cluster.live;
 
-import dev.holdfast.cluster.object.ApiResource;
 import dev.holdfast.cluster.rest.RestSource;
+import dev.holdfast.kube.ApiResource;
 import java.time.Duration;
 import java.util.Optional;
 

@@ -1,8 +1,8 @@
 package dev.holdfast.cluster.live;
 
-import dev.holdfast.cluster.object.ApiResource;
 import dev.holdfast.cluster.storage.CopyIndex.Trust;
 import dev.holdfast.cluster.storage.StorageProfile;
+import dev.holdfast.kube.ApiResource;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -110,7 +110,7 @@ final class StorageSources {
             case Trust.Lost(String cause) ->
                     LOG.atWarn()
                             .addKeyValue("storage", profile)
-                            .log("copies are not believed: {}", cause);
+                            .log("the copies are too old to use: {}", cause);
         }
     }
 

@@ -1,8 +1,9 @@
 package dev.holdfast.cluster.live;
 
-import dev.holdfast.cluster.object.ApiResource;
 import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.cluster.object.ObservedObject;
+import dev.holdfast.kube.ApiResource;
+import dev.holdfast.kube.ClusterClient;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.util.Map;
@@ -43,15 +44,15 @@ public final class TreeWatch implements AutoCloseable {
         watch.start();
     }
 
-    private void told(Event event) {
-        if (event instanceof Event.Gone(_, ObjectId id)) {
+    private void told(ViewEvent event) {
+        if (event instanceof ViewEvent.Gone(_, ObjectId id)) {
             gone.accept(id);
-        } else if (event instanceof Event.Listed(ResourceWatch source)) {
+        } else if (event instanceof ViewEvent.Listed(ResourceWatch source)) {
             source.markListed();
         }
     }
 
-    /** Mends a watch that does not come back. For one thread, each second; it may wait. */
+    /** Fixes a watch that does not come back. For one thread, each second; it may wait. */
     public void look() {
         watch.look();
         watch.ask(impatient, ResourceWatch.LAST_ATTEMPT);

@@ -1,7 +1,6 @@
 package dev.holdfast.cluster.live;
 
-import dev.holdfast.cluster.Assembly;
-import dev.holdfast.cluster.object.ApiResource;
+import dev.holdfast.cluster.ViewAssembly;
 import dev.holdfast.cluster.object.NamespaceReader;
 import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.cluster.object.ObjectReader;
@@ -10,6 +9,7 @@ import dev.holdfast.cluster.object.StorageFact;
 import dev.holdfast.cluster.rest.RestEndpoint;
 import dev.holdfast.cluster.rest.RestSource;
 import dev.holdfast.cluster.storage.StorageReader;
+import dev.holdfast.kube.ApiResource;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.policy.document.Printable;
@@ -42,9 +42,9 @@ final class ViewUpdater implements Runnable {
     private final KubernetesClient client;
     private final LiveOptions options;
     private final ViewListener listener;
-    private final BlockingQueue<Event> queue = new LinkedBlockingQueue<>();
-    private final Changes changes = new Changes();
-    private final Assembly assembly;
+    private final BlockingQueue<ViewEvent> queue = new LinkedBlockingQueue<>();
+    private final AffectedNamespaces changes = new AffectedNamespaces();
+    private final ViewAssembly assembly;
     private final StorageReader storage;
     private final List<ResourceWatch> everywhere = new ArrayList<>();
     private final StorageSources copies;
@@ -82,7 +82,7 @@ final class ViewUpdater implements Runnable {
         this.client = client;
         this.options = options;
         this.listener = listener;
-        this.assembly = new Assembly(options.speakers(), this::changed);
+        this.assembly = new ViewAssembly(options.speakers(), this::changed);
         this.storage = new StorageReader(options.profiles());
         this.copies = new StorageSources(options);
         this.health = new WatchHealth(options.lostAfter());
@@ -101,7 +101,10 @@ final class ViewUpdater implements Runnable {
                 new WatchedNamespaces(options, assembly, this::watch, lists, refused::containsKey);
         this.objects =
                 new OperatorObjects(
-                        client, options, restores, namespace -> tell(new Event.Touched(namespace)));
+                        client,
+                        options,
+                        restores,
+                        namespace -> tell(new ViewEvent.Touched(namespace)));
         this.facts = new LiveFacts(maker, objects, assembly, namespaces, this::mayExist, changes);
     }
 
@@ -150,7 +153,7 @@ final class ViewUpdater implements Runnable {
         return health;
     }
 
-    void tell(Event event) {
+    void tell(ViewEvent event) {
         queue.add(event);
     }
 
@@ -158,14 +161,14 @@ final class ViewUpdater implements Runnable {
     public void run() {
         lists.proceed();
         rest = options.endpoints().stream().map(this::started).toList();
-        List<Event> batch = new ArrayList<>(BATCH);
+        List<ViewEvent> batch = new ArrayList<>(BATCH);
         try {
             while (!Thread.currentThread().isInterrupted()) {
-                @Nullable Event first =
+                @Nullable ViewEvent first =
                         queue.poll(
                                 facts.hasWork() ? FACTS_MILLIS : TICK_MILLIS,
                                 TimeUnit.MILLISECONDS);
-                batch.add(first == null ? new Event.Tick() : first);
+                batch.add(first == null ? new ViewEvent.Tick() : first);
                 queue.drainTo(batch, BATCH);
                 batch.forEach(this::applied);
                 batch.clear();
@@ -192,56 +195,62 @@ final class ViewUpdater implements Runnable {
     private RestSource started(RestEndpoint endpoint) {
         return RestSource.start(
                 endpoint,
-                (source, facts, at) -> tell(new Event.Polled(source, facts, at)),
+                (source, facts, at) -> tell(new ViewEvent.Polled(source, facts, at)),
                 RandomGenerator.getDefault());
     }
 
     /** One event that we cannot digest must not end the watch of everything else. */
-    private void applied(Event event) {
+    private void applied(ViewEvent event) {
         try {
             apply(event);
         } catch (RuntimeException e) {
             LOG.atError().setCause(e).addKeyValue("event", event).log("event not applied");
-            if (event instanceof Event.Put(ResourceWatch _, ObjectId id, ObservedObject _)) {
-                refuse(id, List.of(new Problem("", "Holdfast cannot take it in: " + e)));
+            if (event instanceof ViewEvent.Put(ResourceWatch _, ObjectId id, ObservedObject _)) {
+                refuse(id, List.of(new Problem("", "Holdfast cannot apply it: " + e)));
             }
         }
     }
 
-    private void apply(Event event) {
+    private void apply(ViewEvent event) {
         switch (event) {
-            case Event.Put(ResourceWatch source, ObjectId id, ObservedObject fact)
+            case ViewEvent.Put(ResourceWatch source, ObjectId id, ObservedObject fact)
                     when namespaces.reads(source) -> {
                 refused.remove(id);
                 put(id, fact);
             }
-            case Event.Refused(ResourceWatch source, ObjectId id, List<Problem> problems)
+            case ViewEvent.Refused(ResourceWatch source, ObjectId id, List<Problem> problems)
                     when namespaces.reads(source) -> {
                 refuse(id, problems);
                 LOG.atWarn().addKeyValue("object", id).log("object refused: {}", problems);
             }
-            case Event.Gone(ResourceWatch source, ObjectId id) when namespaces.reads(source) -> {
+            case ViewEvent.Gone(ResourceWatch source, ObjectId id)
+                    when namespaces.reads(source) -> {
                 refused.remove(id);
                 gone(id);
             }
-            case Event.Listed(ResourceWatch source) when namespaces.reads(source) -> listed(source);
-            case Event.Served(ApiResource resource) when resource.equals(Kinds.REPORT) ->
+            case ViewEvent.Listed(ResourceWatch source) when namespaces.reads(source) ->
+                    listed(source);
+            case ViewEvent.Served(ApiResource resource) when resource.equals(Kinds.REPORT) ->
                     reports = queued(resource);
-            case Event.Served(ApiResource resource) -> copies.served(resource, this::queued);
-            case Event.Looked(Map<ApiResource, String> unknown) -> {
+            case ViewEvent.Served(ApiResource resource) -> copies.served(resource, this::queued);
+            case ViewEvent.Looked(Map<ApiResource, String> unknown) -> {
                 copies.looked(unknown);
                 reportsUnknown = unknown.containsKey(Kinds.REPORT);
                 looked = true;
             }
-            case Event.Polled(
+            case ViewEvent.Polled(
                             RestSource source,
                             Map<ObjectId, List<StorageFact>> facts,
                             long at) -> {
                 assembly.put(facts);
                 source.heard(at);
             }
-            case Event.Touched(String namespace) -> facts.touch(namespace);
-            case Event.Tick _, Event.Put _, Event.Refused _, Event.Gone _, Event.Listed _ -> {}
+            case ViewEvent.Touched(String namespace) -> facts.touch(namespace);
+            case ViewEvent.Tick _,
+                    ViewEvent.Put _,
+                    ViewEvent.Refused _,
+                    ViewEvent.Gone _,
+                    ViewEvent.Listed _ -> {}
         }
     }
 
@@ -262,7 +271,7 @@ final class ViewUpdater implements Runnable {
                 namespaces.protect(
                         id.name(),
                         options.protect().in(id.name(), label).filter(_ -> !terminating));
-                label.filter(value -> !Protect.isKnown(value))
+                label.filter(value -> !ProtectedNamespaces.isKnown(value))
                         .ifPresent(value -> refuseLabel(id, value));
             }
             default -> assembly.put(id, fact);

@@ -1,6 +1,6 @@
 package dev.holdfast.cluster.live;
 
-import dev.holdfast.cluster.Assembly;
+import dev.holdfast.cluster.ViewAssembly;
 import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.cluster.object.ObservedObject;
 import dev.holdfast.policy.DataPlacementPolicy;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class WatchedNamespaces {
     private final LiveOptions options;
-    private final Assembly assembly;
+    private final ViewAssembly assembly;
     private final WorkloadWatches.Opener opener;
     private final FirstLists lists;
     private final Predicate<ObjectId> refused;
@@ -66,7 +66,7 @@ final class WatchedNamespaces {
      */
     WatchedNamespaces(
             LiveOptions options,
-            Assembly assembly,
+            ViewAssembly assembly,
             WorkloadWatches.Opener opener,
             FirstLists lists,
             Predicate<ObjectId> refused) {

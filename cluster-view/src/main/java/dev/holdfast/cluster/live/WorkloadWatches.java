@@ -1,6 +1,6 @@
 package dev.holdfast.cluster.live;
 
-import dev.holdfast.cluster.object.ApiResource;
+import dev.holdfast.kube.ApiResource;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -46,7 +46,7 @@ final class WorkloadWatches {
         }
     }
 
-    /** Lists pods and StatefulSets anew if they were read in the other way. */
+    /** Lists pods and StatefulSets again if they were read in the other way. */
     void readEveryPod(boolean wanted) {
         if (wanted == everyPod) {
             return;

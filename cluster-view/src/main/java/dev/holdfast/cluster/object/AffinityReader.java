@@ -9,7 +9,7 @@ final class AffinityReader {
 
     /** The affinity of a node selector; an absent one matches every node. */
     static NodeAffinity read(Field selector) {
-        return Shared.of(
+        return SharedValues.of(
                 new NodeAffinity(
                         selector.at("nodeSelectorTerms").items().stream()
                                 .map(term ->

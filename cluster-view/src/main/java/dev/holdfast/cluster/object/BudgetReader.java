@@ -4,6 +4,7 @@ import dev.holdfast.eviction.DisruptionBudget;
 import dev.holdfast.eviction.DisruptionBudget.Count;
 import dev.holdfast.eviction.DisruptionBudget.Limit;
 import dev.holdfast.eviction.DisruptionBudgets;
+import dev.holdfast.kube.ApiResource;
 import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.policy.document.RecordDocument;
 import java.util.ArrayList;

@@ -13,7 +13,7 @@ final class ClaimReader {
                 Metadata.namespace(claim),
                 Metadata.name(claim),
                 claim.at("metadata").at("uid").text(),
-                Shared.of(Map.copyOf(claim.at("metadata").at("labels").texts())),
+                SharedValues.of(Map.copyOf(claim.at("metadata").at("labels").texts())),
                 spec.at("volumeName").nonEmptyText(),
                 claim.at("metadata").at("annotations").at(ClaimState.SELECTED_NODE).nonEmptyText(),
                 spec.at("storageClassName").nonEmptyText(),

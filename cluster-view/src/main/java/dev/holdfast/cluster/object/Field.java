@@ -40,7 +40,7 @@ public record Field(@Nullable Object value, @Nullable Field parent, String name)
     /** The text, empty when absent; one instance where several objects say the same. */
     public String text() {
         if (value instanceof String text) {
-            return Shared.of(text);
+            return SharedValues.of(text);
         }
         if (value != null) {
             throw wrong("a string");
@@ -51,7 +51,7 @@ public record Field(@Nullable Object value, @Nullable Field parent, String name)
     /** The text, unless it is absent or empty. */
     public Optional<String> nonEmptyText() {
         String text = text();
-        return text.isEmpty() ? Optional.empty() : Shared.of(Optional.of(text));
+        return text.isEmpty() ? Optional.empty() : SharedValues.of(Optional.of(text));
     }
 
     /** The text, which must be there. */
@@ -106,9 +106,10 @@ public record Field(@Nullable Object value, @Nullable Field parent, String name)
         Map<String, String> entries = HashMap.newHashMap(object.size());
         object.forEach((key, entry) -> {
             if (entry instanceof String text) {
-                entries.put(Shared.of(String.valueOf(key)), Shared.of(text));
+                entries.put(SharedValues.of(String.valueOf(key)), SharedValues.of(text));
             } else if (numbers && entry instanceof Number number) {
-                entries.put(Shared.of(String.valueOf(key)), Shared.of(number.toString()));
+                entries.put(
+                        SharedValues.of(String.valueOf(key)), SharedValues.of(number.toString()));
             } else {
                 throw at(String.valueOf(key)).wrong("a string (put it in quotes)");
             }

@@ -63,9 +63,9 @@ final class NeedsReader {
             }
             apart.add(read.get());
         }
-        return Shared.of(
+        return SharedValues.of(
                 new PodNeeds(
-                        Shared.of(Requests.of(spec)),
+                        SharedValues.of(PodRequests.of(spec)),
                         apart,
                         notModelled,
                         spec.at("priority").number(0) > 0

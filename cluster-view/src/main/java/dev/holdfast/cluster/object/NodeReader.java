@@ -29,7 +29,8 @@ final class NodeReader {
                 Metadata.isTrue(ready) ? 0 : Metadata.seconds(ready.at("lastTransitionTime")),
                 !spec.at("unschedulable").flag(),
                 taints,
-                Shared.of(Map.copyOf(Requests.amounts(node.at("status").at("allocatable")))),
+                SharedValues.of(
+                        Map.copyOf(PodRequests.amounts(node.at("status").at("allocatable")))),
                 List.of(),
                 drained(node.at("metadata").at("annotations")));
     }

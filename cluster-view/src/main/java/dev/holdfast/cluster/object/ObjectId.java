@@ -1,5 +1,6 @@
 package dev.holdfast.cluster.object;
 
+import dev.holdfast.kube.ApiResource;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -55,5 +56,10 @@ public record ObjectId(String group, String kind, String namespace, String name)
     @Override
     public String toString() {
         return type() + " " + (namespace.isEmpty() ? "" : namespace + "/") + name;
+    }
+
+    /** Whether it is an object of a resource, in any version. */
+    public boolean is(ApiResource resource) {
+        return is(resource.group(), resource.kind());
     }
 }

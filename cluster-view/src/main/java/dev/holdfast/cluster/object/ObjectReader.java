@@ -1,9 +1,9 @@
 package dev.holdfast.cluster.object;
 
-import dev.holdfast.cluster.document.Unread;
+import dev.holdfast.cluster.document.UnreadFields;
 import dev.holdfast.policy.DataPlacementPolicy;
-import dev.holdfast.policy.document.Decoded;
-import dev.holdfast.policy.document.Nearest;
+import dev.holdfast.policy.document.DecodedPolicy;
+import dev.holdfast.policy.document.NearestWord;
 import dev.holdfast.policy.document.PolicyDecoder;
 import dev.holdfast.report.DataReport;
 import dev.holdfast.report.ReportDocument;
@@ -24,8 +24,8 @@ public final class ObjectReader {
     public static final String REPORT = DataReport.KIND + "." + DataPlacementPolicy.GROUP;
 
     /** Fields that no reader looks at. They are more than half of a dump, and are skipped there. */
-    public static final Unread UNREAD =
-            Unread.of(
+    public static final UnreadFields UNREAD =
+            UnreadFields.of(
 """
 Node.metadata managedFields
 Node.spec podCIDR podCIDRs providerID
@@ -158,7 +158,7 @@ Pod.status.conditions lastProbeTime observedGeneration
         }
         if (id.group().equals(DataPlacementPolicy.GROUP)) {
             Optional<String> meant =
-                    Nearest.to(id.kind(), List.of(DataPlacementPolicy.KIND, DataReport.KIND));
+                    NearestWord.to(id.kind(), List.of(DataPlacementPolicy.KIND, DataReport.KIND));
             if (meant.isPresent()) {
                 throw new MalformedObjectException(
                         "kind", "unknown; did you mean " + meant.get() + "?");
@@ -168,8 +168,9 @@ Pod.status.conditions lastProbeTime observedGeneration
 
     private static DataPlacementPolicy policy(Map<?, ?> object) {
         return switch (PolicyDecoder.decode(object)) {
-            case Decoded.Ok(DataPlacementPolicy policy) -> policy;
-            case Decoded.Refused refused -> throw new MalformedObjectException(refused.problems());
+            case DecodedPolicy.Ok(DataPlacementPolicy policy) -> policy;
+            case DecodedPolicy.Refused refused ->
+                    throw new MalformedObjectException(refused.problems());
         };
     }
 }

@@ -66,7 +66,7 @@ public final class PodReader {
                 mounts,
                 constraints(spec),
                 isRefused(Metadata.condition(pod, "PodScheduled")),
-                Shared.of(spec.at("schedulerName").nonEmptyText().orElse(Schedulers.DEFAULT)),
+                SharedValues.of(spec.at("schedulerName").nonEmptyText().orElse(Schedulers.DEFAULT)),
                 isMarked(spec),
                 isLocated(metadata),
                 NeedsReader.read(spec, mounts.isEmpty() ? paths : HostPaths.NONE),
@@ -103,7 +103,7 @@ public final class PodReader {
                         && value instanceof String text
                         && PodAnnotations.keepsKey(name)
                         && PodAnnotations.keepsValue(text)) {
-                    kept.put(Shared.of(name), isShort(text) ? Shared.of(text) : text);
+                    kept.put(SharedValues.of(name), isShort(text) ? SharedValues.of(text) : text);
                 }
             });
         }
@@ -111,7 +111,7 @@ public final class PodReader {
         boolean small =
                 bounded.size() <= SHARED_ANNOTATIONS
                         && bounded.values().stream().allMatch(PodReader::isShort);
-        return small ? Shared.of(bounded) : bounded;
+        return small ? SharedValues.of(bounded) : bounded;
     }
 
     /** What is shared outlives its pod, so it must be as short as a label's value. */
@@ -147,7 +147,7 @@ public final class PodReader {
                                         toleration.at("value").text(),
                                         toleration.at("effect").text()))
                         .toList();
-        return Shared.of(
+        return SharedValues.of(
                 new SchedulingConstraints(
                         NodeAffinity.of(spec.at("nodeSelector").texts(), required.terms()),
                         tolerations));
@@ -162,7 +162,7 @@ public final class PodReader {
     private static Optional<PodState.Owner> owner(Field metadata) {
         for (Field owner : metadata.at("ownerReferences").items()) {
             if (owner.at("controller").flag()) {
-                return Shared.of(
+                return SharedValues.of(
                         Optional.of(
                                 new PodState.Owner(
                                         owner.at("kind").requiredText(),

@@ -23,11 +23,11 @@ final class SoftwareReader {
                     spec.at("containers").items().stream().map(SoftwareReader::container).toList();
             Software read =
                     new Software(
-                            Shared.of(List.copyOf(containers)),
+                            SharedValues.of(List.copyOf(containers)),
                             configMaps(spec),
                             reports(pod.at("metadata")));
             // Reports differ from pod to pod, and would only displace what is shared.
-            return read.reports().isEmpty() ? Shared.of(read) : read;
+            return read.reports().isEmpty() ? SharedValues.of(read) : read;
         } catch (MalformedObjectException _) {
             // Support bundles blank out parts of a container. Only presets miss them, and say so.
             return Software.UNREAD;

@@ -59,7 +59,7 @@ final class VolumeReader {
         for (String key : CEPH_PLACE) {
             attributes.at(key).nonEmptyText().ifPresent(value -> place.put(key, value));
         }
-        return Shared.of(Map.copyOf(place));
+        return SharedValues.of(Map.copyOf(place));
     }
 
     private static String claim(Field reference) {

@@ -15,7 +15,7 @@ public final class Operators {
 
     /** What a plan reads of a resource that is in the cluster. */
     public static List<ValuePath> readOfPresent(ObjectId id) {
-        return id.type().equals(Strimzi.KAFKA) ? Strimzi.PRESENT : List.of();
+        return id.type().equals(StrimziPods.KAFKA) ? StrimziPods.PRESENT : List.of();
     }
 
     /**
@@ -26,8 +26,9 @@ public final class Operators {
     public static Optional<ObjectId> databaseOf(Map<?, ?> object) {
         ObjectId id = ObjectId.of(object);
         return switch (id.type()) {
-            case CloudNativePg.CLUSTER, Strimzi.KAFKA, Eck.ELASTICSEARCH -> Optional.of(id);
-            case Strimzi.POOL -> Optional.of(Strimzi.kafkaOf(object));
+            case CloudNativePgPods.CLUSTER, StrimziPods.KAFKA, EckPods.ELASTICSEARCH ->
+                    Optional.of(id);
+            case StrimziPods.POOL -> Optional.of(StrimziPods.kafkaOf(object));
             default -> Optional.empty();
         };
     }
@@ -45,12 +46,12 @@ public final class Operators {
             Map<ObjectId, Map<?, ?>> applied,
             Map<ObjectId, Map<?, ?>> present,
             ClusterView view) {
-        Reconciler reconciler = new Reconciler(database, view);
+        OperatorPlan reconciler = new OperatorPlan(database, view);
         Map<?, ?> resource = applied.getOrDefault(database, Map.of());
         switch (database.type()) {
-            case CloudNativePg.CLUSTER -> CloudNativePg.reconcile(resource, reconciler);
-            case Eck.ELASTICSEARCH -> Eck.reconcile(resource, reconciler);
-            default -> new Strimzi(database, applied, present, reconciler).reconcile();
+            case CloudNativePgPods.CLUSTER -> CloudNativePgPods.reconcile(resource, reconciler);
+            case EckPods.ELASTICSEARCH -> EckPods.reconcile(resource, reconciler);
+            default -> new StrimziPods(database, applied, present, reconciler).reconcile();
         }
         return reconciler.rollout();
     }

@@ -1,7 +1,7 @@
 package dev.holdfast.cluster.rest;
 
-import dev.holdfast.cluster.document.Documents;
-import dev.holdfast.cluster.storage.Rest;
+import dev.holdfast.cluster.document.DocumentReader;
+import dev.holdfast.cluster.storage.RestRequests;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -44,7 +44,8 @@ final class RestClient implements AutoCloseable {
      * @throws RestFailure when the server is not there, too slow, or answers anything but a good
      *     body of the allowed length
      */
-    Object ask(Rest.Request request, String query) throws IOException, InterruptedException {
+    Object ask(RestRequests.Request request, String query)
+            throws IOException, InterruptedException {
         return ask(uri(request.path(), query), request.body());
     }
 
@@ -66,7 +67,8 @@ final class RestClient implements AutoCloseable {
                         asked,
                         BodyHandlers.limiting(BodyHandlers.ofByteArray(), endpoint.maxBytes()));
         check(name, answer.statusCode());
-        @Nullable Object value = Documents.value(new ByteArrayInputStream(answer.body()), name);
+        @Nullable Object value =
+                DocumentReader.value(new ByteArrayInputStream(answer.body()), name);
         if (value == null) {
             throw new RestFailure(name + " answered null");
         }

@@ -49,7 +49,7 @@ public record RestEndpoint(
     }
 
     /**
-     * PEM files for TLS, read anew when they change.
+     * PEM files for TLS, read again when they change.
      *
      * @param authority certificates that the server's must come from; by default the JVM's
      * @param certificate what we show, with {@code key}

@@ -28,7 +28,7 @@ public final class RestSource implements AutoCloseable {
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
-    /** A stream of events is opened anew when it says nothing for so many rounds. */
+    /** A stream of events is opened again when it says nothing for so many rounds. */
     private static final int SILENT_ROUNDS = 20;
 
     private final RestEndpoint endpoint;
@@ -85,7 +85,7 @@ public final class RestSource implements AutoCloseable {
     }
 
     private void run() {
-        Round round = new Round(client, profile());
+        RestRound round = new RestRound(client, profile());
         int failures = 0;
         try {
             while (!Thread.currentThread().isInterrupted()) {
@@ -99,7 +99,7 @@ public final class RestSource implements AutoCloseable {
         }
     }
 
-    private boolean asked(Round round) throws InterruptedException {
+    private boolean asked(RestRound round) throws InterruptedException {
         try {
             Map<ObjectId, List<StorageFact>> facts = RestReader.read(profile(), round.ask());
             listener.answered(this, changed(facts), System.nanoTime());
@@ -117,7 +117,9 @@ public final class RestSource implements AutoCloseable {
 
     private void failed(String message) {
         if (problem == null) {
-            LOG.atWarn().addKeyValue("source", name()).log("storage system not heard: {}", message);
+            LOG.atWarn()
+                    .addKeyValue("source", name())
+                    .log("the storage system does not answer: {}", message);
         }
         problem = message;
     }

@@ -1,9 +1,9 @@
 package dev.holdfast.cluster.storage;
 
-import dev.holdfast.cluster.object.ApiResource;
 import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.cluster.object.PersistentVolume;
 import dev.holdfast.cluster.object.StorageFact;
+import dev.holdfast.kube.ApiResource;
 import dev.holdfast.policy.Amount;
 import dev.holdfast.view.VolumeState.Copies;
 import dev.holdfast.view.VolumeState.Copy;

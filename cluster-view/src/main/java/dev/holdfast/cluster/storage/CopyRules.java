@@ -1,6 +1,6 @@
 package dev.holdfast.cluster.storage;
 
-import dev.holdfast.cluster.object.ApiResource;
+import dev.holdfast.kube.ApiResource;
 import dev.holdfast.policy.Amount;
 import dev.holdfast.policy.Schema;
 import dev.holdfast.policy.document.ValuePath;
@@ -32,16 +32,16 @@ import java.util.function.UnaryOperator;
  */
 public record CopyRules(
         @Schema.Required ApiResource resource,
-        Template key,
+        ProfileTemplate key,
         Optional<ValuePath> items,
         Optional<CopySets> sets,
-        List<Link> links,
-        Template node,
+        List<RestJoin> links,
+        ProfileTemplate node,
         Optional<String> nodeLabel,
-        List<Condition> only,
+        List<ProfileCondition> only,
         @Schema.Required List<StateRule> states,
-        Usable usable,
-        Optional<Usable> usableOfTwo,
+        UsableCopies usable,
+        Optional<UsableCopies> usableOfTwo,
         Optional<Copy.State> unused,
         Optional<String> affinity) {
     public CopyRules {
@@ -97,7 +97,7 @@ public record CopyRules(
     /** The state of one copy. */
     Copy.State state(Object copy) {
         for (StateRule rule : states) {
-            if (Condition.all(rule.when, copy)) {
+            if (ProfileCondition.all(rule.when, copy)) {
                 return rule.state;
             }
         }
@@ -105,7 +105,7 @@ public record CopyRules(
     }
 
     /** The state of a copy for which all conditions hold. */
-    public record StateRule(Copy.State state, @Schema.Required List<Condition> when) {
+    public record StateRule(Copy.State state, @Schema.Required List<ProfileCondition> when) {
         public StateRule {
             when = List.copyOf(when);
         }

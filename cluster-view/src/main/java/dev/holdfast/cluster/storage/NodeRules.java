@@ -1,6 +1,6 @@
 package dev.holdfast.cluster.storage;
 
-import dev.holdfast.cluster.object.ApiResource;
+import dev.holdfast.kube.ApiResource;
 import dev.holdfast.policy.Schema;
 import dev.holdfast.policy.document.ValuePath;
 import dev.holdfast.view.StorageSystemState.Voter;
@@ -20,7 +20,7 @@ import java.util.function.UnaryOperator;
 public record NodeRules(
         @Schema.Required ApiResource resource,
         ValuePath node,
-        List<Condition> down,
+        List<ProfileCondition> down,
         Optional<Heartbeat> heartbeat,
         Optional<Quorum> quorum) {
     public NodeRules {
@@ -51,10 +51,10 @@ public record NodeRules(
      * @param down a node that does not; one that is neither is unknown
      */
     public record Quorum(
-            List<Condition> except,
-            List<Condition> marked,
-            @Schema.Required List<Condition> up,
-            List<Condition> down) {
+            List<ProfileCondition> except,
+            List<ProfileCondition> marked,
+            @Schema.Required List<ProfileCondition> up,
+            List<ProfileCondition> down) {
         public Quorum {
             except = List.copyOf(except);
             marked = List.copyOf(marked);
@@ -63,10 +63,10 @@ public record NodeRules(
         }
 
         Voter.State state(Object node) {
-            if (Condition.any(up, node)) {
+            if (ProfileCondition.any(up, node)) {
                 return Voter.State.Up;
             }
-            return Condition.any(down, node) ? Voter.State.Down : Voter.State.Unknown;
+            return ProfileCondition.any(down, node) ? Voter.State.Down : Voter.State.Unknown;
         }
     }
 }

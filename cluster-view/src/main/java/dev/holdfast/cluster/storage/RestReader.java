@@ -1,8 +1,8 @@
 package dev.holdfast.cluster.storage;
 
-import dev.holdfast.cluster.object.ApiResource;
 import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.cluster.object.StorageFact;
+import dev.holdfast.kube.ApiResource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

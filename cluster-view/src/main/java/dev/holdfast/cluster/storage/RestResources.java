@@ -1,6 +1,6 @@
 package dev.holdfast.cluster.storage;
 
-import dev.holdfast.cluster.object.ApiResource;
+import dev.holdfast.kube.ApiResource;
 import java.util.Map;
 
 /**

@@ -1,7 +1,7 @@
 package dev.holdfast.cluster.storage;
 
-import dev.holdfast.cluster.object.ApiResource;
 import dev.holdfast.cluster.object.PersistentVolume;
+import dev.holdfast.kube.ApiResource;
 import dev.holdfast.policy.Schema;
 import dev.holdfast.policy.document.ValuePath;
 import dev.holdfast.view.BudgetCondition;
@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /**
  * How a storage system tells where the copies of a volume lie: in custom resources, or over REST.
- * It is data: a YAML file that an administrator can add ({@link Profiles}).
+ * It is data: a YAML file that an administrator can add ({@link StorageProfiles}).
  *
  * @param name of the source, unique
  * @param drivers CSI drivers or plug-ins whose PersistentVolumes it speaks for
@@ -28,8 +28,8 @@ import java.util.stream.Stream;
 public record StorageProfile(
         String name,
         @Schema.Required List<String> drivers,
-        @Schema.Required Join join,
-        Optional<Rest> rest,
+        @Schema.Required VolumeJoin join,
+        Optional<RestRequests> rest,
         Optional<CopyRules> copies,
         Optional<Volume> volume,
         Optional<NodeRules> nodes,
@@ -49,7 +49,7 @@ public record StorageProfile(
         nodes = nodes.map(n -> n.from(own));
     }
 
-    private static UnaryOperator<ApiResource> own(String name, Optional<Rest> rest) {
+    private static UnaryOperator<ApiResource> own(String name, Optional<RestRequests> rest) {
         return resource -> {
             if (!RestResources.isOne(resource)) {
                 return resource;
@@ -59,7 +59,7 @@ public record StorageProfile(
         };
     }
 
-    private static void checkAsked(Optional<Rest> rest, String request) {
+    private static void checkAsked(Optional<RestRequests> rest, String request) {
         if (rest.stream()
                 .flatMap(r -> r.requests().stream())
                 .noneMatch(r -> r.name().equals(request))) {
@@ -142,7 +142,7 @@ public record StorageProfile(
      * it.
      */
     public record Setting(
-            @Schema.Required ApiResource resource, @Schema.Required List<Condition> when) {
+            @Schema.Required ApiResource resource, @Schema.Required List<ProfileCondition> when) {
         public Setting {
             when = List.copyOf(when);
         }
@@ -157,9 +157,9 @@ public record StorageProfile(
      */
     public record Volume(
             @Schema.Required ApiResource resource,
-            Template key,
+            ProfileTemplate key,
             Optional<ValuePath> wanted,
-            List<Condition> opaque) {
+            List<ProfileCondition> opaque) {
         public Volume {
             opaque = List.copyOf(opaque);
         }
@@ -181,7 +181,7 @@ public record StorageProfile(
     }
 
     /** The pods of this kind of owner are deleted if all conditions hold for one object. */
-    public record Deletes(String owner, @Schema.Required List<Condition> when) {
+    public record Deletes(String owner, @Schema.Required List<ProfileCondition> when) {
         public Deletes {
             when = List.copyOf(when);
         }

@@ -1,9 +1,9 @@
 package dev.holdfast.cluster.storage;
 
-import dev.holdfast.cluster.object.ApiResource;
 import dev.holdfast.cluster.object.CustomReader;
 import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.cluster.object.StorageFact;
+import dev.holdfast.kube.ApiResource;
 import dev.holdfast.view.StorageSystemState.Voter;
 import dev.holdfast.view.VolumeState.Copy;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ public final class StorageReader implements CustomReader {
     public boolean reads(ObjectId id) {
         for (StorageProfile profile : profiles) {
             for (ApiResource resource : profile.sources()) {
-                if (resource.holds(id)) {
+                if (id.is(resource)) {
                     return true;
                 }
             }
@@ -47,37 +47,37 @@ public final class StorageReader implements CustomReader {
             StorageProfile profile, ObjectId id, Map<?, ?> object, Links links) {
         List<StorageFact> facts = new ArrayList<>();
         profile.copies()
-                .filter(copies -> copies.resource().holds(id))
+                .filter(copies -> id.is(copies.resource()))
                 .ifPresent(copies -> facts.addAll(copies(profile.name(), copies, object, links)));
         profile.volume()
-                .filter(volume -> volume.resource().holds(id))
+                .filter(volume -> id.is(volume.resource()))
                 .ifPresent(volume -> facts.add(volume(profile.name(), volume, object)));
         profile.nodes()
-                .filter(nodes -> nodes.resource().holds(id))
+                .filter(nodes -> id.is(nodes.resource()))
                 .ifPresent(nodes -> {
                     facts.add(node(profile.name(), nodes, object));
                     vote(profile.name(), nodes, object).ifPresent(facts::add);
                 });
-        profile.failover().filter(failover -> failover.resource().holds(id)).stream()
+        profile.failover().filter(failover -> id.is(failover.resource())).stream()
                 .flatMap(failover -> failover.deletes().stream())
-                .filter(rule -> Condition.all(rule.when(), object))
+                .filter(rule -> ProfileCondition.all(rule.when(), object))
                 .forEach(rule ->
                         facts.add(new StorageFact.DeletesPodsOf(profile.name(), rule.owner())));
         profile.liftsAlways()
                 .filter(setting ->
-                        setting.resource().holds(id) && Condition.all(setting.when(), object))
+                        id.is(setting.resource()) && ProfileCondition.all(setting.when(), object))
                 .ifPresent(_ -> facts.add(new StorageFact.LiftsAlways(profile.name())));
         return facts;
     }
 
     private static Optional<StorageFact> vote(String profile, NodeRules nodes, Map<?, ?> object) {
         return nodes.quorum()
-                .filter(quorum -> !Condition.any(quorum.except(), object))
+                .filter(quorum -> !ProfileCondition.any(quorum.except(), object))
                 .map(quorum ->
                         new StorageFact.VoteOf(
                                 profile,
                                 new Voter(nodes.node().text(object), quorum.state(object)),
-                                Condition.any(quorum.marked(), object)));
+                                ProfileCondition.any(quorum.marked(), object)));
     }
 
     /** Finds what a copy is joined with. */
@@ -97,7 +97,7 @@ public final class StorageReader implements CustomReader {
             List<Copy> here =
                     found.computeIfAbsent(key(copies, object, item), _ -> new ArrayList<>());
             // A copy without a node has not been placed yet: it lies nowhere.
-            if (!node.isEmpty() && Condition.all(copies.only(), item)) {
+            if (!node.isEmpty() && ProfileCondition.all(copies.only(), item)) {
                 here.add(new Copy(node, copies.state(item)));
             }
         }
@@ -114,7 +114,7 @@ public final class StorageReader implements CustomReader {
         if (copies.items().isEmpty()) {
             return copies.key().text(object);
         }
-        Map<Object, Object> both = new Extended(object);
+        Map<Object, Object> both = new ExtendedObject(object);
         both.put("@item", item);
         return copies.key().text(both);
     }
@@ -129,7 +129,7 @@ public final class StorageReader implements CustomReader {
                         : listed(copies.items().orElseThrow().read(object));
         for (Map<Object, Object> item : items) {
             item.put("@object", object);
-            for (Link link : copies.links()) {
+            for (RestJoin link : copies.links()) {
                 @Nullable Object other = links.item(link.request(), link.by().text(item));
                 if (other != null) {
                     item.put(link.as(), other);
@@ -144,13 +144,13 @@ public final class StorageReader implements CustomReader {
         if (listed instanceof List<?> list) {
             for (Object each : list) {
                 if (each instanceof Map<?, ?> fields) {
-                    items.add(new Extended(fields));
+                    items.add(new ExtendedObject(fields));
                 }
             }
         } else if (listed instanceof Map<?, ?> map) {
             map.forEach((key, value) -> {
                 if (value instanceof Map<?, ?> fields) {
-                    Map<Object, Object> item = new Extended(fields);
+                    Map<Object, Object> item = new ExtendedObject(fields);
                     item.put("@key", key);
                     items.add(item);
                 }
@@ -161,7 +161,7 @@ public final class StorageReader implements CustomReader {
 
     private static StorageFact volume(
             String profile, StorageProfile.Volume volume, Map<?, ?> object) {
-        boolean opaque = Condition.any(volume.opaque(), object);
+        boolean opaque = ProfileCondition.any(volume.opaque(), object);
         return new StorageFact.VolumeOf(
                 profile, volume.key().text(object), wanted(volume, object), opaque);
     }
@@ -181,7 +181,7 @@ public final class StorageReader implements CustomReader {
     }
 
     private static StorageFact node(String profile, NodeRules nodes, Map<?, ?> object) {
-        boolean down = Condition.any(nodes.down(), object);
+        boolean down = ProfileCondition.any(nodes.down(), object);
         Optional<StorageFact.Beat> beat =
                 nodes.heartbeat().map(h -> new StorageFact.Beat(h.path().text(object), h.within()));
         return new StorageFact.NodeOf(profile, nodes.node().text(object), down, beat);

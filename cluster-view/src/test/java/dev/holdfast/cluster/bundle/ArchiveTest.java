@@ -33,7 +33,7 @@ final class ArchiveTest {
 
     private final List<Object> objects = new ArrayList<>();
 
-    private Inventory read(Path archive, long maxBytes) throws IOException {
+    private BundleInventory read(Path archive, long maxBytes) throws IOException {
         return DumpReader.read(List.of(archive), maxBytes, (object, _, _) -> objects.add(object));
     }
 
@@ -120,16 +120,16 @@ final class ArchiveTest {
 
     @Test
     void pastTheMostErrorsOfCollectionEverythingMayLack() {
-        Inventory inventory = new Inventory();
+        BundleInventory inventory = new BundleInventory();
 
         inventory.lacks(
-                IntStream.range(0, 2 * Inventory.MOST_GAPS)
-                        .mapToObj(i -> new Gap("pods", "ns" + i, "failed"))
+                IntStream.range(0, 2 * BundleInventory.MOST_GAPS)
+                        .mapToObj(i -> new BundleGap("pods", "ns" + i, "failed"))
                         .toList());
 
-        assertThat(inventory.gaps()).hasSize(Inventory.MOST_GAPS + 1);
+        assertThat(inventory.gaps()).hasSize(BundleInventory.MOST_GAPS + 1);
         assertThat(inventory.gaps().getLast())
-                .extracting(Gap::resource, Gap::namespace)
+                .extracting(BundleGap::resource, BundleGap::namespace)
                 .containsExactly("", "");
     }
 
@@ -141,7 +141,8 @@ final class ArchiveTest {
         tar.write(header(link));
         tar.write(new byte[1024]);
 
-        Inventory read = read(Files.write(folder.resolve("a.tar"), tar.toByteArray()), 1 << 20);
+        BundleInventory read =
+                read(Files.write(folder.resolve("a.tar"), tar.toByteArray()), 1 << 20);
 
         assertThat(objects).isEmpty();
         assertThat(read.gaps()).singleElement().asString().contains("nodes.yaml is empty");

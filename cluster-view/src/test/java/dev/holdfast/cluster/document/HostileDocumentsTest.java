@@ -115,7 +115,7 @@ class HostileDocumentsTest {
         byte[] packed = gzip("a: " + "b".repeat(1 << 20));
 
         assertThatThrownBy(() ->
-                        Documents.read(
+                        DocumentReader.read(
                                 new ByteArrayInputStream(packed), "dump", 1 << 16, (_, _, _) -> {}))
                 .isInstanceOf(UnreadableDocumentException.class)
                 .hasMessageContaining("more than the allowed 65536 bytes");
@@ -140,7 +140,7 @@ class HostileDocumentsTest {
 
     private static List<Map<String, Object>> read(byte[] bytes) throws IOException {
         List<Map<String, Object>> objects = new ArrayList<>();
-        Documents.read(
+        DocumentReader.read(
                 new ByteArrayInputStream(bytes),
                 "dump",
                 LIMIT,

@@ -79,7 +79,7 @@ final class ListPartsTest {
     private static List<String> read(String list) {
         List<String> seen = new ArrayList<>();
         try {
-            Documents.read(
+            DocumentReader.read(
                     bytes(list),
                     "list",
                     Long.MAX_VALUE,

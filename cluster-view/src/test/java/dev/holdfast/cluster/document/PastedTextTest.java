@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.cluster.Dump;
-import dev.holdfast.cluster.Finding;
+import dev.holdfast.cluster.DumpFinding;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -82,7 +82,7 @@ final class PastedTextTest {
     void aNoBreakSpaceThatParsesIsNamedWithItsLine() throws IOException {
         var dump = Dump.read(file(POLICY.replace("factor: ", "factor:~")));
 
-        assertThat(dump.warnings()).extracting(Finding::line).containsExactly(11);
+        assertThat(dump.warnings()).extracting(DumpFinding::line).containsExactly(11);
         assertThat(dump.errors())
                 .singleElement()
                 .asString()
@@ -96,7 +96,7 @@ final class PastedTextTest {
                 item.repeat(20_000) + "- apiVersion: v1\n  kind: Service~\n" + item.repeat(20_000);
 
         assertThat(Dump.read(file("apiVersion: v1\nitems:\n" + list + "kind: List\n")).warnings())
-                .extracting(Finding::line)
+                .extracting(DumpFinding::line)
                 .containsExactly(40_004);
     }
 

@@ -1,8 +1,8 @@
 package dev.holdfast.cluster.live;
 
 import dev.holdfast.cluster.storage.InvalidProfileException;
-import dev.holdfast.cluster.storage.Profiles;
 import dev.holdfast.cluster.storage.StorageProfile;
+import dev.holdfast.cluster.storage.StorageProfiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +30,7 @@ final class AcmeStorage {
                           usable: One
                         """
                                 .formatted(version));
-        return Profiles.with(List.of(profile));
+        return StorageProfiles.with(List.of(profile));
     }
 
     /** Disks are stored as v1, so that reading them as v1alpha1 converts them. */

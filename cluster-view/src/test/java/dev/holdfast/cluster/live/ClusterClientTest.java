@@ -2,6 +2,7 @@ package dev.holdfast.cluster.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.kube.ClusterClient;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;

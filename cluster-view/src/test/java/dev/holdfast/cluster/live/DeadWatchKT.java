@@ -4,6 +4,7 @@ import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.ControlPlane;
 import dev.holdfast.harness.CuttableProxy;
 import dev.holdfast.harness.Scheduler;
+import dev.holdfast.kube.ClusterClient;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;

@@ -5,13 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.cluster.Dump;
 import dev.holdfast.cluster.Views;
-import dev.holdfast.cluster.storage.Profiles;
+import dev.holdfast.cluster.storage.StorageProfiles;
 import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.Component;
 import dev.holdfast.harness.ControlPlane;
 import dev.holdfast.harness.CuttableProxy;
 import dev.holdfast.harness.LocalVolume;
 import dev.holdfast.harness.Scheduler;
+import dev.holdfast.kube.ClusterClient;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.DatabaseFacts;
 import dev.holdfast.view.VolumeState;
@@ -106,7 +107,8 @@ class LiveViewKT {
                         .isEqualTo(live.view().report(namespace, "bus"));
             }
             assertThat(
-                            Listing.of(cluster.client(), List.of(namespace), List.of())
+                            ClusterListing.of(
+                                            cluster.client(), List.of(namespace), List.of(), false)
                                     .read()
                                     .view()
                                     .report(namespace, "bus"))
@@ -170,7 +172,7 @@ class LiveViewKT {
                     .orThrow();
             cluster.kubectl("delete", "node", nodes.getLast()).orThrow();
             apply(pod(namespace, "db-2", nodes.getFirst()));
-            proxy.mend();
+            proxy.fix();
 
             cluster.await(
                     () ->
@@ -214,7 +216,7 @@ class LiveViewKT {
             cluster.start(Component.API_SERVER);
             apply(pod(namespace, "db-2", nodes.getFirst()));
             assertThat(watchedFrom(namespace, before)).contains("410").contains("too old");
-            proxy.mend();
+            proxy.fix();
 
             cluster.await(
                     () ->
@@ -399,7 +401,9 @@ class LiveViewKT {
                     Dump.read(
                             List.of(file),
                             new Dump.Options(
-                                    Profiles.builtIn(), Set.of(Dump.CONFIG_MAP), Dump.MAX_BYTES));
+                                    StorageProfiles.builtIn(),
+                                    Set.of(Dump.CONFIG_MAP),
+                                    Dump.MAX_BYTES));
             assertThat(read.errors()).isEmpty();
             return Views.content(
                     read.view(),

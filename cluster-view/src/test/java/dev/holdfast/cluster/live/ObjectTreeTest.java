@@ -2,6 +2,7 @@ package dev.holdfast.cluster.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.kube.ObjectTree;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.Map;

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 final class ProtectedNamespacesIT {
     private static final LiveOptions USUAL = LiveOptions.defaults().with(List.of(), List.of());
     private static final LiveOptions ALL =
-            USUAL.protecting(Protect.of(Optional.of(Warn), "holdfast"));
+            USUAL.protecting(ProtectedNamespaces.of(Optional.of(Warn), "holdfast"));
 
     private final WatchedApiServer server = new WatchedApiServer();
     private final List<ClusterView> told = new CopyOnWriteArrayList<>();

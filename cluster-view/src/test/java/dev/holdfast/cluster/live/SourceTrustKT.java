@@ -8,6 +8,7 @@ import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.ControlPlane;
 import dev.holdfast.harness.CuttableProxy;
 import dev.holdfast.harness.Scheduler;
+import dev.holdfast.kube.ClusterClient;
 import dev.holdfast.view.VolumeState;
 import dev.holdfast.view.VolumeState.Copies;
 import dev.holdfast.view.VolumeState.Copy;
@@ -88,7 +89,7 @@ class SourceTrustKT {
 
             grantAllBut("replicas");
             proxy.cut();
-            proxy.mend();
+            proxy.fix();
             await(() -> listed(live, namespace, "longhorn (stale)"), "stale copies");
             await(
                     () ->
@@ -118,7 +119,7 @@ class SourceTrustKT {
 
             grantAllBut("pods");
             proxy.cut();
-            proxy.mend();
+            proxy.fix();
             await(
                     () ->
                             live.tooOld()
@@ -275,7 +276,7 @@ class SourceTrustKT {
                 .orElseThrow();
     }
 
-    /** Rights to list and watch; returns when the API server goes by them. */
+    /** Permissions to list and watch; returns when the API server goes by them. */
     private void grantAllBut(String missing) {
         List<String> granted = new ArrayList<>(RIGHTS);
         granted.remove(missing);
@@ -303,7 +304,7 @@ class SourceTrustKT {
                         may("nodes")
                                 && may("pods") != missing.equals("pods")
                                 && may("replicas.longhorn.io") != missing.equals("replicas"),
-                "rights without " + missing);
+                "permissions without " + missing);
     }
 
     private boolean may(String resource) {

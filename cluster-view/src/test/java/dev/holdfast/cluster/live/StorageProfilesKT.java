@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.cluster.rest.RestEndpoint;
 import dev.holdfast.cluster.rest.StorageServer;
-import dev.holdfast.cluster.storage.Profiles;
 import dev.holdfast.cluster.storage.StorageProfile;
+import dev.holdfast.cluster.storage.StorageProfiles;
 import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.ControlPlane;
 import dev.holdfast.harness.ControlPlaneException;
@@ -56,7 +56,7 @@ class StorageProfilesKT {
     }
 
     static Stream<String> profiles() {
-        return Profiles.builtIn().stream().map(StorageProfile::name);
+        return StorageProfiles.builtIn().stream().map(StorageProfile::name);
     }
 
     @ParameterizedTest
@@ -100,7 +100,7 @@ class StorageProfilesKT {
         List<String> nodes = nodes("rest");
         cluster.kubectl("apply", "-f", write(volume("li-0", "linstor.csi.linbit.com", "pvc-two")))
                 .orThrow();
-        StorageProfile linstor = Profiles.builtInRest().getFirst();
+        StorageProfile linstor = StorageProfiles.builtInRest().getFirst();
         try (StorageServer server = new StorageServer()) {
             RestEndpoint endpoint =
                     new RestEndpoint(
@@ -115,7 +115,7 @@ class StorageProfilesKT {
                                     Duration.ofMinutes(2)),
                             1 << 20);
             LiveOptions options =
-                    LiveOptions.defaults().with(Profiles.builtIn(), List.of(endpoint));
+                    LiveOptions.defaults().with(StorageProfiles.builtIn(), List.of(endpoint));
             try (LiveView live = LiveView.start(cluster.client(), options, ViewListener.NONE)) {
                 cluster.await(() -> live.notReady().isEmpty(), "a view without LINSTOR");
                 assertThat(requireNonNull(live.view().volume("li-0")).copies())

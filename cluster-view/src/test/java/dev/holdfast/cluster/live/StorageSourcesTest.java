@@ -2,9 +2,9 @@ package dev.holdfast.cluster.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.cluster.object.ApiResource;
 import dev.holdfast.cluster.storage.CopyIndex.Trust;
 import dev.holdfast.cluster.storage.StorageProfile;
+import dev.holdfast.kube.ApiResource;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 

@@ -6,6 +6,7 @@ import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.cluster.object.ObjectReader;
 import dev.holdfast.cluster.object.ObservedObject;
 import dev.holdfast.cluster.storage.StorageReader;
+import dev.holdfast.kube.ClusterClient;
 import dev.holdfast.view.NodeState;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -48,16 +49,16 @@ final class ViewUpdaterIT {
             ObjectId broken = new ObjectId("", "Node", "", "broken");
             Thread thread = Thread.ofPlatform().start(updater);
 
-            updater.tell(new Event.Put(source, broken, nothing()));
+            updater.tell(new ViewEvent.Put(source, broken, nothing()));
             updater.tell(
-                    new Event.Put(
+                    new ViewEvent.Put(
                             source,
                             new ObjectId("", "Node", "", "good"),
                             new ObservedObject.OfNode(NodeState.ready("good", Map.of()))));
             await(() -> updater.view().nodeId("good") >= 0);
             assertThat(updater.refused()).containsOnlyKeys(broken);
 
-            updater.tell(new Event.Gone(source, broken));
+            updater.tell(new ViewEvent.Gone(source, broken));
             await(() -> updater.refused().isEmpty());
             thread.interrupt();
             thread.join();

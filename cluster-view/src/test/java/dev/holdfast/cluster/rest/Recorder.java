@@ -2,7 +2,7 @@ package dev.holdfast.cluster.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.cluster.Assembly;
+import dev.holdfast.cluster.ViewAssembly;
 import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.cluster.object.ObservedObject;
 import dev.holdfast.cluster.object.PersistentVolume;
@@ -23,12 +23,12 @@ import java.util.function.BooleanSupplier;
 final class Recorder implements RestSource.Listener {
     static final Duration LIMIT = Duration.ofSeconds(20);
 
-    private final Assembly assembly;
+    private final ViewAssembly assembly;
     private final List<Change> changes = new ArrayList<>();
     private int rounds;
 
     Recorder(StorageProfile profile, String driver, String... handles) {
-        assembly = new Assembly(List.of(profile), changes::add);
+        assembly = new ViewAssembly(List.of(profile), changes::add);
         for (String handle : handles) {
             assembly.put(
                     new ObjectId("", "PersistentVolume", "", handle),

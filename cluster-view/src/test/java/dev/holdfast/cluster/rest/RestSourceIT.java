@@ -2,8 +2,8 @@ package dev.holdfast.cluster.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.cluster.storage.Profiles;
 import dev.holdfast.cluster.storage.StorageProfile;
+import dev.holdfast.cluster.storage.StorageProfiles;
 import dev.holdfast.view.VolumeState.Copies;
 import dev.holdfast.view.VolumeState.Copy;
 import java.io.IOException;
@@ -49,7 +49,7 @@ final class RestSourceIT {
                     Duration.ofMinutes(11));
 
     private final StorageProfile profile =
-            Profiles.builtInRest().stream()
+            StorageProfiles.builtInRest().stream()
                     .filter(each -> each.name().equals("linstor"))
                     .findFirst()
                     .orElseThrow();
@@ -324,12 +324,12 @@ final class RestSourceIT {
     }
 
     private StorageProfile profileWith(String before, String after) {
-        try (var in = Profiles.class.getResourceAsStream("linstor.yaml")) {
+        try (var in = StorageProfiles.class.getResourceAsStream("linstor.yaml")) {
             String text =
                     new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
             Path file =
                     Files.writeString(folder.resolve("linstor.yaml"), text.replace(before, after));
-            return Profiles.with(List.of(file)).getFirst();
+            return StorageProfiles.with(List.of(file)).getFirst();
         } catch (IOException e) {
             throw new java.io.UncheckedIOException(e);
         }

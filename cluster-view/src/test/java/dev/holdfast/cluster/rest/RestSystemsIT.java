@@ -3,8 +3,8 @@ package dev.holdfast.cluster.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
-import dev.holdfast.cluster.storage.Profiles;
 import dev.holdfast.cluster.storage.StorageProfile;
+import dev.holdfast.cluster.storage.StorageProfiles;
 import dev.holdfast.view.VolumeState.Copies;
 import dev.holdfast.view.VolumeState.Copy;
 import java.io.IOException;
@@ -171,19 +171,19 @@ final class RestSystemsIT {
     }
 
     private StorageProfile inPagesOfTwo() throws IOException {
-        try (InputStream in = Profiles.class.getResourceAsStream("mayastor.yaml")) {
+        try (InputStream in = StorageProfiles.class.getResourceAsStream("mayastor.yaml")) {
             String text =
                     new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
             assertThat(text).contains("size: 500");
             Path file =
                     Files.writeString(
                             folder.resolve("mayastor.yaml"), text.replace("size: 500", "size: 2"));
-            return Profiles.with(List.of(file)).getFirst();
+            return StorageProfiles.with(List.of(file)).getFirst();
         }
     }
 
     private static StorageProfile named(String name) {
-        return Profiles.builtInRest().stream()
+        return StorageProfiles.builtInRest().stream()
                 .filter(profile -> profile.name().equals(name))
                 .findFirst()
                 .orElseThrow();

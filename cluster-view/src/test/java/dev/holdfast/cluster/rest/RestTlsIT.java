@@ -7,9 +7,9 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
 import dev.holdfast.cluster.rest.RestEndpoint.TlsFiles;
-import dev.holdfast.cluster.storage.Profiles;
-import dev.holdfast.cluster.storage.Rest;
+import dev.holdfast.cluster.storage.RestRequests;
 import dev.holdfast.cluster.storage.StorageProfile;
+import dev.holdfast.cluster.storage.StorageProfiles;
 import dev.holdfast.harness.PemFiles;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -33,8 +33,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Who is let in over TLS, and whom we believe. */
 final class RestTlsIT {
-    private final StorageProfile profile = Profiles.builtInRest().getFirst();
-    private final Rest.Request nodes = profile.rest().orElseThrow().requests().getFirst();
+    private final StorageProfile profile = StorageProfiles.builtInRest().getFirst();
+    private final RestRequests.Request nodes = profile.rest().orElseThrow().requests().getFirst();
     @TempDir private static Path folder;
     private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
     private HttpsServer server = HttpsServer.create();

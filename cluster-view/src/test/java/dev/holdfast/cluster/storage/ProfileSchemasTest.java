@@ -24,7 +24,7 @@ class ProfileSchemasTest {
     private static final List<String> SECTIONS = List.of("copies", "volume", "nodes");
 
     static Stream<String> profiles() {
-        return Profiles.builtIn().stream().map(StorageProfile::name);
+        return StorageProfiles.builtIn().stream().map(StorageProfile::name);
     }
 
     @ParameterizedTest

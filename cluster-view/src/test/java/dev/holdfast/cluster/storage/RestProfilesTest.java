@@ -3,8 +3,8 @@ package dev.holdfast.cluster.storage;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.cluster.Assembly;
-import dev.holdfast.cluster.document.Documents;
+import dev.holdfast.cluster.ViewAssembly;
+import dev.holdfast.cluster.document.DocumentReader;
 import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.cluster.object.ObservedObject;
 import dev.holdfast.cluster.object.PersistentVolume;
@@ -150,7 +150,7 @@ final class RestProfilesTest {
     private static ClusterView view(
             String name, String driver, String handle, NodeAffinity affinity) throws IOException {
         StorageProfile profile = named(name);
-        Assembly assembly = new Assembly(List.of(profile), _ -> {});
+        ViewAssembly assembly = new ViewAssembly(List.of(profile), _ -> {});
         for (int i = 1; i <= 5; i++) {
             NodeState node = NodeState.ready("n" + i, Map.of());
             assembly.put(new ObjectId("", "Node", "", "n" + i), new ObservedObject.OfNode(node));
@@ -165,7 +165,7 @@ final class RestProfilesTest {
     }
 
     private static StorageProfile named(String name) {
-        return Profiles.builtInRest().stream()
+        return StorageProfiles.builtInRest().stream()
                 .filter(profile -> profile.name().equals(name))
                 .findFirst()
                 .orElseThrow();
@@ -174,11 +174,11 @@ final class RestProfilesTest {
     private static Map<String, Map<String, Map<?, ?>>> answers(StorageProfile profile)
             throws IOException {
         Map<String, Map<String, Map<?, ?>>> answers = new HashMap<>();
-        for (Rest.Request request : profile.rest().orElseThrow().requests()) {
+        for (RestRequests.Request request : profile.rest().orElseThrow().requests()) {
             String file = "/rest/" + profile.name() + "/" + request.name() + ".json";
             try (InputStream in =
                     requireNonNull(RestProfilesTest.class.getResourceAsStream(file))) {
-                Object answer = requireNonNull(Documents.value(in, file));
+                Object answer = requireNonNull(DocumentReader.value(in, file));
                 Object items =
                         request.items().isPresent() ? request.items().get().read(answer) : answer;
                 Map<String, Map<?, ?>> objects = new LinkedHashMap<>();

@@ -1,5 +1,6 @@
 package dev.holdfast.controller.access;
 
+import dev.holdfast.kube.Permission;
 import io.fabric8.kubernetes.api.model.authentication.TokenReview;
 import io.fabric8.kubernetes.api.model.authentication.TokenReviewBuilder;
 import io.fabric8.kubernetes.api.model.authentication.UserInfo;
@@ -81,11 +82,10 @@ public final class AccessReviews {
                                                     .withUid(user.getUid())
                                                     .withGroups(user.getGroups())
                                                     .withExtra(user.getExtra())
-                                                    .withNewResourceAttributes()
-                                                    .withNamespace(namespace)
-                                                    .withVerb("list")
-                                                    .withResource("pods")
-                                                    .endResourceAttributes()
+                                                    .withResourceAttributes(
+                                                            Permission.to("list", "", "pods")
+                                                                    .in(namespace)
+                                                                    .attributes())
                                                     .endSpec()
                                                     .build())
                                     .create();

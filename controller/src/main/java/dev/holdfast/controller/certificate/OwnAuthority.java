@@ -1,12 +1,12 @@
 package dev.holdfast.controller.certificate;
 
 import dev.holdfast.certs.Authority;
-import dev.holdfast.certs.Rules;
-import dev.holdfast.certs.Seen;
-import dev.holdfast.certs.Step;
-import dev.holdfast.certs.Stored;
-import dev.holdfast.cluster.live.Causes;
+import dev.holdfast.certs.ObservedAuthority;
+import dev.holdfast.certs.RotationRules;
+import dev.holdfast.certs.RotationStep;
+import dev.holdfast.certs.StoredAuthority;
 import dev.holdfast.controller.LeaderTask;
+import dev.holdfast.kube.ApiErrors;
 import dev.holdfast.view.ClusterView;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * threads; those that refresh or lead may wait.
  */
 public final class OwnAuthority implements LeaderTask {
-    /** Between two looks at the Secret. */
+    /** Between two reconciles of the Secret. */
     static final Duration EVERY = Duration.ofSeconds(10);
 
     /** The same while there is no authority. */
@@ -33,12 +33,12 @@ public final class OwnAuthority implements LeaderTask {
     private static final Logger LOG = LoggerFactory.getLogger(OwnAuthority.class);
 
     private final AuthorityStore store;
-    private final Rules rules;
+    private final RotationRules rules;
     private final InstantSource clock;
     private final Supplier<Optional<String>> trusted;
 
     /** Written while locked. */
-    private volatile Seen seen = Seen.NOTHING;
+    private volatile ObservedAuthority seen = ObservedAuthority.NOTHING;
 
     /** Why the Secret is of no use; written while locked. */
     private volatile String unusable = "the Secret of the authority was not read yet";
@@ -54,7 +54,7 @@ public final class OwnAuthority implements LeaderTask {
      */
     public OwnAuthority(
             AuthorityStore store,
-            Rules rules,
+            RotationRules rules,
             InstantSource clock,
             Supplier<Optional<String>> trusted) {
         this.store = store;
@@ -64,7 +64,7 @@ public final class OwnAuthority implements LeaderTask {
     }
 
     /** For callers that trust whatever is stored: there are no webhook configurations. */
-    public OwnAuthority(AuthorityStore store, Rules rules, InstantSource clock) {
+    public OwnAuthority(AuthorityStore store, RotationRules rules, InstantSource clock) {
         this.store = store;
         this.rules = rules;
         this.clock = clock;
@@ -121,23 +121,25 @@ public final class OwnAuthority implements LeaderTask {
             seen = seen.read(content.data(), now);
             unusable =
                     switch (seen.stored()) {
-                        case Stored.Sound _, Stored.GivenUp _ -> "";
-                        case Stored.Absent() -> "there is no certificate authority yet";
-                        case Stored.Damaged(String why) ->
+                        case StoredAuthority.Sound _, StoredAuthority.GivenUp _ -> "";
+                        case StoredAuthority.Absent() -> "there is no certificate authority yet";
+                        case StoredAuthority.Damaged(String why) ->
                                 told(unusable, "the Secret of the authority is damaged: " + why);
                     };
             return Optional.of(content);
         } catch (KubernetesClientException e) {
-            unusable = told(unusable, "cannot read the Secret of the authority: " + Causes.of(e));
+            unusable =
+                    told(unusable, "cannot read the Secret of the authority: " + ApiErrors.of(e));
             return Optional.empty();
         }
     }
 
     private void keep(AuthorityStore.Content content, Instant now) {
         switch (rules.next(seen, now, trusted.get())) {
-            case Step.Nothing() -> waiting = "";
-            case Step.Wait(String why) -> waiting = told(waiting, why);
-            case Step.Write(Authority authority, String why) -> write(content, authority, why, now);
+            case RotationStep.Nothing() -> waiting = "";
+            case RotationStep.Wait(String why) -> waiting = told(waiting, why);
+            case RotationStep.Write(Authority authority, String why) ->
+                    write(content, authority, why, now);
         }
     }
 
@@ -155,7 +157,7 @@ public final class OwnAuthority implements LeaderTask {
             // There may be more to do, or somebody was faster.
             led = Instant.EPOCH;
         } catch (KubernetesClientException e) {
-            waiting = told(waiting, "cannot write the Secret of the authority: " + Causes.of(e));
+            waiting = told(waiting, "cannot write the Secret of the authority: " + ApiErrors.of(e));
         }
     }
 

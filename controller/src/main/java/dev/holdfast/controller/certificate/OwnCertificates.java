@@ -1,10 +1,10 @@
 package dev.holdfast.controller.certificate;
 
 import dev.holdfast.certs.Authority;
+import dev.holdfast.certs.CertificateLifetimes;
+import dev.holdfast.certs.CertificateUsage;
 import dev.holdfast.certs.CertifiedKey;
-import dev.holdfast.certs.Rules;
-import dev.holdfast.certs.Terms;
-import dev.holdfast.certs.Use;
+import dev.holdfast.certs.RotationRules;
 import dev.holdfast.controller.LeaderTask;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.InstantSource;
@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 /** Our own authority, and the certificates that it gives to this instance's listeners. */
 public final class OwnCertificates {
     private final OwnAuthority authority;
-    private final Rules rules;
+    private final RotationRules rules;
     private final InstantSource clock;
     private final List<LeaderTask> tasks;
 
@@ -38,7 +38,10 @@ public final class OwnCertificates {
     public record Served(CertifiedKey leaf, String bundle) {}
 
     private OwnCertificates(
-            OwnAuthority authority, Rules rules, InstantSource clock, List<LeaderTask> tasks) {
+            OwnAuthority authority,
+            RotationRules rules,
+            InstantSource clock,
+            List<LeaderTask> tasks) {
         this.authority = authority;
         this.rules = rules;
         this.clock = clock;
@@ -55,7 +58,7 @@ public final class OwnCertificates {
             KubernetesClient client,
             Settings settings,
             Optional<Supplier<Optional<String>>> trusted) {
-        Rules rules = new Rules(Terms.DEFAULT, settings.names());
+        RotationRules rules = new RotationRules(CertificateLifetimes.DEFAULT, settings.names());
         InstantSource clock = InstantSource.system();
         SecretStore store = new SecretStore(client, settings.namespace(), settings.secret());
         OwnAuthority authority =
@@ -121,7 +124,8 @@ public final class OwnCertificates {
                 authority.refresh();
             }
             Authority signer = authority().orElse(untrusted);
-            CertifiedKey current = rules.leaf(Use.SERVER, leaf, signer, clock.instant());
+            CertifiedKey current =
+                    rules.leaf(CertificateUsage.SERVER, leaf, signer, clock.instant());
             leaf = Optional.of(current);
             return new Served(current, signer.bundle());
         }

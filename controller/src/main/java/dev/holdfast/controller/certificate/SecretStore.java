@@ -1,6 +1,6 @@
 package dev.holdfast.controller.certificate;
 
-import dev.holdfast.cluster.live.ClusterClient;
+import dev.holdfast.kube.ClusterClient;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;

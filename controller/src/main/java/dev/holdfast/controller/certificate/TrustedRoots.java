@@ -1,11 +1,11 @@
 package dev.holdfast.controller.certificate;
 
 import dev.holdfast.certs.Authority;
+import dev.holdfast.certs.CertificateUsage;
 import dev.holdfast.certs.CertifiedKey;
-import dev.holdfast.certs.Rules;
-import dev.holdfast.certs.Use;
-import dev.holdfast.cluster.live.Causes;
+import dev.holdfast.certs.RotationRules;
 import dev.holdfast.controller.LeaderTask;
+import dev.holdfast.kube.ApiErrors;
 import dev.holdfast.view.ClusterView;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
@@ -40,7 +40,7 @@ public final class TrustedRoots implements LeaderTask {
     private final String configMap;
     private final boolean withClient;
     private final Supplier<Optional<Authority>> authority;
-    private final Rules rules;
+    private final RotationRules rules;
     private final InstantSource clock;
     private Instant last = Instant.EPOCH;
     private String problem = "";
@@ -58,7 +58,7 @@ public final class TrustedRoots implements LeaderTask {
             String secret,
             boolean withClient,
             Supplier<Optional<Authority>> authority,
-            Rules rules,
+            RotationRules rules,
             InstantSource clock) {
         this.client = client;
         this.namespace = namespace;
@@ -85,7 +85,7 @@ public final class TrustedRoots implements LeaderTask {
             }
             problem = "";
         } catch (KubernetesClientException e) {
-            String text = Causes.of(e);
+            String text = ApiErrors.of(e);
             if (!text.equals(problem)) {
                 LOG.atWarn().log("cannot write what callers are to trust: {}", text);
             }
@@ -113,7 +113,7 @@ public final class TrustedRoots implements LeaderTask {
         @Nullable Secret read =
                 client.secrets().inNamespace(namespace).withName(CLIENT_SECRET).get();
         Map<String, String> data = read == null ? Map.of() : SecretStore.decoded(read);
-        CertifiedKey leaf = rules.leaf(Use.CLIENT, certificate(data), stored, now);
+        CertifiedKey leaf = rules.leaf(CertificateUsage.CLIENT, certificate(data), stored, now);
         Map<String, String> wanted =
                 Map.of(
                         "tls.crt", leaf.certificatePem(),

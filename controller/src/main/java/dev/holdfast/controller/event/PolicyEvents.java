@@ -74,7 +74,7 @@ public final class PolicyEvents {
     /** With the uid, by which {@code kubectl describe} finds the events of an object. */
     static ObjectReference reference(KubernetesClient client, String namespace, String name) {
         @Nullable GenericKubernetesResource policy =
-                client.genericKubernetesResources(Kinds.context(Kinds.POLICY))
+                client.genericKubernetesResources(Kinds.POLICY.context())
                         .inNamespace(namespace)
                         .withName(name)
                         .get();

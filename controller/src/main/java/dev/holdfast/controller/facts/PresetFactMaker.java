@@ -3,7 +3,7 @@ package dev.holdfast.controller.facts;
 import dev.holdfast.cluster.live.FactMaker;
 import dev.holdfast.cluster.live.OperatorObjects;
 import dev.holdfast.presets.discovery.NamespaceFacts;
-import dev.holdfast.presets.facts.Offer;
+import dev.holdfast.presets.facts.OfferedDatabases;
 import dev.holdfast.presets.format.Preset;
 import dev.holdfast.view.ClusterView;
 import java.util.HashMap;
@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 /** The facts of presets for a live view. It remembers what the needed namespaces offer. */
 public final class PresetFactMaker implements FactMaker {
     private final Supplier<List<Preset>> presets;
-    private final Map<String, Offer> offers = new HashMap<>();
+    private final Map<String, OfferedDatabases> offers = new HashMap<>();
 
     /**
      * @param presets asked only once a namespace has a policy
@@ -31,7 +31,7 @@ public final class PresetFactMaker implements FactMaker {
                         namespace,
                         presets.get(),
                         new WatchedResources(objects),
-                        other -> offers.getOrDefault(other, Offer.NOTHING),
+                        other -> offers.getOrDefault(other, OfferedDatabases.NOTHING),
                         offered);
         offers.compute(namespace, (_, _) -> offered ? found.offer() : null);
         return new Made(

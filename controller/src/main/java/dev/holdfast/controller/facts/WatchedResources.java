@@ -1,9 +1,9 @@
 package dev.holdfast.controller.facts;
 
 import dev.holdfast.cluster.live.OperatorObjects;
-import dev.holdfast.cluster.object.ApiResource;
-import dev.holdfast.presets.format.Resources;
-import dev.holdfast.presets.format.Resources.Kind;
+import dev.holdfast.kube.ApiResource;
+import dev.holdfast.presets.format.PresetResources;
+import dev.holdfast.presets.format.PresetResources.Kind;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * What presets read, as the service's watches have it when each kind is first asked for. For one
  * question.
  */
-public final class WatchedResources implements Resources {
+public final class WatchedResources implements PresetResources {
     private final OperatorObjects objects;
     private final Map<List<Object>, Optional<Map<String, Map<?, ?>>>> seen =
             new ConcurrentHashMap<>();
@@ -24,8 +24,7 @@ public final class WatchedResources implements Resources {
 
     /** An operator's kind may have any version. */
     public static ApiResource resource(Kind kind) {
-        String version = kind.group().isEmpty() || kind.equals(Kind.DEPLOYMENT) ? "v1" : "";
-        return new ApiResource(kind.group(), version, kind.plural(), kind.kind(), true);
+        return ApiResource.ofAnyVersion(kind.group(), kind.plural(), kind.kind());
     }
 
     @Override

@@ -1,6 +1,6 @@
 package dev.holdfast.controller.first;
 
-import dev.holdfast.controller.LeaderTask;
+import dev.holdfast.controller.Reconciler;
 import dev.holdfast.controller.WaitingPods.Outcome;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
@@ -10,14 +10,13 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -30,8 +29,8 @@ import org.slf4j.LoggerFactory;
  * is known that none will come, or when their time is over. The pods say all of that themselves, so
  * a new leader goes on where the last one stopped.
  */
-public final class FirstPods implements LeaderTask {
-    /** Writes in one round. */
+public final class FirstPods extends Reconciler {
+    /** Writes for one namespace. Then others have their turn. */
     static final int ROUND = 200;
 
     /** After a write that failed. */
@@ -76,10 +75,12 @@ public final class FirstPods implements LeaderTask {
     private final Predicate<String> guarded;
     private final Predicate<PodState> leftOut;
     private final InstantSource clock;
-    private final Set<String> namespaces = new HashSet<>();
 
-    /** By uid. A pod stays here if its namespace leaves the view, or nobody would wake it. */
-    private final Map<String, PodState> waiting = new LinkedHashMap<>();
+    /**
+     * By namespace and uid. A pod stays here if its namespace leaves the view, or nobody would wake
+     * it.
+     */
+    private final Map<String, Map<String, PodState>> waiting = new HashMap<>();
 
     /** By uid: until when nothing more is written about a pod. */
     private final Map<String, Instant> resting = new HashMap<>();
@@ -88,13 +89,14 @@ public final class FirstPods implements LeaderTask {
     private final Map<String, Turn> turns = new HashMap<>();
 
     private final Map<End, Long> ended = new ConcurrentHashMap<>();
-    private boolean fresh = true;
 
     FirstPods(
             Writes writes,
             Predicate<String> guarded,
             Predicate<PodState> leftOut,
+            BooleanSupplier leads,
             InstantSource clock) {
+        super("let first pods go", Duration.ZERO, leads, System::nanoTime);
         this.writes = writes;
         this.guarded = guarded;
         this.leftOut = leftOut;
@@ -114,12 +116,7 @@ public final class FirstPods implements LeaderTask {
             BooleanSupplier leads,
             Predicate<String> guarded,
             Predicate<PodState> leftOut) {
-        HeldPods pods = new HeldPods(client);
-        return new FirstPods(
-                (pod, policy) -> leads.getAsBoolean() ? pods.letGo(pod, policy) : Outcome.FAILED,
-                guarded,
-                leftOut,
-                InstantSource.system());
+        return new FirstPods(new HeldPods(client), guarded, leftOut, leads, InstantSource.system());
     }
 
     /** How many waits this instance has ended for a reason. For any thread. */
@@ -128,41 +125,50 @@ public final class FirstPods implements LeaderTask {
     }
 
     @Override
-    public void changed(Changed change) {
-        namespaces.addAll(change.objects());
-        namespaces.addAll(change.busy());
+    protected Collection<String> allKeys(ClusterView view) {
+        return namespaces(view);
     }
 
     @Override
-    public void follow(ClusterView view) {
-        fresh = true;
-        namespaces.clear();
+    protected Collection<String> keysOf(Changed change) {
+        return change.namespaces();
+    }
+
+    @Override
+    protected void reset() {
         waiting.clear();
     }
 
     @Override
-    public void lead(ClusterView view) {
-        if (fresh) {
-            view.forEachProtected((namespace, _) -> namespaces.add(namespace));
-            view.forEachPolicy(members -> namespaces.add(members.policy().namespace()));
-            fresh = false;
-        }
-        for (String namespace : namespaces) {
-            view.pods(namespace).stream()
-                    .filter(PolicyWait::isOpen)
-                    .forEach(pod -> waiting.put(pod.uid(), pod));
-        }
-        namespaces.clear();
+    protected void beforeRound(ClusterView view) {
         Instant now = clock.instant();
         resting.values().removeIf(until -> !until.isAfter(now));
-        waiting.values().removeIf(pod -> isOver(view, pod));
         turns.values().removeIf(turn -> !turn.until().isAfter(now) || hasPlace(view, turn.pod()));
+    }
+
+    @Override
+    protected Optional<Duration> reconcile(ClusterView view, String namespace) {
+        Map<String, PodState> pods = waiting.computeIfAbsent(namespace, _ -> new LinkedHashMap<>());
+        view.pods(namespace).stream()
+                .filter(PolicyWait::isOpen)
+                .forEach(pod -> pods.put(pod.uid(), pod));
+        pods.values().removeIf(pod -> isOver(view, pod));
+        Instant now = clock.instant();
         int written = 0;
-        for (PodState pod : List.copyOf(waiting.values())) {
-            if (written < ROUND && !resting.containsKey(pod.uid()) && letGo(view, pod, now)) {
+        for (PodState pod : List.copyOf(pods.values())) {
+            if (written < ROUND
+                    && !resting.containsKey(pod.uid())
+                    && leads()
+                    && letGo(view, pod, pods, now)) {
                 written++;
             }
         }
+        if (pods.isEmpty()) {
+            waiting.remove(namespace);
+            return Optional.empty();
+        }
+        // No event tells that a webhook is ready, or that a pod's time is over.
+        return Optional.of(Duration.ZERO);
     }
 
     /** Whether the view shows that the pod is gone, or waits no more. */
@@ -183,7 +189,8 @@ public final class FirstPods implements LeaderTask {
     }
 
     /** Whether a write was due. */
-    private boolean letGo(ClusterView view, PodState pod, Instant now) {
+    private boolean letGo(
+            ClusterView view, PodState pod, Map<String, PodState> waitingThere, Instant now) {
         List<PolicyMembers> policies = PolicyWait.policies(view, pod);
         @Nullable End end = end(view, pod, policies, now);
         if (end == null) {
@@ -196,7 +203,7 @@ public final class FirstPods implements LeaderTask {
         Outcome outcome = writes.letGo(pod, policy);
         resting.put(pod.uid(), now.plus(outcome == Outcome.FAILED ? AGAIN : LAG));
         if (outcome != Outcome.FAILED) {
-            waiting.remove(pod.uid());
+            waitingThere.remove(pod.uid());
         }
         if (outcome == Outcome.WRITTEN) {
             ended.merge(end, 1L, Long::sum);

@@ -1,9 +1,8 @@
 package dev.holdfast.controller.generated;
 
-import dev.holdfast.controller.Agenda;
-import dev.holdfast.controller.LeaderTask;
+import dev.holdfast.controller.Reconciler;
 import dev.holdfast.controller.event.GenerationEvents;
-import dev.holdfast.controller.generated.NamespaceKeeper.Result;
+import dev.holdfast.controller.generated.NamespacePolicies.Result;
 import dev.holdfast.controller.protect.PresetInputs;
 import dev.holdfast.presets.format.Preset;
 import dev.holdfast.presets.generate.Generation;
@@ -11,9 +10,10 @@ import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.io.IOException;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,42 +23,35 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a policy for each database of the protected namespaces, one namespace at a time. {@link
  * Generation} decides which. It remembers nothing that a new leader would need.
  */
-public final class GeneratedPolicies implements LeaderTask {
-    /** Between two looks at one namespace. */
+public final class GeneratedPolicies extends Reconciler {
+    /** Between two reconciles of one namespace. */
     static final Duration GAP = Duration.ofMillis(500);
 
     /** A namespace is looked at so often even if nothing seems to change. */
     private static final Duration RESYNC = Duration.ofMinutes(30);
 
-    /** After so long the next namespace waits for a newer view. */
-    private static final Duration SLICE = Duration.ofSeconds(1);
-
-    private static final Logger LOG = LoggerFactory.getLogger(GeneratedPolicies.class);
+    /** Between two lists of what presets read. */
+    private static final Duration POLL = Duration.ofSeconds(1);
 
     private final Supplier<List<Preset>> presets;
     private final PresetInputs inputs;
-    private final NamespaceKeeper.Tools tools;
+    private final NamespacePolicies.Tools tools;
     private final GenerationMeters meters;
     private final LongSupplier nanos;
 
-    /** Namespaces in which something has changed. */
-    private final Agenda changed;
-
-    /** Those that are due whether or not. They wait for the others. */
-    private final Agenda timers;
-
-    private final Map<String, NamespaceKeeper> keepers = new HashMap<>();
-    private final Map<String, Long> fingerprints = new HashMap<>();
+    private final Map<String, NamespacePolicies> keepers = new HashMap<>();
+    private final Map<String, Done> done = new HashMap<>();
     private final Map<String, Set<String>> uncovered = new ConcurrentHashMap<>();
-    private boolean leading;
+
     private long polled;
+
+    /** A namespace with this fingerprint needs no work before this time. */
+    private record Done(long fingerprint, long until) {}
 
     /** What became of a write. */
     enum Write {
@@ -82,15 +75,14 @@ public final class GeneratedPolicies implements LeaderTask {
             BooleanSupplier mayWrite,
             MeterRegistry registry,
             LongSupplier nanos) {
+        super("generate policies", GAP, mayWrite, nanos);
         this.presets = presets;
         this.inputs = new PresetInputs(client, nanos);
         this.meters = new GenerationMeters(registry);
         this.tools =
-                new NamespaceKeeper.Tools(
+                new NamespacePolicies.Tools(
                         new PolicyStore(client), events, meters::count, mayWrite, nanos);
         this.nanos = nanos;
-        this.changed = new Agenda(GAP, nanos);
-        this.timers = new Agenda(GAP, nanos);
         this.polled = nanos.getAsLong();
     }
 
@@ -103,67 +95,49 @@ public final class GeneratedPolicies implements LeaderTask {
     }
 
     @Override
-    public void changed(Changed change) {
-        if (leading) {
-            changed.add(change.objects());
-            changed.add(change.busy());
+    protected Collection<String> allKeys(ClusterView view) {
+        return namespaces(view);
+    }
+
+    @Override
+    protected Collection<String> keysOf(Changed change) {
+        return change.namespaces();
+    }
+
+    @Override
+    protected void afterRound() {
+        long now = nanos.getAsLong();
+        if (now - polled >= POLL.toNanos()) {
+            polled = now;
+            for (String namespace : inputs.poll()) {
+                done.remove(namespace);
+                enqueue(namespace);
+            }
         }
     }
 
     @Override
-    public void lead(ClusterView view) {
-        if (!leading) {
-            leading = true;
-            Set<String> all = new HashSet<>();
-            view.forEachProtected((namespace, _) -> all.add(namespace));
-            view.forEachPolicy(members -> all.add(members.policy().namespace()));
-            timers.add(all);
-        }
-        long start = nanos.getAsLong();
-        while (nanos.getAsLong() - start < SLICE.toNanos()) {
-            @Nullable String news = changed.next();
-            @Nullable String namespace = news == null ? timers.next() : news;
-            if (namespace == null) {
-                break;
-            }
-            visit(view, namespace, news == null);
-        }
-        if (start - polled >= SLICE.toNanos()) {
-            polled = start;
-            timers.add(inputs.poll());
-        }
+    protected void reset() {
+        List.copyOf(keepers.keySet()).forEach(this::forget);
     }
 
     @Override
-    public void follow(ClusterView view) {
-        if (leading) {
-            leading = false;
-            changed.clear();
-            timers.clear();
-            List.copyOf(keepers.keySet()).forEach(this::forget);
+    protected Optional<Duration> reconcile(ClusterView view, String namespace) throws IOException {
+        @Nullable Done last = done.remove(namespace);
+        if (view.protection(namespace).isEmpty() && view.kept(namespace).isEmpty()) {
+            forget(namespace);
+            return Optional.empty();
         }
-    }
-
-    private void visit(ClusterView view, String namespace, boolean due) {
-        try {
-            if (view.protection(namespace).isEmpty() && view.kept(namespace).isEmpty()) {
-                forget(namespace);
-            } else if (view.isHalfRead(namespace) || awaitsPolicy(view, namespace)) {
-                timers.addAfter(namespace, Optional.of(NamespaceKeeper.RETRY));
-                fingerprints.remove(namespace);
-            } else {
-                Long now = Fingerprint.of(view, namespace);
-                if (!now.equals(fingerprints.put(namespace, now)) || due) {
-                    look(view, namespace);
-                }
-            }
-        } catch (RuntimeException e) {
-            LOG.atError()
-                    .setCause(e)
-                    .addKeyValue("namespace", namespace)
-                    .log("no policies can be generated; this is a bug");
-            failed(namespace, NamespaceKeeper.RETRY.multipliedBy(4));
+        if (view.isHalfRead(namespace) || awaitsPolicy(view, namespace)) {
+            return Optional.of(NamespacePolicies.RETRY);
         }
+        long fingerprint = Fingerprint.of(view, namespace);
+        long now = nanos.getAsLong();
+        if (last == null || last.fingerprint != fingerprint || now - last.until >= 0) {
+            last = new Done(fingerprint, now + generate(view, namespace).toNanos());
+        }
+        done.put(namespace, last);
+        return Optional.of(Duration.ofNanos(last.until - now));
     }
 
     /** A policy that can be read is pending only until its namespace is listed. */
@@ -171,37 +145,33 @@ public final class GeneratedPolicies implements LeaderTask {
         return view.pending(namespace).stream().anyMatch(pending -> pending.policy().isPresent());
     }
 
-    private void look(ClusterView view, String namespace) {
-        NamespaceKeeper keeper =
-                keepers.computeIfAbsent(namespace, _ -> new NamespaceKeeper(namespace, tools));
+    /** Returns when it is due again. */
+    private Duration generate(ClusterView view, String namespace) throws IOException {
+        NamespacePolicies keeper =
+                keepers.computeIfAbsent(namespace, _ -> new NamespacePolicies(namespace, tools));
         PresetInputs.Reading reading = inputs.read(namespace);
         Generation generation = Generation.of(view, namespace, presets.get(), reading);
         Optional<String> failure = reading.failure();
         if (failure.isPresent()) {
-            LOG.atWarn()
-                    .addKeyValue("namespace", namespace)
-                    .log("the generated policies stay as they are: {}", failure.get());
-            failed(namespace, NamespaceKeeper.SOON.multipliedBy(5));
-            return;
+            throw new IOException(failure.get() + "; the generated policies stay as they are");
         }
         Result result = keeper.carryOut(view, generation, RESYNC);
         uncovered.put(namespace, result.uncovered());
         meters.show(namespace, result.leftOut(), result.failing(), result.notEnforced());
-        timers.addAfter(namespace, Optional.of(result.again()));
+        return result.again();
     }
 
-    private void failed(String namespace, Duration again) {
+    @Override
+    protected void failed(String namespace) {
         meters.count(Write.FAILED);
         meters.showFailure(namespace);
-        timers.addAfter(namespace, Optional.of(again));
     }
 
     private void forget(String namespace) {
         keepers.remove(namespace);
-        fingerprints.remove(namespace);
+        done.remove(namespace);
         uncovered.remove(namespace);
         inputs.forget(namespace);
         meters.forget(namespace);
-        timers.addAfter(namespace, Optional.empty());
     }
 }

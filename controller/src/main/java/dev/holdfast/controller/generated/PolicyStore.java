@@ -1,11 +1,11 @@
 package dev.holdfast.controller.generated;
 
-import dev.holdfast.cluster.live.ClusterClient;
 import dev.holdfast.cluster.live.Kinds;
+import dev.holdfast.kube.ClusterClient;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.WellKnown;
-import dev.holdfast.policy.document.Decoded;
-import dev.holdfast.policy.document.KeptMarks;
+import dev.holdfast.policy.document.DecodedPolicy;
+import dev.holdfast.policy.document.GeneratedMetadata;
 import dev.holdfast.policy.document.PolicyDecoder;
 import dev.holdfast.presets.generate.GeneratedPolicy;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -61,7 +61,7 @@ final class PolicyStore {
     void update(DataPlacementPolicy stored, GeneratedPolicy wanted) {
         Map<Object, Object> object = read(stored);
         Map<Object, Object> annotations = open(open(object, "metadata"), "annotations");
-        KeptMarks.ANNOTATIONS.forEach(annotations::remove);
+        GeneratedMetadata.ANNOTATIONS.forEach(annotations::remove);
         annotations.putAll(wanted.annotations());
         wanted.spec()
                 .ifPresentOrElse(
@@ -93,12 +93,12 @@ final class PolicyStore {
         for (Object item : items) {
             Map<Object, Object> object = copy(item);
             Map<Object, Object> metadata = open(object, "metadata");
-            if (PolicyDecoder.decode(object) instanceof Decoded.Ok(DataPlacementPolicy policy)
+            if (PolicyDecoder.decode(object) instanceof DecodedPolicy.Ok(DataPlacementPolicy policy)
                     && policy.kept().isEmpty()
-                    && KeptMarks.isMarked(metadata)
-                    && !KeptMarks.isInManifest(metadata)) {
+                    && GeneratedMetadata.isMarked(metadata)
+                    && !GeneratedMetadata.isInManifest(metadata)) {
                 open(metadata, "labels").remove(WellKnown.GENERATED);
-                KeptMarks.ANNOTATIONS.forEach(open(metadata, "annotations")::remove);
+                GeneratedMetadata.ANNOTATIONS.forEach(open(metadata, "annotations")::remove);
                 send("PUT", path(policy) + OPTIONS, object);
                 released.add(policy.name());
             }
@@ -108,7 +108,7 @@ final class PolicyStore {
 
     private Map<Object, Object> read(DataPlacementPolicy stored) {
         Map<Object, Object> object = get(path(stored));
-        if (PolicyDecoder.decode(object) instanceof Decoded.Ok(DataPlacementPolicy now)
+        if (PolicyDecoder.decode(object) instanceof DecodedPolicy.Ok(DataPlacementPolicy now)
                 && now.kept().equals(stored.kept())
                 && now.spec().equals(stored.spec())) {
             return object;

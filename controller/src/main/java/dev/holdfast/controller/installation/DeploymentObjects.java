@@ -1,10 +1,11 @@
 package dev.holdfast.controller.installation;
 
-import dev.holdfast.cluster.live.ClusterClient;
 import dev.holdfast.cluster.object.ObjectReader;
 import dev.holdfast.cluster.object.ObservedObject;
 import dev.holdfast.cluster.storage.StorageReader;
-import dev.holdfast.controller.Evictions;
+import dev.holdfast.kube.ClusterClient;
+import dev.holdfast.kube.Evictions;
+import dev.holdfast.kube.PodRef;
 import dev.holdfast.view.PodState;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.PodList;
@@ -100,7 +101,7 @@ final class DeploymentObjects implements OwnDeployment {
 
     @Override
     public boolean evict(PodState pod) {
-        return Evictions.evict(client, pod);
+        return Evictions.evict(client, PodRef.of(pod)) instanceof Evictions.Outcome.Evicted;
     }
 
     /** The image of the container kube-scheduler; empty where there is none. */

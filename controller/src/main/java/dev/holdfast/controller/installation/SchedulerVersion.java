@@ -1,7 +1,7 @@
 package dev.holdfast.controller.installation;
 
-import dev.holdfast.cluster.live.Causes;
 import dev.holdfast.controller.LeaderTask;
+import dev.holdfast.kube.ApiErrors;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.Schedulers.Mismatch;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -61,7 +61,7 @@ public final class SchedulerVersion implements LeaderTask {
             }
             mismatch = found;
         } catch (KubernetesClientException e) {
-            LOG.atDebug().log("cannot tell the version of kube-scheduler: {}", Causes.of(e));
+            LOG.atDebug().log("cannot tell the version of kube-scheduler: {}", ApiErrors.of(e));
         }
     }
 

@@ -1,13 +1,12 @@
 package dev.holdfast.controller.ledger;
 
-import dev.holdfast.cluster.live.Kinds;
-import dev.holdfast.cluster.live.ObjectTree;
-import dev.holdfast.cluster.object.ApiResource;
 import dev.holdfast.cluster.object.ObjectReader;
 import dev.holdfast.cluster.object.ObservedObject;
 import dev.holdfast.cluster.storage.StorageReader;
-import dev.holdfast.eviction.Operator;
-import dev.holdfast.guard.Owners;
+import dev.holdfast.eviction.OperatorKind;
+import dev.holdfast.guard.MemberOwners;
+import dev.holdfast.kube.ApiResource;
+import dev.holdfast.kube.ObjectTree;
 import dev.holdfast.view.StatefulSetState;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -23,7 +22,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** StatefulSets, operators' resources and namespaces, as the API server has them now. */
-public final class ApiServerOwners implements Owners {
+public final class ApiServerOwners implements MemberOwners {
     private static final Set<Integer> FORBIDDEN = Set.of(HttpURLConnection.HTTP_FORBIDDEN);
     private static final ApiResource STATEFUL_SET =
             new ApiResource("apps", "v1", "statefulsets", "StatefulSet", true);
@@ -40,7 +39,7 @@ public final class ApiServerOwners implements Owners {
     @Override
     public Optional<Owner> statefulSet(String namespace, String name) throws IOException {
         Optional<GenericKubernetesResource> stored =
-                Requests.read(() -> get(STATEFUL_SET, namespace, name));
+                LedgerRequests.read(() -> get(STATEFUL_SET, namespace, name));
         if (stored.isEmpty()) {
             return Optional.empty();
         }
@@ -49,8 +48,8 @@ public final class ApiServerOwners implements Owners {
                                 READER.read(ObjectTree.of(STATEFUL_SET, stored.get()))
                                         .orElseThrow())
                         .owner();
-        Optional<Operator> operator =
-                Operator.of(state).filter(known -> known.stopField().isPresent());
+        Optional<OperatorKind> operator =
+                OperatorKind.of(state).filter(known -> known.stopField().isPresent());
         return Optional.of(
                 new Owner(
                         state,
@@ -60,7 +59,7 @@ public final class ApiServerOwners implements Owners {
                                 : resource(stored.get(), operator.get())));
     }
 
-    private Optional<Operator.Resource> resource(HasMetadata statefulSet, Operator operator)
+    private Optional<OperatorKind.Resource> resource(HasMetadata statefulSet, OperatorKind operator)
             throws IOException {
         OwnerReference owner =
                 statefulSet.getMetadata().getOwnerReferences().stream()
@@ -80,12 +79,12 @@ public final class ApiServerOwners implements Owners {
                         operator.plural(),
                         owner.getKind(),
                         true);
-        return Requests.unless(
+        return LedgerRequests.unless(
                         FORBIDDEN,
                         () -> get(kind, statefulSet.getMetadata().getNamespace(), owner.getName()))
                 .filter(read -> owner.getUid().equals(read.getMetadata().getUid()))
                 .map(read ->
-                        new Operator.Resource(
+                        new OperatorKind.Resource(
                                 read.isMarkedForDeletion(),
                                 read.getAdditionalProperties().get("spec") instanceof Map<?, ?> spec
                                         && Boolean.TRUE.equals(
@@ -95,7 +94,7 @@ public final class ApiServerOwners implements Owners {
 
     private @Nullable GenericKubernetesResource get(
             ApiResource kind, String namespace, String name) {
-        return client.genericKubernetesResources(Kinds.context(kind))
+        return client.genericKubernetesResources(kind.context())
                 .inNamespace(namespace)
                 .withName(name)
                 .get();
@@ -103,7 +102,7 @@ public final class ApiServerOwners implements Owners {
 
     @Override
     public boolean isDeleted(String namespace) throws IOException {
-        return Requests.unless(FORBIDDEN, () -> client.namespaces().withName(namespace).get())
+        return LedgerRequests.unless(FORBIDDEN, () -> client.namespaces().withName(namespace).get())
                 .filter(HasMetadata::isMarkedForDeletion)
                 .isPresent();
     }

@@ -1,8 +1,6 @@
 package dev.holdfast.controller.ledger;
 
 import dev.holdfast.cluster.live.Kinds;
-import dev.holdfast.cluster.live.ObjectTree;
-import dev.holdfast.cluster.object.ApiResource;
 import dev.holdfast.cluster.object.BudgetReader;
 import dev.holdfast.cluster.object.MalformedObjectException;
 import dev.holdfast.cluster.object.ObjectReader;
@@ -15,12 +13,14 @@ import dev.holdfast.guard.CurrentState;
 import dev.holdfast.guard.CurrentState.CurrentClaim;
 import dev.holdfast.guard.CurrentState.CurrentPod;
 import dev.holdfast.guard.Ledger;
+import dev.holdfast.kube.ApiResource;
+import dev.holdfast.kube.ObjectTree;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.presets.Presets;
 import dev.holdfast.presets.facts.HealthSigns;
-import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.DatabaseFacts;
 import dev.holdfast.view.PodState;
@@ -78,7 +78,7 @@ public final class ApiServerState implements CurrentState {
     private final KubernetesClient client;
     private final Ledgers ledgers;
     private final List<StorageProfile> storage;
-    private final Supplier<Resources> resources;
+    private final Supplier<PresetResources> resources;
 
     /**
      * The client stays the caller's.
@@ -90,7 +90,7 @@ public final class ApiServerState implements CurrentState {
             KubernetesClient client,
             Ledgers ledgers,
             List<StorageProfile> storage,
-            Supplier<Resources> resources) {
+            Supplier<PresetResources> resources) {
         this.resources = resources;
         this.client = client;
         this.ledgers = ledgers;
@@ -114,8 +114,8 @@ public final class ApiServerState implements CurrentState {
 
     private Optional<GenericKubernetesResource> get(ApiResource kind, String namespace, String name)
             throws IOException {
-        return Requests.read(() ->
-                client.genericKubernetesResources(Kinds.context(kind))
+        return LedgerRequests.read(() ->
+                client.genericKubernetesResources(kind.context())
                         .inNamespace(namespace)
                         .withName(name)
                         .get());
@@ -171,7 +171,7 @@ public final class ApiServerState implements CurrentState {
                     GenericKubernetesResourceList,
                     Resource<GenericKubernetesResource>>
             pods(String namespace) {
-        return client.genericKubernetesResources(Kinds.context(Kinds.POD)).inNamespace(namespace);
+        return client.genericKubernetesResources(Kinds.POD.context()).inNamespace(namespace);
     }
 
     private List<CurrentPod> list(Listable<GenericKubernetesResourceList> pods) throws IOException {
@@ -179,7 +179,7 @@ public final class ApiServerState implements CurrentState {
         ListOptionsBuilder next = new ListOptionsBuilder().withLimit(PAGE);
         while (true) {
             GenericKubernetesResourceList page =
-                    Requests.read(() -> pods.list(next.build())).orElseThrow();
+                    LedgerRequests.read(() -> pods.list(next.build())).orElseThrow();
             page.getItems().forEach(pod -> found.add(pod(pod)));
             @Nullable String more = page.getMetadata().getContinue();
             if (more == null || more.isEmpty()) {
@@ -216,7 +216,7 @@ public final class ApiServerState implements CurrentState {
 
     @Override
     public Optional<CurrentVolume> volume(String name) throws IOException {
-        return Requests.read(() -> client.persistentVolumes().withName(name).get())
+        return LedgerRequests.read(() -> client.persistentVolumes().withName(name).get())
                 .map(volume ->
                         new CurrentVolume(
                                 Optional.ofNullable(volume.getSpec().getClaimRef())
@@ -227,7 +227,7 @@ public final class ApiServerState implements CurrentState {
 
     @Override
     public Optional<Instant> leaseRenewed(String node) throws IOException {
-        return Requests.unless(
+        return LedgerRequests.unless(
                         Set.of(HttpURLConnection.HTTP_FORBIDDEN),
                         () -> client.leases().inNamespace("kube-node-lease").withName(node).get())
                 .map(Lease::getSpec)
@@ -279,7 +279,7 @@ public final class ApiServerState implements CurrentState {
 
     @Override
     public List<DisruptionBudget> budgets(String namespace) throws IOException {
-        return Requests.read(() ->
+        return LedgerRequests.read(() ->
                         client.policy().v1().podDisruptionBudget().inNamespace(namespace).list())
                 .map(all -> all.getItems().stream().map(this::tree).toList())
                 .map(all -> BudgetReader.among(all).in(namespace))
@@ -298,14 +298,14 @@ public final class ApiServerState implements CurrentState {
                         .withUid(pod.pod().uid())
                         .addToAnnotations(WellKnown.LET_TO, node)
                         .build();
-        return Requests.write(() -> patch(Kinds.POD, metadata)).map(this::pod);
+        return LedgerRequests.write(() -> patch(Kinds.POD, metadata)).map(this::pod);
     }
 
     @Override
     public void cancel(String namespace, String claim, Ledger.ClaimEntry entry) throws IOException {
-        // The right to patch these comes with Holdfast's own kube-scheduler only.
+        // The permission to patch these comes with Holdfast's own kube-scheduler only.
         var _ =
-                Requests.unless(
+                LedgerRequests.unless(
                         Set.of(
                                 HttpURLConnection.HTTP_CONFLICT,
                                 HttpURLConnection.HTTP_NOT_FOUND,
@@ -336,7 +336,7 @@ public final class ApiServerState implements CurrentState {
     private GenericKubernetesResource patch(ApiResource kind, ObjectMeta metadata) {
         GenericKubernetesResource named = new GenericKubernetesResource();
         named.setMetadata(metadata);
-        return client.genericKubernetesResources(Kinds.context(kind))
+        return client.genericKubernetesResources(kind.context())
                 .resource(named)
                 .patch(
                         PatchContext.of(PatchType.JSON_MERGE),

@@ -72,7 +72,7 @@ public final class LedgerWatch {
     }
 
     /**
-     * Lists all ledgers anew after etcd was restored: a watch would go on from a revision that is
+     * Lists all ledgers again after etcd was restored: a watch would go on from a revision that is
      * still to come.
      */
     public synchronized void look() {

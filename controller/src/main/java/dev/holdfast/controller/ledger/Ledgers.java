@@ -26,7 +26,7 @@ public final class Ledgers {
 
     Ledger read(String namespace, String policy) throws IOException {
         Ledger ledger =
-                Requests.read(() ->
+                LedgerRequests.read(() ->
                                 client.resources(PlacementLedger.class)
                                         .inNamespace(namespace)
                                         .withName(policy)
@@ -81,8 +81,8 @@ public final class Ledgers {
     /** It goes when the policy goes. */
     private Optional<PlacementLedger> create(Ledger ledger) throws IOException {
         PlacementLedger object = PlacementLedger.of(ledger);
-        Requests.read(() ->
-                        client.genericKubernetesResources(Kinds.context(Kinds.POLICY))
+        LedgerRequests.read(() ->
+                        client.genericKubernetesResources(Kinds.POLICY.context())
                                 .inNamespace(ledger.namespace())
                                 .withName(ledger.policy())
                                 .get())
@@ -96,7 +96,7 @@ public final class Ledgers {
                                                         .withName(ledger.policy())
                                                         .withUid(policy.getMetadata().getUid())
                                                         .build())));
-        return Requests.write(() -> client.resource(object).create());
+        return LedgerRequests.write(() -> client.resource(object).create());
     }
 
     /** One operation of a JSON Patch. */
@@ -122,7 +122,7 @@ public final class Ledgers {
                                         Operation.set("/metadata/managedFields", List.of(Map.of())),
                                         Operation.set("/members", object.members),
                                         Operation.set("/claims", object.claims)));
-        return Requests.write(
+        return LedgerRequests.write(
                 () -> client.resource(object).patch(PatchContext.of(PatchType.JSON), patch));
     }
 }

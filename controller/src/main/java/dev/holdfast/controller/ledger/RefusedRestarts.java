@@ -4,18 +4,17 @@ import dev.holdfast.eviction.Eviction;
 import dev.holdfast.guard.Guard;
 import dev.holdfast.guard.Refusal;
 import dev.holdfast.guard.Verdict;
+import dev.holdfast.kube.PodPatch;
+import dev.holdfast.kube.PodRef;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.ViewState;
-import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
@@ -78,7 +77,7 @@ public final class RefusedRestarts implements AutoCloseable {
                 pods.removeIf(pod -> isDone(view, pod, now));
             }
         } catch (RuntimeException e) {
-            LOG.atError().setCause(e).log("the look at refused restarts failed; this is a bug");
+            LOG.atError().setCause(e).log("the check of refused restarts failed; this is a bug");
         }
     }
 
@@ -93,7 +92,7 @@ public final class RefusedRestarts implements AutoCloseable {
                 && wake(pod, now);
     }
 
-    /** The hook knows more than the view, and would refuse it again. */
+    /** The webhook knows more than the view, and would refuse it again. */
     private boolean mayRestart(ClusterView view, PodState pod) {
         try {
             Verdict verdict = Guard.await(guard.restart(view, pod.namespace(), pod.name(), true));
@@ -105,24 +104,13 @@ public final class RefusedRestarts implements AutoCloseable {
 
     /** False when it is to be tried again. */
     private boolean wake(PodState pod, Instant now) {
-        Pod woken =
-                new PodBuilder()
-                        .withNewMetadata()
-                        .withUid(pod.uid())
-                        .addToAnnotations(WellKnown.MAY_RESTART_SINCE, now.toString())
-                        .endMetadata()
-                        .build();
         try {
-            client.pods()
-                    .inNamespace(pod.namespace())
-                    .withName(pod.name())
-                    .patch(
-                            PatchContext.of(PatchType.JSON_MERGE),
-                            client.getKubernetesSerialization().asJson(woken));
+            new PodPatch(PodRef.of(pod))
+                    .annotation(WellKnown.MAY_RESTART_SINCE, Optional.of(now.toString()))
+                    .apply(client);
             return true;
-        } catch (KubernetesClientException e) {
-            // Not found or another uid: it restarted meanwhile.
-            return e.getCode() == 404 || e.getCode() == 409;
+        } catch (KubernetesClientException _) {
+            return false;
         }
     }
 

@@ -1,20 +1,18 @@
 package dev.holdfast.controller.member;
 
-import dev.holdfast.cluster.live.ClusterClient;
-import dev.holdfast.controller.Evictions;
-import dev.holdfast.controller.PodPatch;
+import dev.holdfast.kube.ApiFailure;
+import dev.holdfast.kube.ClusterClient;
+import dev.holdfast.kube.Evictions;
+import dev.holdfast.kube.PodPatch;
+import dev.holdfast.kube.PodRef;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.view.PodState;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
-import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.net.HttpURLConnection;
 import java.time.Instant;
-import java.util.Collections;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -27,14 +25,14 @@ import org.slf4j.event.Level;
  * Writes about members. Those that need the pod as the view has it read it first and are
  * conditional on what they read; a pod that differs is left alone, for the view will have it soon.
  */
-final class MemberPods implements Members.Writes {
+final class MemberPods implements MemberReconciler.Writes {
     private static final Logger LOG = LoggerFactory.getLogger(MemberPods.class);
 
     private final KubernetesClient client;
 
     /** The client stays the caller's. */
     MemberPods(KubernetesClient client) {
-        // A refused eviction is tried again with the next look, not within the call.
+        // A refused eviction is tried again with the next reconcile, not within the call.
         this.client = ClusterClient.impatient(client);
     }
 
@@ -43,8 +41,10 @@ final class MemberPods implements Members.Writes {
         try {
             @Nullable Pod read = read(pod);
             if (read != null) {
-                String version = read.getMetadata().getResourceVersion();
-                patch(pod, labelled(policy).withResourceVersion(version).build());
+                new PodPatch(PodRef.of(pod))
+                        .ifVersion(read.getMetadata().getResourceVersion())
+                        .label(WellKnown.POLICY, policy)
+                        .apply(client);
             }
         } catch (KubernetesClientException e) {
             failed("label", pod, e);
@@ -57,59 +57,40 @@ final class MemberPods implements Members.Writes {
             @Nullable Pod read = read(pod);
             if (read != null) {
                 ObjectMeta has = read.getMetadata();
-                patch(
-                        pod,
-                        new ObjectMetaBuilder()
-                                .withResourceVersion(has.getResourceVersion())
-                                .withLabels(lacking(has.getLabels(), domains))
-                                .withAnnotations(lacking(has.getAnnotations(), domains))
-                                .build());
+                PodPatch patch = new PodPatch(PodRef.of(pod)).ifVersion(has.getResourceVersion());
+                domains.forEach((key, value) -> {
+                    if (!has.getLabels().containsKey(key)) {
+                        patch.label(key, Optional.of(value));
+                    }
+                    if (!has.getAnnotations().containsKey(key)) {
+                        patch.annotation(key, Optional.of(value));
+                    }
+                });
+                patch.apply(client);
             }
         } catch (KubernetesClientException e) {
             failed("label", pod, e);
         }
     }
 
-    private static Map<String, String> lacking(
-            @Nullable Map<String, String> has, Map<String, String> wanted) {
-        Map<String, String> lacking = new HashMap<>(wanted);
-        if (has != null) {
-            lacking.keySet().removeAll(has.keySet());
-        }
-        return lacking;
-    }
-
     /** Changes a pod in a way that matters to nobody, so that its controller looks again. */
     void wake(PodState pod, Instant now) {
         try {
-            patch(
-                    pod,
-                    new ObjectMetaBuilder()
-                            .withUid(pod.uid())
-                            .addToAnnotations(WellKnown.WOKEN_AT, now.toString())
-                            .build());
+            new PodPatch(PodRef.of(pod))
+                    .annotation(WellKnown.WOKEN_AT, Optional.of(now.toString()))
+                    .apply(client);
         } catch (KubernetesClientException e) {
             failed("wake the StatefulSet of", pod, e);
         }
     }
 
-    private void patch(PodState pod, ObjectMeta metadata) {
-        new PodPatch(client, pod).metadata(metadata);
-    }
-
     @Override
     public void forget(PodState pod) {
         try {
-            // The API server refuses the change of another pod's uid.
-            patch(pod, labelled(Optional.empty()).withUid(pod.uid()).build());
+            new PodPatch(PodRef.of(pod)).label(WellKnown.POLICY, Optional.empty()).apply(client);
         } catch (KubernetesClientException e) {
             failed("take the label from", pod, e);
         }
-    }
-
-    private static ObjectMetaBuilder labelled(Optional<String> policy) {
-        return new ObjectMetaBuilder()
-                .withLabels(Collections.singletonMap(WellKnown.POLICY, policy.orElse(null)));
     }
 
     @Override
@@ -132,7 +113,7 @@ final class MemberPods implements Members.Writes {
             LOG.atInfo()
                     .addKeyValue("pod", pod.key())
                     .log(
-                            "the copies of its data have left the nodes that it waits for; it is made anew");
+                            "the copies of its data have left the nodes that it waits for; it is recreated");
             client.resource(read).lockResourceVersion().delete();
         } catch (KubernetesClientException e) {
             failed("replace", pod, e);
@@ -142,7 +123,8 @@ final class MemberPods implements Members.Writes {
     @Override
     public void park(PodState pod) {
         try {
-            boolean evicted = Evictions.evict(client, pod);
+            boolean evicted =
+                    Evictions.evict(client, PodRef.of(pod)) instanceof Evictions.Outcome.Evicted;
             LOG.atLevel(evicted ? Level.INFO : Level.DEBUG)
                     .addKeyValue("pod", pod.key())
                     .log(evicted ? "parked" : "may not be parked yet");
@@ -187,10 +169,7 @@ final class MemberPods implements Members.Writes {
     }
 
     private static void failed(String what, PodState pod, KubernetesClientException e) {
-        boolean late =
-                e.getCode() == HttpURLConnection.HTTP_CONFLICT
-                        || e.getCode() == HttpURLConnection.HTTP_NOT_FOUND;
-        LOG.atLevel(late ? Level.DEBUG : Level.WARN)
+        LOG.atLevel(ApiFailure.of(e).isOutdated() ? Level.DEBUG : Level.WARN)
                 .addKeyValue("pod", pod.key())
                 .log("could not {} a member: {}", what, e.getMessage());
     }

@@ -1,6 +1,6 @@
 package dev.holdfast.controller.member;
 
-import dev.holdfast.controller.LeaderTask;
+import dev.holdfast.controller.Reconciler;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
@@ -9,14 +9,18 @@ import dev.holdfast.view.StatefulSetState;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,61 +30,62 @@ import org.slf4j.LoggerFactory;
  * doubled its pause after each attempt, up to 17 minutes. A write on any pod of the StatefulSet
  * makes it try at once.
  */
-public final class MissingMembers implements LeaderTask {
+public final class MissingMembers extends Reconciler {
     /**
-     * Before each pass; after the last one nothing more is written. There are several, because the
-     * API server reaches an instance only some time after it is ready.
+     * Between two attempts; after the last one nothing more is written. There are several, because
+     * the API server reaches an instance only some time after it is ready.
      */
-    static final List<Duration> PAUSES =
-            Stream.of(0, 5, 10, 20, 40).map(Duration::ofSeconds).toList();
-
-    /** Writes in one round. */
-    static final int ROUND = 20;
+    static final List<Duration> PAUSES = Stream.of(5, 10, 20, 40).map(Duration::ofSeconds).toList();
 
     private static final Logger LOG = LoggerFactory.getLogger(MissingMembers.class);
 
     private final Consumer<PodState> wake;
-    private final LongSupplier nanos;
-    private final Queue<StatefulSetState> due = new ArrayDeque<>();
-    private int passes;
-    private long passedAt;
 
-    MissingMembers(Consumer<PodState> wake, LongSupplier nanos) {
+    /** How often this leader has reconciled each StatefulSet. */
+    private final Map<String, Integer> attempts = new HashMap<>();
+
+    MissingMembers(Consumer<PodState> wake, BooleanSupplier leads, LongSupplier nanos) {
+        super("wake a StatefulSet", Duration.ZERO, leads, nanos);
         this.wake = wake;
-        this.nanos = nanos;
-        this.passedAt = nanos.getAsLong();
     }
 
     /** In a cluster; the client stays the caller's. */
-    public static MissingMembers of(KubernetesClient client) {
+    public static MissingMembers of(KubernetesClient client, BooleanSupplier leads) {
         MemberPods pods = new MemberPods(client);
-        return new MissingMembers(pod -> pods.wake(pod, Instant.now()), System::nanoTime);
+        return new MissingMembers(pod -> pods.wake(pod, Instant.now()), leads, System::nanoTime);
     }
 
     @Override
-    public void follow(ClusterView view) {
-        passes = 0;
-        due.clear();
+    protected Collection<String> allKeys(ClusterView view) {
+        List<String> keys = new ArrayList<>();
+        view.forEachStatefulSet(set -> keys.add(set.key()));
+        return keys;
     }
 
     @Override
-    public void lead(ClusterView view) {
-        long now = nanos.getAsLong();
-        if (due.isEmpty()
-                && passes < PAUSES.size()
-                && now - passedAt >= PAUSES.get(passes).toNanos()) {
-            passes++;
-            passedAt = now;
-            view.forEachStatefulSet(set -> {
-                if (isEnforced(view, set) && lacksMember(view, set)) {
-                    due.add(set);
-                }
-            });
+    protected Collection<String> keysOf(Changed change) {
+        return List.of();
+    }
+
+    @Override
+    protected void reset() {
+        attempts.clear();
+    }
+
+    @Override
+    protected Optional<Duration> reconcile(ClusterView view, String key) {
+        int attempt = attempts.merge(key, 1, Integer::sum);
+        int slash = key.indexOf('/');
+        @Nullable StatefulSetState set =
+                view.owner(key.substring(0, slash), key.substring(slash + 1));
+        if (set != null && lacksMember(view, set) && isEnforced(view, set)) {
+            anyPod(view, set).ifPresentOrElse(wake, () -> cannotWake(set, attempt));
         }
-        for (int written = 0; written < ROUND && !due.isEmpty(); written++) {
-            StatefulSetState set = due.remove();
-            anyPod(view, set).ifPresentOrElse(wake, () -> cannotWake(set));
+        if (attempt > PAUSES.size()) {
+            attempts.remove(key);
+            return Optional.empty();
         }
+        return Optional.of(PAUSES.get(attempt - 1));
     }
 
     /** Members of other policies are created whether Holdfast answers or not. */
@@ -103,9 +108,9 @@ public final class MissingMembers implements LeaderTask {
     }
 
     /** Holdfast may not write StatefulSets, and the controller watches nothing else. */
-    private void cannotWake(StatefulSetState set) {
-        // In the first pass it may be one that was just created.
-        if (passes == 2) {
+    private static void cannotWake(StatefulSetState set, int attempt) {
+        // At the first attempt it may be one that was just created.
+        if (attempt == 2) {
             LOG.atWarn()
                     .addKeyValue("statefulSet", set.key())
                     .log(

@@ -18,7 +18,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Members that can never run: the pod hook pinned them to the nodes that had the copies of their
+ * Members that can never run: the pod webhook pinned them to the nodes that had the copies of their
  * data, and the copies have moved since.
  */
 final class StalePins {
@@ -44,7 +44,7 @@ final class StalePins {
             return false;
         }
         Role role = policies.getFirst().roles().get(roles.getFirst()).role();
-        // The hook pins no others.
+        // The webhook pins no others.
         if (!policies.getFirst().isEnforced()
                 || role.dataLocality().mode() != DataLocality.Mode.Required) {
             return false;

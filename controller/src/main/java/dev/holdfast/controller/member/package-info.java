@@ -1,4 +1,4 @@
-/** What the hooks left undone for members: labels, stale pins, parking, and missing pods. */
+/** What the webhooks left undone for members: labels, stale pins, parking, and missing pods. */
 @NullMarked
 package dev.holdfast.controller.member;
 

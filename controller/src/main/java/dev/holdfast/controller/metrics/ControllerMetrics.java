@@ -3,14 +3,14 @@ package dev.holdfast.controller.metrics;
 import dev.holdfast.cluster.live.LiveView;
 import dev.holdfast.controller.Leadership;
 import dev.holdfast.controller.PodRequeuer;
-import dev.holdfast.controller.autoscaler.Marks;
+import dev.holdfast.controller.autoscaler.AutoscalerHints;
 import dev.holdfast.controller.certificate.OwnCertificates;
 import dev.holdfast.controller.first.FirstPods;
 import dev.holdfast.controller.nominate.Nominations;
 import dev.holdfast.controller.placeholder.Placeholders;
 import dev.holdfast.controller.routing.Routing;
 import dev.holdfast.controller.status.PolicyStatuses;
-import dev.holdfast.controller.webhook.HookProbe;
+import dev.holdfast.controller.webhook.WebhookProbe;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.policy.document.OldName;
 import io.micrometer.core.instrument.FunctionCounter;
@@ -29,7 +29,7 @@ public final class ControllerMetrics {
                         live,
                         view -> view.silence().toMillis() / 1e3)
                 .description(
-                        "Since the API server, or a resource that every rule needs, was last heard")
+                        "Since the API server, or a resource that every rule needs, last answered")
                 .register(registry);
         Gauge.builder("holdfast.view.nodes", live, view -> view.view().nodeCount())
                 .description("Nodes in the view")
@@ -86,10 +86,10 @@ public final class ControllerMetrics {
         }
     }
 
-    /** Whether the API server reaches the hooks. */
-    public static void register(HookProbe probe, MeterRegistry registry) {
+    /** Whether the API server reaches the webhooks. */
+    public static void register(WebhookProbe probe, MeterRegistry registry) {
         Gauge.builder("holdfast.hooks.unreachable", probe, each -> each.fails() ? 1 : 0)
-                .description("1 while the leader's probes of the hooks fail")
+                .description("1 while the leader's probes of the webhooks fail")
                 .register(registry);
     }
 
@@ -106,16 +106,17 @@ public final class ControllerMetrics {
                 .register(registry);
     }
 
-    /** The marks for autoscalers. */
-    public static void register(Marks marks, MeterRegistry registry) {
-        Gauge.builder("holdfast.autoscaler.marked.members", marks, Marks::marked)
-                .description("Members with marks for autoscalers; the leader counts them")
+    /** The hints for autoscalers. */
+    public static void register(AutoscalerHints marks, MeterRegistry registry) {
+        Gauge.builder("holdfast.autoscaler.marked.members", marks, AutoscalerHints::marked)
+                .description("Members with hints for autoscalers; the leader counts them")
                 .register(registry);
-        FunctionCounter.builder("holdfast.autoscaler.marks.changes", marks, Marks::written)
-                .description("Times that the marks of a pod were added or removed")
+        FunctionCounter.builder(
+                        "holdfast.autoscaler.marks.changes", marks, AutoscalerHints::written)
+                .description("Times that the autoscaler hints of a pod were added or removed")
                 .register(registry);
-        FunctionCounter.builder("holdfast.autoscaler.marks.errors", marks, Marks::failed)
-                .description("Times that marks for autoscalers could not be read or written")
+        FunctionCounter.builder("holdfast.autoscaler.marks.errors", marks, AutoscalerHints::failed)
+                .description("Times that hints for autoscalers could not be read or written")
                 .register(registry);
     }
 

@@ -1,7 +1,7 @@
 package dev.holdfast.controller.metrics;
 
 import dev.holdfast.controller.LeaderTask;
-import dev.holdfast.eviction.Pauses;
+import dev.holdfast.eviction.AcceptedPauses;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.PolicyStatus;
 import dev.holdfast.policy.PolicyStatus.Condition;
@@ -201,7 +201,8 @@ public final class DatabaseGauges implements LeaderTask {
                                                         .anyMatch(
                                                                 now -> now.result() == Result.FAIL))
                                         .allMatch(role ->
-                                                Pauses.areAccepted(view, policy, role.name())))
+                                                AcceptedPauses.areAccepted(
+                                                        view, policy, role.name())))
                         .isPresent();
     }
 

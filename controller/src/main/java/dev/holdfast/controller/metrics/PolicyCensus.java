@@ -1,6 +1,6 @@
 package dev.holdfast.controller.metrics;
 
-import dev.holdfast.policy.check.Finding;
+import dev.holdfast.policy.check.PolicyFinding;
 import dev.holdfast.policy.check.PolicyValidator;
 import dev.holdfast.reason.Severity;
 import dev.holdfast.status.PolicyReview;
@@ -42,7 +42,7 @@ public final class PolicyCensus implements AutoCloseable {
     private final ScheduledExecutorService executor =
             Executors.newSingleThreadScheduledExecutor(
                     Thread.ofPlatform().name("holdfast-policies").daemon().factory());
-    private Map<String, List<Finding>> told = new HashMap<>();
+    private Map<String, List<PolicyFinding>> told = new HashMap<>();
     private ClusterView last = ClusterView.EMPTY;
 
     private PolicyCensus(Supplier<ViewState> views, MeterRegistry registry) {
@@ -74,12 +74,12 @@ public final class PolicyCensus implements AutoCloseable {
                 look(view);
             }
         } catch (RuntimeException e) {
-            LOG.atError().setCause(e).log("the look at the policies failed; this is a bug");
+            LOG.atError().setCause(e).log("the check of the policies failed; this is a bug");
         }
     }
 
     private void look(ClusterView view) {
-        Map<String, List<Finding>> found = new HashMap<>();
+        Map<String, List<PolicyFinding>> found = new HashMap<>();
         PolicyReview review = new PolicyReview(view);
         view.forEachPolicy(members -> found.put(members.policy().key(), review.of(members)));
         found.forEach(this::tell);
@@ -89,15 +89,15 @@ public final class PolicyCensus implements AutoCloseable {
         counts.forEach((validity, count) -> count.set(counted.getOrDefault(validity, 0)));
     }
 
-    private static Validity validity(List<Finding> findings) {
+    private static Validity validity(List<PolicyFinding> findings) {
         if (findings.isEmpty()) {
             return Validity.ACCEPTED;
         }
         return PolicyValidator.refused(findings) ? Validity.REFUSED : Validity.WARNED;
     }
 
-    private void tell(String policy, List<Finding> findings) {
-        List<Finding> before = told.getOrDefault(policy, List.of());
+    private void tell(String policy, List<PolicyFinding> findings) {
+        List<PolicyFinding> before = told.getOrDefault(policy, List.of());
         if (findings.equals(before)) {
             return;
         }
@@ -107,7 +107,7 @@ public final class PolicyCensus implements AutoCloseable {
         }
         // One line a policy: hundreds may overlap, each with all others.
         boolean refused = PolicyValidator.refused(findings);
-        Finding worst =
+        PolicyFinding worst =
                 findings.stream()
                         .filter(finding -> !refused || finding.severity() == Severity.Refused)
                         .findFirst()

@@ -1,14 +1,13 @@
 package dev.holdfast.controller.metrics;
 
-import dev.holdfast.controller.Agenda;
-import dev.holdfast.controller.LeaderTask;
+import dev.holdfast.controller.Reconciler;
 import dev.holdfast.controller.report.PolicyReports;
 import dev.holdfast.view.ClusterView;
-import dev.holdfast.view.PolicyMembers;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,22 +19,22 @@ import org.jspecify.annotations.Nullable;
  * Whether the reports of each policy are fresh, and their age. Only the leader has these gauges.
  * They read the clock when they are scraped, so they go on while a reporter is dead.
  */
-public final class ReportGauges implements LeaderTask {
+public final class ReportGauges extends Reconciler {
     private static final Duration GAP = Duration.ofSeconds(3);
 
     private final MeterRegistry registry;
     private final InstantSource clock;
-    private final Agenda agenda;
+
     private final Map<String, OfPolicy> gauges = new HashMap<>();
-    private boolean leading;
 
     /**
      * @param nanos a clock that only goes forward
      */
     public ReportGauges(MeterRegistry registry, LongSupplier nanos, InstantSource clock) {
+        // It writes nothing to the cluster.
+        super("measure the reports", GAP, () -> true, nanos);
         this.registry = registry;
         this.clock = clock;
-        this.agenda = new Agenda(GAP, nanos);
     }
 
     private final class OfPolicy {
@@ -73,36 +72,29 @@ public final class ReportGauges implements LeaderTask {
     }
 
     @Override
-    public void changed(Changed change) {
-        if (leading) {
-            agenda.add(change.policies());
-        }
+    protected Collection<String> allKeys(ClusterView view) {
+        return policies(view);
     }
 
     @Override
-    public void follow(ClusterView view) {
-        leading = false;
-        agenda.clear();
+    protected Collection<String> keysOf(Changed change) {
+        return change.policies();
+    }
+
+    @Override
+    protected void reset() {
         gauges.values().forEach(OfPolicy::remove);
         gauges.clear();
     }
 
     @Override
-    public void lead(ClusterView view) {
-        if (!leading) {
-            view.forEachPolicy(members -> agenda.add(List.of(members.policy().key())));
-            leading = true;
-        }
-        for (String key : agenda.allDue()) {
-            int slash = key.indexOf('/');
-            @Nullable PolicyMembers members =
-                    view.policy(key.substring(0, slash), key.substring(slash + 1));
-            show(
-                    key,
-                    Optional.ofNullable(members)
-                            .map(policy -> PolicyReports.of(view, policy))
-                            .filter(reports -> !reports.isEmpty()));
-        }
+    protected Optional<Duration> reconcile(ClusterView view, String key) {
+        show(
+                key,
+                view.policy(key)
+                        .map(policy -> PolicyReports.of(view, policy))
+                        .filter(reports -> !reports.isEmpty()));
+        return Optional.empty();
     }
 
     private void show(String policy, Optional<PolicyReports> reports) {

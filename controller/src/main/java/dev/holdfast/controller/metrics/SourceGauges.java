@@ -26,7 +26,7 @@ public final class SourceGauges implements AutoCloseable {
         this.sources = sources;
         this.ages =
                 MultiGauge.builder("holdfast.view.source.age.seconds")
-                        .description("Since a source was last heard")
+                        .description("Since a source last answered")
                         .register(registry);
         this.failing =
                 MultiGauge.builder("holdfast.view.source.failing")

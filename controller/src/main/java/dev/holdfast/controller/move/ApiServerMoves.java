@@ -3,10 +3,11 @@ package dev.holdfast.controller.move;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.holdfast.cluster.live.Kinds;
-import dev.holdfast.cluster.live.ObjectTree;
 import dev.holdfast.cluster.object.Field;
-import dev.holdfast.cluster.object.Requests;
-import dev.holdfast.controller.Evictions;
+import dev.holdfast.cluster.object.PodRequests;
+import dev.holdfast.kube.Evictions;
+import dev.holdfast.kube.ObjectTree;
+import dev.holdfast.kube.PodRef;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.view.PodState;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -33,14 +34,14 @@ record ApiServerMoves(KubernetesClient client) implements MoveApi {
     public Map<String, Long> requested(String node) {
         Map<String, Long> sum = new HashMap<>();
         for (GenericKubernetesResource pod :
-                client.genericKubernetesResources(Kinds.context(Kinds.POD))
+                client.genericKubernetesResources(Kinds.POD.context())
                         .inAnyNamespace()
                         .withField("spec.nodeName", node)
                         .withoutField("status.phase", "Succeeded")
                         .withoutField("status.phase", "Failed")
                         .list(new ListOptionsBuilder().withResourceVersion("0").build())
                         .getItems()) {
-            Requests.of(Field.root(ObjectTree.of(Kinds.POD, pod)).at("spec"))
+            PodRequests.of(Field.root(ObjectTree.of(Kinds.POD, pod)).at("spec"))
                     .forEach((resource, amount) -> sum.merge(resource, amount, Long::sum));
         }
         return sum;
@@ -84,6 +85,11 @@ record ApiServerMoves(KubernetesClient client) implements MoveApi {
 
     @Override
     public Optional<String> evict(PodState pod, boolean dryRun) {
-        return Evictions.refusal(client, pod, dryRun);
+        PodRef ref = PodRef.of(pod);
+        return switch (dryRun ? Evictions.dryRun(client, ref) : Evictions.evict(client, ref)) {
+            case Evictions.Outcome.Evicted _ -> Optional.empty();
+            case Evictions.Outcome.Gone _ -> Optional.of("it is gone");
+            case Evictions.Outcome.Refused(String why) -> Optional.of(why);
+        };
     }
 }

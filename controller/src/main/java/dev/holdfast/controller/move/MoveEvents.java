@@ -29,7 +29,7 @@ final class MoveEvents {
         add(
                 policy,
                 false,
-                "Evicted %s from %s. On %s it brings a failing goal nearer"
+                "Evicted %s from %s. On %s it makes the database safer"
                         .formatted(move.pod().name(), move.from(), Wording.names(move.to())));
     }
 

@@ -46,8 +46,8 @@ final class MoveMetrics {
         errors.increment();
     }
 
-    void note(String policy, State state) {
-        if (state.kind == State.Kind.BLOCKED) {
+    void note(String policy, MoveState state) {
+        if (state.kind == MoveState.Kind.BLOCKED) {
             blocked.add(policy);
         } else {
             forget(policy);

@@ -1,9 +1,8 @@
 package dev.holdfast.controller.move;
 
-import dev.holdfast.controller.Agenda;
-import dev.holdfast.controller.LeaderTask;
+import dev.holdfast.controller.Reconciler;
 import dev.holdfast.controller.event.PolicyEvents;
-import dev.holdfast.controller.move.Step.Wait;
+import dev.holdfast.controller.move.MoveStep.Wait;
 import dev.holdfast.controller.status.MoveNotes;
 import dev.holdfast.policy.MoveBack;
 import dev.holdfast.policy.MoveBackStatus;
@@ -16,8 +15,8 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collection;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -29,25 +28,21 @@ import org.jspecify.annotations.Nullable;
  * Moves the members of policies with {@code spec.moveBack}, one of each policy at a time. A move is
  * in the policy's status before its pod is evicted, so a new leader keeps the limits.
  */
-public final class MovesBack implements LeaderTask {
-    /** Between two looks at one policy. */
+public final class MovesBack extends Reconciler {
+    /** Between two reconciles of one policy. */
     static final Duration GAP = Duration.ofSeconds(1);
-
-    /** Then the nodes are looked at again. */
-    private static final Duration ROUND = Duration.ofMillis(300);
 
     private final MoveNotes notes;
     private final MoveEvents events;
     private final MoveMetrics metrics;
     private final Supplier<Schedulers> schedulers;
-    private final LongSupplier nanos;
+
     private final InstantSource clock;
-    private final Agenda agenda;
-    private final Room room;
+
+    private final MoveRoom room;
     private final PolicyMoves.Shared shared;
     private final StableNodes nodes = new StableNodes();
     private final Map<String, PolicyMoves> policies = new HashMap<>();
-    private boolean fresh = true;
 
     /** The API server was asked in this round. That ends it, which bounds the requests. */
     private boolean asked;
@@ -61,14 +56,15 @@ public final class MovesBack implements LeaderTask {
             BooleanSupplier mayWrite,
             LongSupplier nanos,
             InstantSource clock) {
+        super("move members back", GAP, mayWrite, nanos);
         this.notes = notes;
         this.events = new MoveEvents(teller);
         this.metrics = new MoveMetrics(registry);
         this.schedulers = schedulers;
-        this.nanos = nanos;
+
         this.clock = clock;
-        this.agenda = new Agenda(GAP, nanos);
-        this.room = new Room(api);
+
+        this.room = new MoveRoom(api);
         this.shared = new PolicyMoves.Shared(api, room, nodes, events, metrics, mayWrite);
     }
 
@@ -102,25 +98,30 @@ public final class MovesBack implements LeaderTask {
         if (!change.now().sharesNodesWith(change.before())) {
             nodes.see(change.now(), clock.instant());
         }
-        agenda.add(
-                change.policies().stream()
-                        .filter(key ->
-                                policies.containsKey(key) || wanted(change.now(), key) != null)
-                        .toList());
+        super.changed(change);
+    }
+
+    @Override
+    protected Collection<String> allKeys(ClusterView view) {
+        return policies(view);
+    }
+
+    @Override
+    protected Collection<String> keysOf(Changed change) {
+        return change.policies().stream()
+                .filter(key -> policies.containsKey(key) || wanted(change.now(), key) != null)
+                .toList();
     }
 
     /** Null for a policy that is gone, or moves no members. */
     private static @Nullable PolicyMembers wanted(ClusterView view, String key) {
-        int slash = key.indexOf('/');
-        @Nullable PolicyMembers members =
-                view.policy(key.substring(0, slash), key.substring(slash + 1));
-        return members == null || members.policy().spec().moveBack().isEmpty() ? null : members;
+        return view.policy(key)
+                .filter(members -> members.policy().spec().moveBack().isPresent())
+                .orElse(null);
     }
 
     @Override
-    public void follow(ClusterView view) {
-        fresh = true;
-        agenda.clear();
+    protected void reset() {
         room.clear();
         policies.keySet().forEach(notes::remove);
         policies.clear();
@@ -128,23 +129,18 @@ public final class MovesBack implements LeaderTask {
     }
 
     @Override
-    public void lead(ClusterView view) {
-        if (fresh) {
-            view.forEachPolicy(members -> agenda.add(List.of(members.policy().key())));
-            fresh = false;
-        }
+    protected boolean endsRound() {
+        return asked;
+    }
+
+    @Override
+    protected void afterRound() {
         asked = false;
-        long start = nanos.getAsLong();
-        @Nullable String key = agenda.next();
-        while (key != null) {
-            agenda.addAfter(key, look(view, key));
-            key = !asked && nanos.getAsLong() - start < ROUND.toNanos() ? agenda.next() : null;
-        }
         events.write();
     }
 
-    /** Returns when to look again. */
-    private Optional<Duration> look(ClusterView view, String key) {
+    @Override
+    protected Optional<Duration> reconcile(ClusterView view, String key) {
         @Nullable PolicyMembers members = wanted(view, key);
         if (members == null) {
             policies.remove(key);
@@ -168,7 +164,7 @@ public final class MovesBack implements LeaderTask {
         notes.put(
                 key,
                 new MoveNotes.Note(
-                        wait.state().kind == State.Kind.ON_ITS_WAY,
+                        wait.state().kind == MoveState.Kind.ON_ITS_WAY,
                         wait.state().name(),
                         wait.message(),
                         moves.history()));

@@ -1,14 +1,15 @@
 package dev.holdfast.controller.move;
 
-import dev.holdfast.controller.move.Step.Wait;
+import dev.holdfast.controller.move.MoveStep.Wait;
 import dev.holdfast.eviction.DisruptionBudgets;
-import dev.holdfast.eviction.Lag;
+import dev.holdfast.eviction.MemberLag;
+import dev.holdfast.fit.NodeFit;
 import dev.holdfast.move.Move;
 import dev.holdfast.move.MoveAnswer;
 import dev.holdfast.move.Moves;
-import dev.holdfast.move.Stay;
-import dev.holdfast.move.check.Decision;
+import dev.holdfast.move.StayReason;
 import dev.holdfast.move.check.MoveCheck;
+import dev.holdfast.move.check.MoveDecision;
 import dev.holdfast.policy.MoveBack;
 import dev.holdfast.policy.MoveBackStatus.MoveStatus;
 import dev.holdfast.policy.PolicyStatus.Result;
@@ -20,7 +21,6 @@ import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.Schedulers;
-import dev.holdfast.whatif.NodeRoom;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -51,7 +51,7 @@ final class NextMove {
     private final Instant now;
     private final Moves moves;
     private final Set<String> passedOver = new HashSet<>();
-    private @Nullable NodeRoom room;
+    private @Nullable NodeFit room;
 
     NextMove(
             ClusterView view,
@@ -69,9 +69,9 @@ final class NextMove {
     }
 
     /** It looks at all pods of the view, so it is made only for a member that would move. */
-    private NodeRoom room() {
+    private NodeFit room() {
         if (room == null) {
-            room = new NodeRoom(view);
+            room = new NodeFit(view);
         }
         return room;
     }
@@ -104,15 +104,15 @@ final class NextMove {
     /** The first member that is not back and current. Goals may fail only because it is away. */
     Optional<Wait> lag() {
         return IntStream.range(0, policy.roles().size())
-                .mapToObj(role -> Lag.of(view, policy, role, now))
+                .mapToObj(role -> MemberLag.of(view, policy, role, now))
                 .flatMap(List::stream)
-                .min(Comparator.comparing(Lag::kind).thenComparing(Lag::member))
+                .min(Comparator.comparing(MemberLag::kind).thenComparing(MemberLag::member))
                 .map(lag -> {
                     boolean parked = pod(lag.member()).filter(PodState::isParked).isPresent();
                     String text = lag.member() + " " + (parked ? "is parked" : lag.text());
-                    return lag.kind() == Lag.Kind.DOWN
-                            ? new Wait(State.WaitingForMembers, text)
-                            : new Wait(State.WaitingForMembers, text, SOON);
+                    return lag.kind() == MemberLag.Kind.DOWN
+                            ? new Wait(MoveState.WaitingForMembers, text)
+                            : new Wait(MoveState.WaitingForMembers, text, SOON);
                 });
     }
 
@@ -159,7 +159,7 @@ final class NextMove {
     }
 
     /** Why no member moves, and what a person can do. */
-    Wait of(Stay stay) {
+    Wait of(StayReason stay) {
         String help =
                 switch (stay.cause()) {
                     case VOLUME_CANNOT_FOLLOW, DELETES_DATA ->
@@ -167,10 +167,12 @@ final class NextMove {
                     case NO_ROOM, EVICTION_REFUSED -> "";
                     default -> advice();
                 };
-        State state = State.of(stay.cause());
+        MoveState state = MoveState.of(stay.cause());
         // Pods of other namespaces come and go without an event for this policy.
-        return state == State.NoRoom || state == State.EvictionRefused || state == State.MayNotGain
-                ? new Wait(state, stay.text() + help, Probes.AGAIN)
+        return state == MoveState.NoRoom
+                        || state == MoveState.EvictionRefused
+                        || state == MoveState.MayNotGain
+                ? new Wait(state, stay.text() + help, MoveProbes.AGAIN)
                 : new Wait(state, stay.text() + help);
     }
 
@@ -179,7 +181,7 @@ final class NextMove {
      */
     private Optional<String> byHand(PodState pod) {
         MoveCheck check = new MoveCheck(view, room(), DisruptionBudgets.NONE, now, true);
-        return check.of(pod) instanceof Decision.Go
+        return check.of(pod) instanceof MoveDecision.Go
                 ? Optional.of(
                         ". \"%s\" rebuilds it there, and asks before it deletes data"
                                 .formatted(HoldfastCommand.move(pod.namespace(), pod.name())))
@@ -197,8 +199,8 @@ final class NextMove {
                 nodes.stableAt(move.to(), policy.policy().spec().domains().getFirst(), after);
         if (stable.isAfter(now)) {
             return until(
-                    State.WaitingForNodes,
-                    "%s moves to %s when those have been stable for %s"
+                    MoveState.WaitingForNodes,
+                    "%s moves to %s when those nodes have been stable for %s"
                             .formatted(move.pod().name(), Wording.names(move.to()), wanted.after()),
                     stable);
         }
@@ -211,13 +213,13 @@ final class NextMove {
                         .plus(after.compareTo(QUIET) < 0 ? after : QUIET);
         return quiet.isAfter(now)
                 ? until(
-                        State.WaitingForMembers,
+                        MoveState.WaitingForMembers,
                         youngest.name() + " has only just turned Ready",
                         quiet)
                 : Optional.empty();
     }
 
-    private Optional<Wait> until(State state, String why, Instant end) {
+    private Optional<Wait> until(MoveState state, String why, Instant end) {
         return Optional.of(
                 new Wait(
                         state,

@@ -1,10 +1,10 @@
 package dev.holdfast.controller.move;
 
-import dev.holdfast.controller.move.Step.Evict;
-import dev.holdfast.controller.move.Step.Wait;
+import dev.holdfast.controller.move.MoveStep.Evict;
+import dev.holdfast.controller.move.MoveStep.Wait;
 import dev.holdfast.move.Move;
 import dev.holdfast.move.MoveAnswer;
-import dev.holdfast.move.Stay;
+import dev.holdfast.move.StayReason;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.MoveBackStatus;
 import dev.holdfast.policy.MoveBackStatus.MoveStatus;
@@ -30,12 +30,12 @@ final class PolicyMoves {
     private static final Logger LOG = LoggerFactory.getLogger(PolicyMoves.class);
 
     private final MoveApi api;
-    private final Room room;
+    private final MoveRoom room;
     private final StableNodes nodes;
     private final MoveEvents events;
     private final MoveMetrics metrics;
     private final BooleanSupplier mayWrite;
-    private History history;
+    private MoveHistory history;
 
     /** The open move, while this leader has still to evict its pod. */
     private @Nullable Move planned;
@@ -52,7 +52,7 @@ final class PolicyMoves {
     /** What all policies share. */
     record Shared(
             MoveApi api,
-            Room room,
+            MoveRoom room,
             StableNodes nodes,
             MoveEvents events,
             MoveMetrics metrics,
@@ -68,7 +68,7 @@ final class PolicyMoves {
         this.events = shared.events;
         this.metrics = shared.metrics;
         this.mayWrite = shared.mayWrite;
-        this.history = new History(stored);
+        this.history = new MoveHistory(stored);
         this.inDoubt = now.plus(IN_DOUBT);
     }
 
@@ -102,7 +102,8 @@ final class PolicyMoves {
     }
 
     private static Wait moving(MoveStatus move, Duration again) {
-        return new Wait(State.Moving, "%s moves from %s".formatted(move.pod(), move.from()), again);
+        return new Wait(
+                MoveState.Moving, "%s moves from %s".formatted(move.pod(), move.from()), again);
     }
 
     /** Carries the open move on; empty once it has ended. */
@@ -130,7 +131,7 @@ final class PolicyMoves {
         if (lag.isPresent()) {
             String text =
                     "%s moves from %s; %s".formatted(move.pod(), move.from(), lag.get().message());
-            return Optional.of(new Wait(State.Moving, text, lag.get().again()));
+            return Optional.of(new Wait(MoveState.Moving, text, lag.get().again()));
         }
         boolean gained =
                 next.result() == Result.HOLD
@@ -153,12 +154,12 @@ final class PolicyMoves {
     private Wait evict(NextMove next, MoveStatus open, PolicyStatus stored) {
         DataPlacementPolicy policy = next.policy().policy();
         next.askOnlyAbout(open.pod());
-        Step step = decide(next, stored, history.cancelled());
+        MoveStep step = decide(next, stored, history.cancelled());
         if (!(step instanceof Evict(Move move, String _)) || !mayWrite.getAsBoolean()) {
             cancel(policy);
             return new Wait(
-                    State.WaitingForTurn,
-                    "the move of %s is called off".formatted(open.pod()),
+                    MoveState.WaitingForTurn,
+                    "the move of %s is cancelled".formatted(open.pod()),
                     MovesBack.GAP);
         }
         planned = null;
@@ -167,7 +168,7 @@ final class PolicyMoves {
             Optional<String> refusal = api.evict(move.pod(), false);
             if (refusal.isPresent()) {
                 cancel(policy);
-                return remembered(Probes.refused(move.pod(), refusal.get()), next.now());
+                return remembered(MoveProbes.refused(move.pod(), refusal.get()), next.now());
             }
         } catch (KubernetesClientException e) {
             // The eviction may have been carried out, so the move stays open.
@@ -176,7 +177,8 @@ final class PolicyMoves {
         LOG.atInfo()
                 .addKeyValue("pod", move.pod().key())
                 .addKeyValue("node", move.from())
-                .log("evicted, so that it brings a failing goal nearer");
+                .log(
+                        "evicted the pod, because the database survives more failures with it on another node");
         metrics.evicted();
         events.evicted(policy, move);
         return moving(open, IN_DOUBT);
@@ -185,13 +187,14 @@ final class PolicyMoves {
     /**
      * @param past the moves that count against the limits
      */
-    private Step decide(NextMove next, PolicyStatus stored, History past) {
+    private MoveStep decide(NextMove next, PolicyStatus stored, MoveHistory past) {
         DataPlacementPolicy policy = next.policy().policy();
         if (!next.policy().isEnforced()) {
-            return new Wait(State.NotEnforced, "members are moved only under enforcement: Enforce");
+            return new Wait(
+                    MoveState.NotEnforced, "members are moved only under enforcement: Enforce");
         }
         Result result = next.result();
-        History counted = past;
+        MoveHistory counted = past;
         if (result == Result.HOLD || past.isBefore(policy.generation())) {
             history = history.withoutMisses();
             counted = past.withoutMisses();
@@ -199,9 +202,9 @@ final class PolicyMoves {
         if (result != Result.FAIL) {
             // A report turns stale without an event.
             return new Wait(
-                    State.NothingToMove,
+                    MoveState.NothingToMove,
                     "no goal is known to fail",
-                    Optional.of(Probes.AGAIN)
+                    Optional.of(MoveProbes.AGAIN)
                             .filter(_ -> next.view().hasReports(policy.namespace())));
         }
         Optional<Wait> lag = next.lag();
@@ -211,26 +214,30 @@ final class PolicyMoves {
         Optional<MoveAnswer> answer = next.answer();
         if (answer.isEmpty()) {
             return new Wait(
-                    State.NoGain, "no member brings a failing goal nearer on a node that is Ready");
+                    MoveState.NoGain, "no member makes the database safer on a node that is Ready");
         }
-        History limits = counted;
+        MoveHistory limits = counted;
         return switch (answer.get()) {
-            case Stay stay -> next.of(stay);
+            case StayReason stay -> next.of(stay);
             case Move move ->
                     limits.limit(next.wanted(), next.now())
                             .or(() -> notInEffect(stored, policy))
                             .or(() -> next.tooEarly(move, nodes))
-                            .map(Step.class::cast)
+                            .map(MoveStep.class::cast)
                             .orElseGet(() -> confirm(next, move));
         };
     }
 
-    /** Without the hooks and the scheduler nobody guards the eviction, or places the next pod. */
+    /**
+     * Without the webhooks and the scheduler nobody guards the eviction, or places the next pod.
+     */
     private static Optional<Wait> notInEffect(PolicyStatus stored, DataPlacementPolicy policy) {
         if (stored.observedGeneration() != policy.generation()) {
             return Optional.of(
                     new Wait(
-                            State.WaitingForTurn, "the new spec is not judged yet", MovesBack.GAP));
+                            MoveState.WaitingForTurn,
+                            "the new spec is not judged yet",
+                            MovesBack.GAP));
         }
         for (String type : List.of("AdmissionReady", "Ready")) {
             if (stored.conditions().stream()
@@ -238,7 +245,7 @@ final class PolicyMoves {
                             each.type().equals(type) && each.status() == Condition.Status.True)) {
                 return Optional.of(
                         new Wait(
-                                State.NotReady,
+                                MoveState.NotReady,
                                 "members are moved only while the condition %s is True"
                                         .formatted(type),
                                 MovesBack.GAP.multipliedBy(5)));
@@ -247,20 +254,21 @@ final class PolicyMoves {
         return Optional.empty();
     }
 
-    private Step confirm(NextMove next, Move move) {
+    private MoveStep confirm(NextMove next, Move move) {
         Instant now = next.now();
         if (against != null && now.isBefore(askAgain)) {
             return new Wait(against.state(), against.message(), Duration.between(now, askAgain));
         }
         if (!room.isTurnOf(next.policy().policy().key(), now)) {
             return new Wait(
-                    State.WaitingForTurn,
-                    "%d members of other policies are on their way".formatted(Room.MOST_MOVES),
-                    Probes.AGAIN);
+                    MoveState.WaitingForTurn,
+                    "%d members of other databases are being moved; this one waits for its turn"
+                            .formatted(MoveRoom.MOST_MOVES),
+                    MoveProbes.AGAIN);
         }
         asked = true;
         try {
-            Step step = new Probes(api, room).confirm(next, move, nodes);
+            MoveStep step = new MoveProbes(api, room).confirm(next, move, nodes);
             return step instanceof Wait wait ? remembered(wait, now) : step;
         } catch (KubernetesClientException e) {
             return remembered(failed(next.policy().policy(), e), now);
@@ -269,7 +277,7 @@ final class PolicyMoves {
 
     private Wait remembered(Wait answer, Instant now) {
         against = answer;
-        askAgain = now.plus(Probes.AGAIN);
+        askAgain = now.plus(MoveProbes.AGAIN);
         return answer;
     }
 
@@ -280,6 +288,8 @@ final class PolicyMoves {
                 .log("could not move a member: {}", e.getMessage());
         String words = e.getStatus() == null ? "it did not answer" : e.getStatus().getMessage();
         return new Wait(
-                State.ApiError, "a request to the API server failed: " + words, Probes.AGAIN);
+                MoveState.ApiError,
+                "a request to the API server failed: " + words,
+                MoveProbes.AGAIN);
     }
 }

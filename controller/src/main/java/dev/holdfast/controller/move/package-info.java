@@ -1,4 +1,4 @@
-/** Evicts members whose next pod brings a failing goal nearer, where a policy asks for it. */
+/** Evicts members whose next pod improves a failing goal, where a policy asks for it. */
 @NullMarked
 package dev.holdfast.controller.move;
 

@@ -1,21 +1,16 @@
 package dev.holdfast.controller.nominate;
 
-import dev.holdfast.placement.FreeRoom;
-import dev.holdfast.placement.Plan;
-import dev.holdfast.view.NodeState;
-import dev.holdfast.view.PodState;
+import dev.holdfast.fit.NodeFit;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How much room the nodes have: what is allocatable less what all pods of the cluster, bound or
- * expected, ask for. Safe for concurrent use.
+ * What all pods of the cluster, bound or expected, request of each node. Safe for concurrent use.
  */
 final class NodeResources {
-    private final Map<String, SeenPod> pods = new HashMap<>();
+    private final Map<String, WatchedPod> pods = new HashMap<>();
     private final Map<String, Map<String, Long>> used = new HashMap<>();
     private boolean listed;
     private long version;
@@ -26,37 +21,26 @@ final class NodeResources {
     }
 
     /** A pod of this uid, or null. */
-    synchronized @Nullable SeenPod pod(String uid) {
+    synchronized @Nullable WatchedPod pod(String uid) {
         return pods.get(uid);
     }
 
     /**
-     * The room as it is now, to plan in.
+     * What is requested as it is now, to plan in.
      *
      * @param planned the uids of the pods to be planned: what they hold is free
-     * @param barred node names by uid that are not to be tried again
      */
-    synchronized Plan.FreeResources room(
-            Collection<String> planned, Map<String, Set<String>> barred) {
-        Map<String, Map<String, Long>> taken = new HashMap<>();
+    synchronized NodeFit.Requested without(Collection<String> planned) {
+        Map<String, Map<String, Long>> held = new HashMap<>();
         for (String uid : planned) {
-            @Nullable SeenPod pod = pods.get(uid);
+            @Nullable WatchedPod pod = pods.get(uid);
             if (pod != null) {
-                pod.place().ifPresent(node -> count(taken, node, pod.requests(), -1));
+                pod.place().ifPresent(node -> count(held, node, pod.requests(), 1));
             }
         }
-        return new Snapshot(Map.copyOf(subset(planned)), taken, barred);
-    }
-
-    private Map<String, SeenPod> subset(Collection<String> uids) {
-        Map<String, SeenPod> found = new HashMap<>();
-        for (String uid : uids) {
-            @Nullable SeenPod pod = pods.get(uid);
-            if (pod != null) {
-                found.put(uid, pod);
-            }
-        }
-        return found;
+        return (node, resource) ->
+                usedOf(node, resource)
+                        - held.getOrDefault(node, Map.of()).getOrDefault(resource, 0L);
     }
 
     private synchronized long usedOf(String node, String resource) {
@@ -65,7 +49,7 @@ final class NodeResources {
     }
 
     /** Enters a pod that was added or changed. */
-    synchronized void put(SeenPod pod) {
+    synchronized void put(WatchedPod pod) {
         forget(pods.put(pod.uid(), pod));
         pod.place().ifPresent(node -> count(used, node, pod.requests(), 1));
         version++;
@@ -91,7 +75,7 @@ final class NodeResources {
         version++;
     }
 
-    private void forget(@Nullable SeenPod before) {
+    private void forget(@Nullable WatchedPod before) {
         if (before != null) {
             before.place().ifPresent(node -> count(used, node, before.requests(), -1));
         }
@@ -111,53 +95,6 @@ final class NodeResources {
         });
         if (sum.isEmpty()) {
             sums.remove(node);
-        }
-    }
-
-    /** The room while one plan is made: what it gives out is counted here only. */
-    private final class Snapshot implements Plan.FreeResources {
-        private final Map<String, SeenPod> planned;
-        private final Map<String, Map<String, Long>> taken;
-        private final Map<String, Set<String>> barred;
-
-        Snapshot(
-                Map<String, SeenPod> planned,
-                Map<String, Map<String, Long>> taken,
-                Map<String, Set<String>> barred) {
-            this.planned = planned;
-            this.taken = taken;
-            this.barred = barred;
-        }
-
-        @Override
-        public boolean fits(PodState pod, NodeState node) {
-            @Nullable SeenPod asks = planned.get(pod.uid());
-            if (asks == null
-                    || barred.getOrDefault(pod.uid(), Set.of()).contains(node.name())
-                    || !asks.mayEnter(node)) {
-                return false;
-            }
-            return free(node).lacking(asks.requests()).isEmpty();
-        }
-
-        private FreeRoom free(NodeState node) {
-            Map<String, Long> ours = taken.getOrDefault(node.name(), Map.of());
-            return new FreeRoom(
-                    node,
-                    resource -> usedOf(node.name(), resource) + ours.getOrDefault(resource, 0L));
-        }
-
-        @Override
-        public double left(NodeState node) {
-            return free(node).share();
-        }
-
-        @Override
-        public void take(PodState pod, NodeState node) {
-            @Nullable SeenPod asks = planned.get(pod.uid());
-            if (asks != null) {
-                count(taken, node.name(), asks.requests(), 1);
-            }
         }
     }
 }

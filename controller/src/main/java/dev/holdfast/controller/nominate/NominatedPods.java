@@ -1,19 +1,15 @@
 package dev.holdfast.controller.nominate;
 
-import dev.holdfast.controller.PodPatch;
+import dev.holdfast.kube.PodPatch;
+import dev.holdfast.kube.PodRef;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.view.PodState;
-import io.fabric8.kubernetes.api.model.ObjectMeta;
-import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
-import io.fabric8.kubernetes.api.model.PodStatusBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.net.HttpURLConnection;
-import java.util.Collections;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 /**
  * Writes {@code status.nominatedNodeName}, together with a mark that tells our nominations from
@@ -24,7 +20,7 @@ final class NominatedPods {
     /** Value of {@link WellKnown#NOMINATED} of a pod that is not to be nominated again. */
     static final String SPENT = "-";
 
-    /** To the API server an empty name is no name. The model would leave a null out. */
+    /** To the API server an empty name is no name. */
     private static final String NO_NODE = "";
 
     private static final Logger LOG = LoggerFactory.getLogger(NominatedPods.class);
@@ -54,21 +50,15 @@ final class NominatedPods {
      * @param mark null removes it
      */
     private boolean patch(PodState pod, String version, @Nullable String mark, String node) {
-        ObjectMeta metadata =
-                new ObjectMetaBuilder()
-                        .withUid(pod.uid())
-                        .withResourceVersion(version)
-                        .withAnnotations(Collections.singletonMap(WellKnown.NOMINATED, mark))
-                        .build();
         try {
-            new PodPatch(client, pod)
-                    .status(metadata, new PodStatusBuilder().withNominatedNodeName(node).build());
-            return true;
+            return new PodPatch(PodRef.of(pod))
+                            .ifVersion(version)
+                            .annotation(WellKnown.NOMINATED, Optional.ofNullable(mark))
+                            .nominatedNode(node)
+                            .apply(client)
+                    == PodPatch.Outcome.WRITTEN;
         } catch (KubernetesClientException e) {
-            boolean late =
-                    e.getCode() == HttpURLConnection.HTTP_CONFLICT
-                            || e.getCode() == HttpURLConnection.HTTP_NOT_FOUND;
-            LOG.atLevel(late ? Level.DEBUG : Level.WARN)
+            LOG.atWarn()
                     .addKeyValue("pod", pod.key())
                     .log("could not write a nomination: {}", e.getMessage());
             return false;

@@ -1,7 +1,8 @@
 package dev.holdfast.controller.nominate;
 
 import dev.holdfast.controller.LeaderTask;
-import dev.holdfast.placement.Plan;
+import dev.holdfast.fit.NodeFit;
+import dev.holdfast.placement.PlacementPlan;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
@@ -69,7 +70,7 @@ public final class Nominations implements LeaderTask {
     }
 
     /** A waiting member and what the watch of all pods says about it. */
-    private record Waiting(PodState pod, SeenPod seen) {
+    private record Waiting(PodState pod, WatchedPod seen) {
         /** The node that we nominated and that stands in its status. */
         Optional<String> held() {
             return seen.nominated().filter(node -> seen.mark().equals(Optional.of(node)));
@@ -189,7 +190,7 @@ public final class Nominations implements LeaderTask {
             List<PolicyMembers> policies = view.policies(namespace);
             view.pods(namespace)
                     .forEach(pod -> {
-                        @Nullable SeenPod seen = rooms.pod(pod.uid());
+                        @Nullable WatchedPod seen = rooms.pod(pod.uid());
                         boolean member =
                                 pod.isPending()
                                         && policies.stream()
@@ -204,7 +205,7 @@ public final class Nominations implements LeaderTask {
     }
 
     /** Unbound, free for the scheduler, and not kept by anybody else or given up by us. */
-    private static boolean isOurs(SeenPod seen) {
+    private static boolean isOurs(WatchedPod seen) {
         boolean others = seen.nominated().isPresent() && !seen.mark().equals(seen.nominated());
         return seen.node().isEmpty()
                 && !seen.gated()
@@ -276,11 +277,15 @@ public final class Nominations implements LeaderTask {
             return new Done(0, 0);
         }
         Map<String, String> plan =
-                Plan.of(
+                PlacementPlan.of(
                         view,
                         planned.stream().map(Waiting::pod).toList(),
                         held,
-                        rooms.room(planned.stream().map(each -> each.pod.uid()).toList(), barred()),
+                        new NodeFit(
+                                view,
+                                rooms.without(
+                                        planned.stream().map(each -> each.pod.uid()).toList())),
+                        this::isBarred,
                         clock.instant());
         int nominated = 0;
         int takenBack = 0;
@@ -297,10 +302,9 @@ public final class Nominations implements LeaderTask {
         return new Done(nominated, takenBack);
     }
 
-    private Map<String, Set<String>> barred() {
-        Map<String, Set<String>> barred = new HashMap<>();
-        given.forEach((uid, each) -> barred.put(uid, Set.copyOf(each.barred)));
-        return barred;
+    private boolean isBarred(PodState pod, String node) {
+        @Nullable Given known = given.get(pod.uid());
+        return known != null && known.barred.contains(node);
     }
 
     private interface Write {

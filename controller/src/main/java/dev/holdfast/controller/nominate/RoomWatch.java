@@ -1,9 +1,9 @@
 package dev.holdfast.controller.nominate;
 
 import dev.holdfast.cluster.live.Kinds;
-import dev.holdfast.cluster.live.ObjectTree;
 import dev.holdfast.cluster.live.ReducedStore;
 import dev.holdfast.cluster.object.Field;
+import dev.holdfast.kube.ObjectTree;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
@@ -40,7 +40,7 @@ final class RoomWatch implements AutoCloseable {
 
     private SharedIndexInformer<GenericKubernetesResource> informer() {
         SharedIndexInformer<GenericKubernetesResource> made =
-                client.genericKubernetesResources(Kinds.context(Kinds.POD))
+                client.genericKubernetesResources(Kinds.POD.context())
                         .inAnyNamespace()
                         .withoutField("status.phase", "Succeeded")
                         .withoutField("status.phase", "Failed")
@@ -55,7 +55,7 @@ final class RoomWatch implements AutoCloseable {
     }
 
     /**
-     * Lists everything anew after etcd was restored: a watch would go on from a revision that is
+     * Lists everything again after etcd was restored: a watch would go on from a revision that is
      * still to come, and not hear of pods that the backup does not have. For one thread.
      */
     void look() {
@@ -84,7 +84,7 @@ final class RoomWatch implements AutoCloseable {
         @Override
         public void onAdd(GenericKubernetesResource pod) {
             if (counts()) {
-                rooms.put(SeenPod.of(Field.root(ObjectTree.of(Kinds.POD, pod))));
+                rooms.put(WatchedPod.of(Field.root(ObjectTree.of(Kinds.POD, pod))));
             }
         }
 

@@ -1,8 +1,8 @@
 package dev.holdfast.controller.placeholder;
 
-import dev.holdfast.controller.LeaderTask;
+import dev.holdfast.controller.Reconciler;
 import dev.holdfast.controller.placeholder.PlaceholderStore.Placeholder;
-import dev.holdfast.controller.placeholder.Wishes.Wish;
+import dev.holdfast.controller.placeholder.WantedPlaceholders.Wish;
 import dev.holdfast.placement.WantedNodes.Zone;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
@@ -10,11 +10,13 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
@@ -28,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * be unschedulable: once it has a node it goes, and leaves the room to its member. Each round
  * starts from the placeholders in the cluster, so a new leader needs no memory.
  */
-public final class Placeholders implements LeaderTask {
+public final class Placeholders extends Reconciler {
     /** Between two rounds. */
     static final Duration GAP = Duration.ofSeconds(1);
 
@@ -38,12 +40,15 @@ public final class Placeholders implements LeaderTask {
     /** Before a member's second placeholder. It doubles with each further one. */
     static final Duration PAUSE = Duration.ofSeconds(10);
 
+    /** The only key, because the limit is for all namespaces together. */
+    private static final String ALL = "all";
+
     private static final int MOST_DOUBLINGS = 9;
     private static final Logger LOG = LoggerFactory.getLogger(Placeholders.class);
 
     private final PlaceholderStore store;
     private final PlaceholderSettings settings;
-    private final BooleanSupplier leads;
+
     private final LongSupplier nanos;
     private final InstantSource clock;
 
@@ -59,8 +64,6 @@ public final class Placeholders implements LeaderTask {
     private final LongAdder created = new LongAdder();
     private final LongAdder failed = new LongAdder();
     private volatile int count;
-    private boolean leading;
-    private long nextRound;
     private long nextAgain;
 
     /**
@@ -80,9 +83,10 @@ public final class Placeholders implements LeaderTask {
             BooleanSupplier leads,
             LongSupplier nanos,
             InstantSource clock) {
+        super("list the placeholders", GAP, leads, nanos);
         this.store = store;
         this.settings = settings;
-        this.leads = leads;
+
         this.nanos = nanos;
         this.clock = clock;
     }
@@ -121,32 +125,34 @@ public final class Placeholders implements LeaderTask {
     }
 
     @Override
-    public void changed(Changed change) {
-        changed.addAll(change.busy());
-        changed.addAll(change.objects());
+    protected Collection<String> allKeys(ClusterView view) {
+        nextAgain = nanos.getAsLong();
+        changed.addAll(namespaces(view));
+        return List.of(ALL);
     }
 
     @Override
-    public void follow(ClusterView view) {
-        leading = false;
+    protected Collection<String> keysOf(Changed change) {
+        changed.addAll(change.namespaces());
+        return List.of(ALL);
+    }
+
+    @Override
+    protected void reset() {
         count = 0;
         changed.clear();
         wishes.clear();
     }
 
     @Override
-    public void lead(ClusterView view) {
+    protected void failed(String key) {
+        failed.increment();
+        nextAgain = nanos.getAsLong();
+    }
+
+    @Override
+    protected Optional<Duration> reconcile(ClusterView view, String key) throws IOException {
         long now = nanos.getAsLong();
-        if (!leading) {
-            leading = true;
-            nextRound = now;
-            nextAgain = now;
-            view.forEachPolicy(policy -> changed.add(policy.policy().namespace()));
-        }
-        if (now - nextRound < 0) {
-            return;
-        }
-        nextRound = now + GAP.toNanos();
         boolean again = now - nextAgain >= 0;
         if (again) {
             nextAgain = now + AGAIN.toNanos();
@@ -156,13 +162,9 @@ public final class Placeholders implements LeaderTask {
         forgetThoseWhereNobodyWaits(view);
         boolean wished = wishes.values().stream().anyMatch(some -> !some.isEmpty());
         if (again || wished || count > 0 || !changed.isEmpty()) {
-            try {
-                round(view, now);
-            } catch (IOException e) {
-                failed("list the placeholders", e);
-                nextRound = now + PAUSE.toNanos();
-            }
+            round(view, now);
         }
+        return Optional.of(GAP);
     }
 
     private static boolean isPending(ClusterView view, PodState member) {
@@ -172,7 +174,7 @@ public final class Placeholders implements LeaderTask {
 
     private void forgetThoseWhereNobodyWaits(ClusterView view) {
         for (String namespace : List.copyOf(changed)) {
-            if (Wishes.waiting(view, namespace).isEmpty()) {
+            if (WantedPlaceholders.waiting(view, namespace).isEmpty()) {
                 changed.remove(namespace);
                 wishes.remove(namespace);
             }
@@ -215,7 +217,7 @@ public final class Placeholders implements LeaderTask {
         for (String namespace : changed) {
             wishes.put(
                     namespace,
-                    Wishes.of(
+                    WantedPlaceholders.of(
                             view, namespace, asked, settings.limitOfNamespace(), clock.instant()));
         }
         changed.clear();
@@ -231,7 +233,7 @@ public final class Placeholders implements LeaderTask {
     }
 
     private boolean create(Wish wish) {
-        if (!leads.getAsBoolean()) {
+        if (!leads()) {
             return false;
         }
         try {
@@ -249,7 +251,7 @@ public final class Placeholders implements LeaderTask {
     }
 
     private boolean delete(Placeholder placeholder) {
-        if (!leads.getAsBoolean()) {
+        if (!leads()) {
             return false;
         }
         try {

@@ -1,20 +1,17 @@
 package dev.holdfast.controller.protect;
 
-import dev.holdfast.cluster.live.Causes;
-import dev.holdfast.cluster.live.ClusterClient;
-import dev.holdfast.cluster.live.Listing;
-import dev.holdfast.cluster.live.ObjectTree;
 import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.controller.facts.WatchedResources;
-import dev.holdfast.presets.format.Resources;
-import dev.holdfast.presets.format.Resources.Kind;
+import dev.holdfast.kube.ClusterClient;
+import dev.holdfast.kube.ResourceList;
+import dev.holdfast.presets.format.PresetResources;
+import dev.holdfast.presets.format.PresetResources.Kind;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.io.Serial;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -38,11 +35,6 @@ public final class PresetInputs {
     /** Of one list in memory, roughly. A tenant's objects must not fill the heap. */
     static final long MOST_BYTES = 32 << 20;
 
-    /** A ConfigMap may have a megabyte. */
-    private static final long PAGE_OF_CONFIG_MAPS = 10;
-
-    private static final long PAGE = 100;
-
     private final KubernetesClient client;
     private final LongSupplier nanos;
 
@@ -51,27 +43,19 @@ public final class PresetInputs {
 
     private record Asked(long at, Map<Kind, Long> digests) {}
 
-    private sealed interface Answer {
-        record Found(Map<String, Map<?, ?>> objects) implements Answer {}
-
-        /** Asking again does not help. */
-        record Refused(boolean forbidden) implements Answer {}
-
-        record Failed(String cause) implements Answer {}
-    }
-
-    /** The client stays the caller's. */
-    public PresetInputs(KubernetesClient client) {
-        this(client, System::nanoTime);
-    }
-
-    /** The same with another clock, which only goes forward. */
+    /**
+     * The client stays the caller's.
+     *
+     * @param nanos a clock that only goes forward
+     */
     public PresetInputs(KubernetesClient client, LongSupplier nanos) {
         this.client = ClusterClient.impatient(client);
         this.nanos = nanos;
     }
 
-    /** Begins one look at a namespace. From now on {@link #poll} follows what this one asks for. */
+    /**
+     * Begins one reading of a namespace. From now on {@link #poll} follows what this one asks for.
+     */
     public Reading read(String namespace) {
         Asked now = new Asked(nanos.getAsLong(), new HashMap<>());
         asked.putLast(namespace, now);
@@ -99,8 +83,8 @@ public final class PresetInputs {
             Map<Kind, Long> digests = asked.firstEntry().getValue().digests;
             asked.putLast(namespace, new Asked(now, digests));
             for (Map.Entry<Kind, Long> each : digests.entrySet()) {
-                Answer answer = list(each.getKey(), namespace);
-                if (answer instanceof Answer.Failed) {
+                ResourceList answer = list(each.getKey(), namespace);
+                if (answer instanceof ResourceList.Failed) {
                     // One list may fail for good, and the next may take as long to fail.
                     lists = LISTS;
                     continue;
@@ -115,11 +99,13 @@ public final class PresetInputs {
         return changed;
     }
 
-    /** One look at one namespace. It lists each kind once, when a preset first asks for it. */
-    public final class Reading implements Resources {
+    /** One reading of one namespace. It lists each kind once, when a preset first asks for it. */
+    public final class Reading implements PresetResources {
         private final String own;
         private final Map<Kind, Long> digests;
-        private final Map<Kind, Answer> answers = new LinkedHashMap<>();
+        private final Map<Kind, ResourceList> answers = new LinkedHashMap<>();
+
+        private final Map<Kind, Optional<Map<String, Map<?, ?>>>> byName = new HashMap<>();
 
         private Reading(String own, Map<Kind, Long> digests) {
             this.own = own;
@@ -130,80 +116,63 @@ public final class PresetInputs {
         @Override
         public Optional<Map<String, Map<?, ?>>> in(Kind kind, String namespace) {
             return namespace.equals(own)
-                            && answers.computeIfAbsent(kind, this::listed)
-                                    instanceof Answer.Found(var objects)
-                    ? Optional.of(objects)
+                    ? byName.computeIfAbsent(
+                            kind,
+                            _ ->
+                                    answers.computeIfAbsent(kind, this::listed)
+                                                    instanceof ResourceList.Found(var objects)
+                                            ? Optional.of(byName(objects))
+                                            : Optional.empty())
                     : Optional.empty();
         }
 
         @Override
         public String whyUnlisted(Kind kind, String namespace) {
             return kind.equals(Kind.CONFIG_MAP)
-                            && new Answer.Refused(true).equals(answers.get(kind))
+                            && answers.get(kind) instanceof ResourceList.Forbidden
                     ? "Holdfast needs the chart's value readConfigMaps to list configmaps"
                     : "Holdfast could not list " + kind.resource();
         }
 
-        private Answer listed(Kind kind) {
-            Answer answer = list(kind, own);
+        private ResourceList listed(Kind kind) {
+            ResourceList answer = list(kind, own);
             digests.put(kind, digest(answer));
             return answer;
         }
 
         /** Why the API server did not answer a list. Another reading may do better. */
         public Optional<String> failure() {
-            return answers.values().stream()
-                    .flatMap(answer ->
-                            answer instanceof Answer.Failed(String cause)
-                                    ? Optional.of(cause).stream()
-                                    : Optional.<String>empty().stream())
-                    .findFirst();
+            for (Map.Entry<Kind, ResourceList> each : answers.entrySet()) {
+                if (each.getValue() instanceof ResourceList.Failed(String cause)) {
+                    return Optional.of(each.getKey().resource() + " cannot be listed: " + cause);
+                }
+            }
+            return Optional.empty();
         }
     }
 
-    private Answer list(Kind kind, String namespace) {
+    private ResourceList list(Kind kind, String namespace) {
+        return ResourceList.of(client, WatchedResources.resource(kind), namespace, MOST_BYTES);
+    }
 
-        Map<String, Map<?, ?>> found = new TreeMap<>();
-        long[] bytes = {0};
-        try {
-            Listing.ofAnyVersion(
-                    client,
-                    WatchedResources.resource(kind),
-                    namespace,
-                    kind.equals(Kind.CONFIG_MAP) ? PAGE_OF_CONFIG_MAPS : PAGE,
-                    object -> {
-                        bytes[0] += ObjectTree.bytes(object);
-                        if (bytes[0] > MOST_BYTES) {
-                            throw new TooLarge();
-                        }
-                        found.put(ObjectId.of(object).name(), object);
-                    });
-            return new Answer.Found(found);
-        } catch (TooLarge _) {
-            return new Answer.Refused(false);
-        } catch (KubernetesClientException e) {
-            return Causes.isForbidden(e)
-                    ? new Answer.Refused(true)
-                    : new Answer.Failed(kind.resource() + " cannot be listed: " + Causes.of(e));
-        }
+    private static Map<String, Map<?, ?>> byName(List<Map<String, Object>> objects) {
+        Map<String, Map<?, ?>> named = new TreeMap<>();
+        objects.forEach(object -> named.put(ObjectId.of(object).name(), object));
+        return named;
     }
 
     /** Differs when an object came, went or changed, or when the list can be read again. */
-    private static long digest(Answer answer) {
+    private static long digest(ResourceList answer) {
         return switch (answer) {
-            case Answer.Refused _ -> -1;
-            case Answer.Failed _ -> -2;
-            case Answer.Found(var objects) -> {
+            case ResourceList.Forbidden _, ResourceList.TooLarge _ -> -1;
+            case ResourceList.Failed _ -> -2;
+            case ResourceList.Found(var objects) -> {
                 long digest = 0;
-                for (Map<?, ?> object : objects.values()) {
+                for (Map<?, ?> object : objects) {
                     digest = digest * 1_000_003 + Objects.hashCode(object.get("metadata"));
                 }
                 yield digest;
             }
         };
-    }
-
-    private static final class TooLarge extends RuntimeException {
-        @Serial private static final long serialVersionUID = 1;
     }
 }

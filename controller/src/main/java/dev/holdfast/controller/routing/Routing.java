@@ -1,9 +1,8 @@
 package dev.holdfast.controller.routing;
 
-import dev.holdfast.controller.Agenda;
-import dev.holdfast.controller.LeaderTask;
+import dev.holdfast.controller.Reconciler;
 import dev.holdfast.controller.report.PolicyReports;
-import dev.holdfast.controller.routing.Routes.Step;
+import dev.holdfast.controller.routing.WantedRoutes.Step;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
@@ -13,6 +12,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -24,22 +24,22 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes the {@link Routes} of the policies that route, and takes the labels from all other pods. A
- * member becomes the leader only after its rivals have lost that label.
+ * Writes the {@link WantedRoutes} of the policies that route, and takes the labels from all other
+ * pods. A member becomes the leader only after its rivals have lost that label.
  */
-public final class Routing implements LeaderTask {
-    /** Between two looks at one policy. */
+public final class Routing extends Reconciler {
+    /** Between two reconciles of one policy. */
     static final Duration GAP = Duration.ofMillis(500);
 
-    /** Between two looks for labels that no policy wants; also the pause after an error. */
-    static final Duration SLOW = Duration.ofSeconds(2);
-
-    /** Writes in one look, besides those about leaders. Then other policies have their turn. */
+    /**
+     * Writes in one reconcile, besides those about leaders. Then other policies have their turn.
+     */
     static final int ROUND = 20;
 
     private static final Logger LOG = LoggerFactory.getLogger(Routing.class);
@@ -47,17 +47,15 @@ public final class Routing implements LeaderTask {
     /** The pods in the cluster. */
     interface Pods {
         /** The routes of the pods that are labelled as leaders now, by uid. */
-        Map<String, Route> leaders(String namespace) throws IOException;
+        Map<String, RoutingLabels> leaders(String namespace) throws IOException;
 
         /** Gives a pod these routing labels and no others; false if the pod of this uid is gone. */
-        boolean label(PodState pod, Route route) throws IOException;
+        boolean label(PodState pod, RoutingLabels route) throws IOException;
     }
 
     private final Pods pods;
-    private final BooleanSupplier leads;
+
     private final InstantSource clock;
-    private final Agenda policies;
-    private final Agenda namespaces;
 
     /** Pods with labels that left the view with the last policy of their namespace. */
     private final Map<String, List<PodState>> unseen = new HashMap<>();
@@ -65,14 +63,14 @@ public final class Routing implements LeaderTask {
     private final Set<String> conflicts = ConcurrentHashMap.newKeySet();
     private final LongAdder written = new LongAdder();
     private final LongAdder failed = new LongAdder();
-    private boolean leading;
+
+    /** The last write that failed in this reconcile. */
+    private @Nullable IOException failure;
 
     Routing(Pods pods, BooleanSupplier leads, LongSupplier nanos, InstantSource clock) {
+        super("write the routing labels", GAP, leads, nanos);
         this.pods = pods;
-        this.leads = leads;
         this.clock = clock;
-        this.policies = new Agenda(GAP, nanos);
-        this.namespaces = new Agenda(SLOW, nanos);
     }
 
     /**
@@ -100,13 +98,12 @@ public final class Routing implements LeaderTask {
     }
 
     @Override
-    public void changed(Changed change) {
-        if (!leading) {
-            return;
-        }
-        policies.add(change.policies());
-        namespaces.add(change.objects());
-        namespaces.add(change.busy());
+    protected Collection<String> allKeys(ClusterView view) {
+        return Stream.concat(policies(view).stream(), namespaces(view).stream()).toList();
+    }
+
+    @Override
+    protected Collection<String> keysOf(Changed change) {
         for (String namespace : change.objects()) {
             if (!isWatched(change.now(), namespace) && isWatched(change.before(), namespace)) {
                 unseen.put(
@@ -116,6 +113,7 @@ public final class Routing implements LeaderTask {
                                 .toList());
             }
         }
+        return Stream.concat(change.policies().stream(), change.namespaces().stream()).toList();
     }
 
     private static boolean isWatched(ClusterView view, String namespace) {
@@ -123,45 +121,44 @@ public final class Routing implements LeaderTask {
     }
 
     private static boolean isLabelled(PodState pod) {
-        return !Route.of(pod.labels()).equals(Route.NONE);
+        return !RoutingLabels.of(pod.labels()).equals(RoutingLabels.NONE);
     }
 
     @Override
-    public void follow(ClusterView view) {
-        leading = false;
-        policies.clear();
-        namespaces.clear();
+    protected void reset() {
         unseen.clear();
         conflicts.clear();
     }
 
     @Override
-    public void lead(ClusterView view) {
-        if (!leading) {
-            view.forEachPolicy(members -> {
-                policies.add(List.of(members.policy().key()));
-                namespaces.add(List.of(members.policy().namespace()));
-            });
-            leading = true;
-        }
-        // Each once: a policy whose writes are slow must not keep this view for ever.
-        for (String key : policies.allDue()) {
-            look(view.at(clock.instant()), key);
-        }
-        for (String namespace : namespaces.allDue()) {
-            clean(view, namespace);
-        }
+    protected boolean isUrgent() {
+        return true;
     }
 
-    private void look(ClusterView view, String key) {
-        int slash = key.indexOf('/');
-        @Nullable PolicyMembers policy =
-                view.policy(key.substring(0, slash), key.substring(slash + 1));
-        if (policy == null || !Routes.areWanted(policy)) {
-            conflicts.remove(key);
-            return;
+    @Override
+    protected void failed(String key) {
+        failed.increment();
+    }
+
+    /** A key is that of a policy, or a namespace. */
+    @Override
+    protected Optional<Duration> reconcile(ClusterView view, String key) throws IOException {
+        failure = null;
+        Optional<Duration> again =
+                key.contains("/") ? route(view.at(clock.instant()), key) : clean(view, key);
+        if (failure != null) {
+            throw failure;
         }
-        Routes routes = new Routes(view, policy);
+        return again;
+    }
+
+    private Optional<Duration> route(ClusterView view, String key) throws IOException {
+        @Nullable PolicyMembers policy = view.policy(key).orElse(null);
+        if (policy == null || !WantedRoutes.areWanted(policy)) {
+            conflicts.remove(key);
+            return Optional.empty();
+        }
+        WantedRoutes routes = new WantedRoutes(view, policy);
         if (routes.conflicts().isEmpty()) {
             conflicts.remove(key);
         } else if (conflicts.add(key)) {
@@ -169,36 +166,26 @@ public final class Routing implements LeaderTask {
                     .addKeyValue("policy", key)
                     .log("no new leader is labelled: {}", routes.conflicts().getFirst());
         }
-        boolean done;
-        try {
-            done =
-                    write(
-                            key,
-                            routes.steps().stream().anyMatch(Step::promotes)
-                                    ? withStoredLeaders(view, policy, routes)
-                                    : routes);
-        } catch (IOException e) {
-            failed.increment();
-            LOG.atWarn()
-                    .addKeyValue("policy", key)
-                    .log("could not list the leaders: {}", e.getMessage());
-            done = false;
-        }
+        boolean done =
+                write(
+                        key,
+                        routes.steps().stream().anyMatch(Step::promotes)
+                                ? withStoredLeaders(view, policy, routes)
+                                : routes);
         // A conflict ends without an event when one of its reports turns stale.
-        policies.addAfter(
-                key,
-                done ? PolicyReports.of(view, policy).untilChange(view.time()) : Optional.of(SLOW));
+        return done ? PolicyReports.of(view, policy).untilChange(view.time()) : Optional.of(RETRY);
     }
 
     /** The view may not show yet whom this instance, or the leader before it, has labelled. */
-    private Routes withStoredLeaders(ClusterView view, PolicyMembers policy, Routes routes)
-            throws IOException {
+    private WantedRoutes withStoredLeaders(
+            ClusterView view, PolicyMembers policy, WantedRoutes routes) throws IOException {
         String namespace = policy.policy().namespace();
-        Map<String, Route> leaders = pods.leaders(namespace);
+        Map<String, RoutingLabels> leaders = pods.leaders(namespace);
         ClusterView stored = view;
         for (PodState pod : routes.pods()) {
-            Route seen = Route.of(pod.labels());
-            Route route = leaders.getOrDefault(pod.uid(), seen.leads() ? seen.withoutRole() : seen);
+            RoutingLabels seen = RoutingLabels.of(pod.labels());
+            RoutingLabels route =
+                    leaders.getOrDefault(pod.uid(), seen.leads() ? seen.withoutRole() : seen);
             if (!route.equals(seen)) {
                 stored =
                         stored.apply(
@@ -207,12 +194,12 @@ public final class Routing implements LeaderTask {
                                                 fields.labels = route.among(pod.labels()))));
             }
         }
-        return new Routes(
+        return new WantedRoutes(
                 stored, Objects.requireNonNull(stored.policy(namespace, policy.policy().name())));
     }
 
     /** False if something failed. */
-    private boolean write(String policy, Routes routes) {
+    private boolean write(String policy, WantedRoutes routes) {
         List<Step> steps = routes.steps();
         Set<String> demoted = new HashSet<>();
         boolean done = true;
@@ -236,13 +223,13 @@ public final class Routing implements LeaderTask {
             done &= label(step.pod(), step.route());
         }
         if (rest.size() > ROUND && done) {
-            policies.add(List.of(policy));
+            enqueue(policy);
         }
         return done;
     }
 
     /** Takes the labels from the pods of a namespace that no policy routes. */
-    private void clean(ClusterView view, String namespace) {
+    private Optional<Duration> clean(ClusterView view, String namespace) {
         List<PodState> gone = Objects.requireNonNullElse(unseen.remove(namespace), List.of());
         List<PodState> left =
                 new ArrayList<>(
@@ -251,11 +238,13 @@ public final class Routing implements LeaderTask {
                                         .filter(pod -> isLabelled(pod) && !mayBeRouted(view, pod))
                                         .toList()
                                 : gone);
-        left.removeAll(left.stream().limit(ROUND).filter(pod -> label(pod, Route.NONE)).toList());
-        if (!left.isEmpty()) {
-            unseen.put(namespace, left);
-            namespaces.add(List.of(namespace));
+        left.removeAll(
+                left.stream().limit(ROUND).filter(pod -> label(pod, RoutingLabels.NONE)).toList());
+        if (left.isEmpty()) {
+            return Optional.empty();
         }
+        unseen.put(namespace, left);
+        return Optional.of(GAP);
     }
 
     /** Nobody knows whom a policy selects that cannot be read, or is not listed yet. */
@@ -263,12 +252,12 @@ public final class Routing implements LeaderTask {
         return !view.pending(pod.namespace()).isEmpty()
                 || view.policiesOf(pod).stream()
                         .anyMatch(policy ->
-                                Routes.areWanted(policy) && !policy.rolesOf(pod).isEmpty());
+                                WantedRoutes.areWanted(policy) && !policy.rolesOf(pod).isEmpty());
     }
 
     /** Whether the pod has these labels now, or is gone. */
-    private boolean label(PodState pod, Route route) {
-        if (!leads.getAsBoolean()) {
+    private boolean label(PodState pod, RoutingLabels route) {
+        if (!leads()) {
             return false;
         }
         try {
@@ -283,10 +272,8 @@ public final class Routing implements LeaderTask {
             }
             return true;
         } catch (IOException e) {
-            failed.increment();
-            LOG.atWarn()
-                    .addKeyValue("pod", pod.key())
-                    .log("could not write the routing labels: {}", e.getMessage());
+            // The other pods still get their labels.
+            failure = new IOException("pod " + pod.key() + ": " + e.getMessage(), e);
             return false;
         }
     }

@@ -2,13 +2,13 @@ package dev.holdfast.controller.status;
 
 import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.eviction.Rebuild;
+import dev.holdfast.fit.NodeFit;
 import dev.holdfast.move.check.MoveCheck;
 import dev.holdfast.reason.HoldfastCommand;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
-import dev.holdfast.whatif.NodeRoom;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -48,7 +48,7 @@ final class MemberCommands {
             return Optional.empty();
         }
         // The command itself says what to do about volumes that are new.
-        return new MoveCheck(view, new NodeRoom(view), DisruptionBudgets.NONE, now, true)
+        return new MoveCheck(view, new NodeFit(view), DisruptionBudgets.NONE, now, true)
                 .next(policy)
                 .map(go ->
                         ". %s; \"%s\" gives %s a better place%s"

@@ -49,7 +49,7 @@ final class PolicyObjects implements PolicyStatuses.Store {
     }
 
     private Resource<GenericKubernetesResource> named(String namespace, String name) {
-        return client.genericKubernetesResources(Kinds.context(Kinds.POLICY))
+        return client.genericKubernetesResources(Kinds.POLICY.context())
                 .inNamespace(namespace)
                 .withName(name);
     }

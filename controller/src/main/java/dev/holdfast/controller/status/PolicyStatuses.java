@@ -1,10 +1,10 @@
 package dev.holdfast.controller.status;
 
 import dev.holdfast.cluster.object.ObjectId;
-import dev.holdfast.controller.Agenda;
-import dev.holdfast.controller.Coverage;
-import dev.holdfast.controller.LeaderTask;
+import dev.holdfast.controller.Reconciler;
+import dev.holdfast.controller.WebhookCoverage;
 import dev.holdfast.controller.event.PolicyEvents;
+import dev.holdfast.kube.ApiFailure;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.PolicyStatus;
 import dev.holdfast.policy.PolicyStatus.Result;
@@ -15,34 +15,32 @@ import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.Schedulers;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.net.HttpURLConnection;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/**
- * Keeps the status of the policies. Those of namespaces where something changed are looked at, each
- * once per {@link #GAP} at most, and for no longer than {@link #ROUND} at a time: a node concerns
- * every policy.
- */
-public final class PolicyStatuses implements LeaderTask {
-    /** Between two looks at one policy. */
+/** Keeps the status of the policies. A key is that of a policy. */
+public final class PolicyStatuses extends Reconciler {
+    /** Between two reconciles of one policy. */
     static final Duration GAP = Duration.ofSeconds(3);
 
     /** A status that is older says nothing: it may be that nobody writes it any more. */
@@ -51,19 +49,14 @@ public final class PolicyStatuses implements LeaderTask {
     /** A status is written no sooner than this if only the words of a report changed. */
     static final Duration REWORDED = Duration.ofMinutes(1);
 
-    /** Then others have their turn. */
-    static final Duration ROUND = Duration.ofMillis(300);
-
-    private static final Logger LOG = LoggerFactory.getLogger(PolicyStatuses.class);
-
     private final Store objects;
     private final Supplier<Map<ObjectId, List<Problem>>> refused;
-    private final Optional<Function<String, Coverage>> coverage;
+    private final Optional<Function<String, WebhookCoverage>> coverage;
     private final Supplier<Schedulers> schedulers;
     private final LongSupplier nanos;
     private final InstantSource clock;
-    private final Agenda agenda;
-    private final Risks risks;
+
+    private final RiskEvents risks;
     private final ScaleUps scaleUps = new ScaleUps();
     private final MoveNotes moves = new MoveNotes();
     private final Map<String, Known> known = new ConcurrentHashMap<>();
@@ -74,11 +67,11 @@ public final class PolicyStatuses implements LeaderTask {
     private final Set<String> newlyJudged = new HashSet<>();
     private final Set<String> listing = new HashSet<>();
 
-    /** Of each policy, how its hook and the schedulers were at the last look. */
+    /** Of each policy, how its webhook and the schedulers were at the last reconcile. */
     private final Map<String, Readiness> hooks = new HashMap<>();
 
-    private boolean fresh = true;
-    private long renewed;
+    /** By the view of this round. */
+    private StatusAssessment assessment = new StatusAssessment(ClusterView.EMPTY, Instant.EPOCH);
 
     /** The statuses in the cluster. */
     interface Store {
@@ -96,7 +89,7 @@ public final class PolicyStatuses implements LeaderTask {
     /**
      * What stands in the cluster.
      *
-     * @param policy as the view had it then: one that was made anew has no status
+     * @param policy as the view had it then: one that was recreated has no status
      * @param writtenAt by the clock that only goes forward
      */
     private record Known(Object policy, PolicyStatus status, long writtenAt) {
@@ -108,19 +101,20 @@ public final class PolicyStatuses implements LeaderTask {
     PolicyStatuses(
             Store objects,
             Supplier<Map<ObjectId, List<Problem>>> refused,
-            Optional<Function<String, Coverage>> coverage,
+            Optional<Function<String, WebhookCoverage>> coverage,
             Supplier<Schedulers> schedulers,
-            Risks.Teller events,
+            RiskEvents.Teller events,
+            BooleanSupplier leads,
             LongSupplier nanos,
             InstantSource clock) {
+        super("write the status", GAP, leads, nanos);
         this.objects = objects;
-        this.risks = new Risks(events, nanos);
+        this.risks = new RiskEvents(events, nanos);
         this.refused = refused;
         this.coverage = coverage;
         this.schedulers = schedulers;
         this.nanos = nanos;
         this.clock = clock;
-        this.agenda = new Agenda(GAP, nanos);
     }
 
     /**
@@ -128,21 +122,23 @@ public final class PolicyStatuses implements LeaderTask {
      *
      * @param refused the objects that cannot be read, with what is wrong with each
      * @param coverage whether the API server asks about new pods of a policy, by its key; absent
-     *     where there are no hooks
+     *     where there are no webhooks
      * @param events where it is told that data is at risk, and that it is safe again
      */
     public static PolicyStatuses of(
             KubernetesClient client,
             Supplier<Map<ObjectId, List<Problem>>> refused,
-            Optional<Function<String, Coverage>> coverage,
+            Optional<Function<String, WebhookCoverage>> coverage,
             Supplier<Schedulers> schedulers,
-            PolicyEvents events) {
+            PolicyEvents events,
+            BooleanSupplier leads) {
         return new PolicyStatuses(
                 new PolicyObjects(client),
                 refused,
                 coverage,
                 schedulers,
                 events::tell,
+                leads,
                 System::nanoTime,
                 InstantSource.system());
     }
@@ -160,7 +156,7 @@ public final class PolicyStatuses implements LeaderTask {
     }
 
     /**
-     * What was found of a policy last, by its key; empty while it was not looked at yet, and while
+     * What was found of a policy last, by its key; empty while it was not checked yet, and while
      * this instance does not lead.
      */
     public Optional<PolicyStatus> judged(String policy) {
@@ -176,22 +172,32 @@ public final class PolicyStatuses implements LeaderTask {
 
     @Override
     public void changed(Changed change) {
-        agenda.add(
-                change.policies().stream().filter(key -> !awaitsFacts(change.now(), key)).toList());
-        addPending(change.before());
+        super.changed(change);
         change.busy()
                 .forEach(namespace -> scaleUps.changed(change.before(), change.now(), namespace));
     }
 
-    private void addPending(ClusterView view) {
-        view.forEachPending(
-                pending -> agenda.add(List.of(pending.namespace() + "/" + pending.name())));
+    @Override
+    protected Collection<String> allKeys(ClusterView view) {
+        return policies(view);
     }
 
     @Override
-    public void follow(ClusterView view) {
-        fresh = true;
-        agenda.clear();
+    protected Collection<String> keysOf(Changed change) {
+        return Stream.concat(
+                        change.policies().stream().filter(key -> !awaitsFacts(change.now(), key)),
+                        pending(change.before()).stream())
+                .toList();
+    }
+
+    private static List<String> pending(ClusterView view) {
+        List<String> keys = new ArrayList<>();
+        view.forEachPending(pending -> keys.add(pending.namespace() + "/" + pending.name()));
+        return keys;
+    }
+
+    @Override
+    protected void reset() {
         known.clear();
         judged.clear();
         newlyJudged.clear();
@@ -202,41 +208,22 @@ public final class PolicyStatuses implements LeaderTask {
     }
 
     @Override
-    public void lead(ClusterView view) {
-        if (fresh) {
-            view.forEachPolicy(members -> agenda.add(List.of(members.policy().key())));
-            fresh = false;
-        }
-        renewOld();
-        agenda.add(moves.takeUnread());
+    protected void beforeRound(ClusterView view) {
+        moves.takeUnread().forEach(this::enqueue);
         Schedulers now = schedulers.get();
         hooks.forEach((key, before) -> {
             if (!readiness(key, now).equals(before)) {
-                agenda.add(List.of(key));
+                enqueue(key);
             }
         });
         // A view does not say when the cause changes for which a policy is pending.
-        addPending(view);
-        Assessment assessment = new Assessment(view, clock.instant());
-        long start = nanos.getAsLong();
-        @Nullable String key = agenda.next();
-        while (key != null) {
-            look(view, key, assessment);
-            key = nanos.getAsLong() - start < ROUND.toNanos() ? agenda.next() : null;
-        }
-        risks.tell();
+        pending(view).forEach(this::enqueue);
+        assessment = new StatusAssessment(view, clock.instant());
     }
 
-    private void renewOld() {
-        long now = nanos.getAsLong();
-        if (now - renewed >= RENEWED.dividedBy(10).toNanos()) {
-            renewed = now;
-            known.forEach((key, each) -> {
-                if (each.isOld(now)) {
-                    agenda.add(List.of(key));
-                }
-            });
-        }
+    @Override
+    protected void afterRound() {
+        risks.tell();
     }
 
     private static ObjectId id(String key) {
@@ -248,7 +235,8 @@ public final class PolicyStatuses implements LeaderTask {
                 key.substring(slash + 1));
     }
 
-    private void look(ClusterView view, String key, Assessment assessment) {
+    @Override
+    protected Optional<Duration> reconcile(ClusterView view, String key) {
         ObjectId id = id(key);
         @Nullable PolicyMembers members = view.policy(id.namespace(), id.name());
         @Nullable PendingPolicy pending = view.pendingPolicy(id.namespace(), id.name());
@@ -261,10 +249,10 @@ public final class PolicyStatuses implements LeaderTask {
             listing.remove(key);
             hooks.remove(key);
             moves.stored(key, Optional.empty());
-            return;
+            return Optional.empty();
         }
         if (isListing(key, members, pending) || awaitsFacts(view, key)) {
-            return;
+            return Optional.empty();
         }
         try {
             Optional<PolicyStatus> before = before(key, policy);
@@ -292,17 +280,18 @@ public final class PolicyStatuses implements LeaderTask {
             // No event tells that a report turns stale.
             Optional<Duration> change =
                     Optional.ofNullable(members).flatMap(assessment::untilReportsChange);
-            agenda.addAfter(
-                    key,
-                    Stream.concat(wait.stream(), change.stream()).min(Comparator.naturalOrder()));
+            Duration renewal =
+                    RENEWED.minusNanos(
+                            nanos.getAsLong() - Objects.requireNonNull(known.get(key)).writtenAt);
+            return Stream.of(wait, change, Optional.of(renewal))
+                    .flatMap(Optional::stream)
+                    .min(Comparator.naturalOrder());
         } catch (KubernetesClientException e) {
             known.remove(key);
-            if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
-                agenda.add(List.of(key));
-                LOG.atWarn()
-                        .addKeyValue("policy", key)
-                        .log("could not write the status: {}", e.getMessage());
+            if (ApiFailure.of(e) == ApiFailure.GONE) {
+                return Optional.empty();
             }
+            throw e;
         }
     }
 
@@ -357,7 +346,7 @@ public final class PolicyStatuses implements LeaderTask {
         return listing.add(key);
     }
 
-    @SuppressWarnings("ReferenceEquality") // One that was made anew may be equal.
+    @SuppressWarnings("ReferenceEquality") // One that was recreated may be equal.
     private Optional<PolicyStatus> before(String key, Object policy) {
         @Nullable Known last = known.get(key);
         if (last != null && last.policy == policy) {

@@ -1,6 +1,6 @@
 package dev.holdfast.controller.status;
 
-import dev.holdfast.controller.Coverage;
+import dev.holdfast.controller.WebhookCoverage;
 import dev.holdfast.policy.PolicyStatus.Condition;
 import dev.holdfast.policy.PolicyStatus.Condition.Status;
 import dev.holdfast.policy.WellKnown;
@@ -21,9 +21,9 @@ import java.util.TreeSet;
  * The conditions that say whether Holdfast has a say about the pods of a policy. What an instance
  * cannot tell yet, because it has just started or begun to lead, stays as the last leader wrote it.
  *
- * @param coverage absent where there are no hooks
+ * @param coverage absent where there are no webhooks
  */
-record Readiness(Optional<Coverage> coverage, Schedulers schedulers) {
+record Readiness(Optional<WebhookCoverage> coverage, Schedulers schedulers) {
     static final String READY = "Ready";
 
     private static final String ADMISSION = "AdmissionReady";
@@ -47,11 +47,11 @@ record Readiness(Optional<Coverage> coverage, Schedulers schedulers) {
         ready(conditions);
     }
 
-    private static void admission(Coverage coverage, Conditions conditions) {
-        if (coverage == Coverage.UNDECIDED && conditions.keep(ADMISSION)) {
+    private static void admission(WebhookCoverage coverage, Conditions conditions) {
+        if (coverage == WebhookCoverage.UNDECIDED && conditions.keep(ADMISSION)) {
             return;
         }
-        if (coverage == Coverage.COVERED) {
+        if (coverage == WebhookCoverage.COVERED) {
             conditions.add(ADMISSION, Status.True, "HookInPlace", "");
             return;
         }
@@ -64,16 +64,16 @@ record Readiness(Optional<Coverage> coverage, Schedulers schedulers) {
         conditions.add(ADMISSION, Status.False, reason, whyNot(coverage));
     }
 
-    private static String whyNot(Coverage coverage) {
+    private static String whyNot(WebhookCoverage coverage) {
         return switch (coverage) {
             case EXCLUDED -> "Holdfast prepares no pods in kube-system and in its own namespace";
             case UNREACHABLE ->
-                    "the API server cannot call Holdfast's hooks. Let it through your firewall to"
+                    "the API server cannot call Holdfast's webhooks. Let it through your firewall to"
                             + " the port named hooks of Holdfast's pods. If it has no route to pods,"
                             + " as on EKS with an overlay network, set the Helm value hostNetwork:"
                             + " true. The log of Holdfast's leader has the API server's error";
             case UNPROVEN ->
-                    "Holdfast cannot tell whether the API server reaches its hooks, because the dry"
+                    "Holdfast cannot tell whether the API server reaches its webhooks, because the dry"
                             + " run of a PlacementLedger in its own namespace fails. The log of"
                             + " Holdfast's leader says why";
             default -> "the API server does not ask Holdfast about new pods of this policy yet";
@@ -102,7 +102,7 @@ record Readiness(Optional<Coverage> coverage, Schedulers schedulers) {
     }
 
     private boolean isExcluded() {
-        return coverage.equals(Optional.of(Coverage.EXCLUDED));
+        return coverage.equals(Optional.of(WebhookCoverage.EXCLUDED));
     }
 
     private void prepared(PolicyMembers members, Conditions conditions) {
@@ -142,8 +142,8 @@ record Readiness(Optional<Coverage> coverage, Schedulers schedulers) {
                         .formatted(scheduler, Wording.names(pods));
         String again =
                 pods.size() == 1
-                        ? "Delete it, so that its controller makes it again"
-                        : "Delete them one by one, so that their controller makes them again";
+                        ? "Delete it, so that its controller recreates it"
+                        : "Delete them one by one, so that their controller recreates them";
         if (schedulers.replaces(scheduler)) {
             return problem + again + " for " + schedulers.own();
         }
@@ -158,7 +158,7 @@ record Readiness(Optional<Coverage> coverage, Schedulers schedulers) {
                         ? ""
                         : ", or add the name to admission.replaceSchedulers";
         return problem
-                + "Take schedulerName out of the pod template%s, and make %s again."
+                + "Take schedulerName out of the pod template%s, and recreate %s."
                         .formatted(replace, them)
                 + " If that scheduler does call Holdfast, add its name to extender.schedulers";
     }
@@ -174,7 +174,7 @@ record Readiness(Optional<Coverage> coverage, Schedulers schedulers) {
         if (against.isPresent()) {
             conditions.add(READY, Status.False, against.get().reason(), against.get().message());
         } else if (schedulers.state() == Schedulers.State.UNDECIDED && !conditions.wasTrue(READY)) {
-            String message = "Holdfast waits for a sign of life of " + schedulers.own();
+            String message = "Holdfast waits for a heartbeat of " + schedulers.own();
             conditions.add(READY, Status.Unknown, "SchedulerNotSeen", message);
         } else {
             conditions.add(READY, Status.True, "InEffect", "");

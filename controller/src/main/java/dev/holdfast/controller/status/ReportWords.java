@@ -17,7 +17,7 @@ import java.util.function.UnaryOperator;
  */
 final class ReportWords {
     /** The conditions whose messages quote reports. */
-    private static final Set<String> QUOTING = Set.of("Safe", Assessment.FRESH);
+    private static final Set<String> QUOTING = Set.of("Safe", StatusAssessment.FRESH);
 
     private ReportWords() {}
 

@@ -98,7 +98,7 @@ final class ConfigurationObjects {
             LOG.atInfo()
                     .addKeyValue("name", name)
                     .addKeyValue("entries", webhooks.apply(wanted).size())
-                    .log("the webhook configuration is brought up to date");
+                    .log("updated the webhook configuration");
             read = patch(read, webhooks.apply(wanted));
         }
         return webhooks.apply(read);

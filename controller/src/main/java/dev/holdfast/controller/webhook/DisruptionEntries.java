@@ -3,7 +3,7 @@ package dev.holdfast.controller.webhook;
 import static dev.holdfast.controller.webhook.Cel.condition;
 
 import dev.holdfast.cluster.storage.StorageProfile;
-import dev.holdfast.eviction.Caller;
+import dev.holdfast.eviction.EvictionCaller;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.ServiceAccount;
 import dev.holdfast.policy.WellKnown;
@@ -17,9 +17,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** The entries for whatever takes members away on purpose. */
-record DisruptionEntries(Entries entries) {
+record DisruptionEntries(WebhookEntries entries) {
     /**
-     * kubectl drain gives up when a hook fails, and nobody else waits for an eviction. So a slow
+     * kubectl drain gives up when a webhook fails, and nobody else waits for an eviction. So a slow
      * answer is better than none; this is the longest that the API server allows.
      */
     private static final int EVICTION_TIMEOUT_SECONDS = 30;
@@ -44,7 +44,7 @@ record DisruptionEntries(Entries entries) {
                     + hasCondition("DisruptionTarget")
                     + ")";
 
-    List<ValidatingWebhook> of(Policies policies) {
+    List<ValidatingWebhook> of(CoveredPolicies policies) {
         List<ValidatingWebhook> all = new ArrayList<>();
         Set<String> enforced = policies.enforcedNamespaces();
         if (!enforced.isEmpty()) {
@@ -62,11 +62,11 @@ record DisruptionEntries(Entries entries) {
         if (!warned.isEmpty()) {
             all.add(
                     evictions("evictions-warned")
-                            .withNamespaceSelector(Selectors.namespaces(warned))
+                            .withNamespaceSelector(WebhookSelectors.namespaces(warned))
                             .build());
             all.add(
                     parking("parking-warned")
-                            .withNamespaceSelector(Selectors.namespaces(warned))
+                            .withNamespaceSelector(WebhookSelectors.namespaces(warned))
                             .build());
         }
         return all;
@@ -74,15 +74,15 @@ record DisruptionEntries(Entries entries) {
 
     private ValidatingWebhook enforcing(ValidatingWebhookBuilder entry, Set<String> namespaces) {
         return entry.withFailurePolicy(entries.enforcing())
-                .withNamespaceSelector(Selectors.namespaces(namespaces))
+                .withNamespaceSelector(WebhookSelectors.namespaces(namespaces))
                 .build();
     }
 
     /** An Eviction has no labels of the pod, so the API server asks about a whole namespace. */
     private ValidatingWebhookBuilder evictions(String name) {
         return entries.validating(
-                        name, "evictions", Entries.rule("", "v1", "pods/eviction", "CREATE"))
-                .withSideEffects(Entries.WRITES)
+                        name, "evictions", WebhookEntries.rule("", "v1", "pods/eviction", "CREATE"))
+                .withSideEffects(WebhookEntries.WRITES)
                 .withTimeoutSeconds(EVICTION_TIMEOUT_SECONDS);
     }
 
@@ -112,8 +112,8 @@ record DisruptionEntries(Entries entries) {
                 "%1$s == %2$s || %1$s == %3$s && !has(request.options.preconditions) && %4$s"
                         .formatted(
                                 Cel.USER,
-                                Cel.text(Caller.STATEFULSET_CONTROLLER),
-                                Cel.text(Caller.CONTROLLER_MANAGER),
+                                Cel.text(EvictionCaller.STATEFULSET_CONTROLLER),
+                                Cel.text(EvictionCaller.CONTROLLER_MANAGER),
                                 NO_CLEANING_UP);
         return deletions("restarts")
                 .withMatchConditions(condition("by-the-statefulset-controller", by), SERVES);
@@ -123,7 +123,7 @@ record DisruptionEntries(Entries entries) {
      * It fails open. Only an instance can tell a restart from the end of a database, and an
      * operator may not try again when it deletes one.
      */
-    private Optional<ValidatingWebhook> operatorsRestarts(Policies policies) {
+    private Optional<ValidatingWebhook> operatorsRestarts(CoveredPolicies policies) {
         Set<String> everywhere = new TreeSet<>(entries.settings().operators());
         List<String> named = new ArrayList<>();
         for (DataPlacementPolicy policy : policies.enforced()) {
@@ -137,7 +137,7 @@ record DisruptionEntries(Entries entries) {
         String exact =
                 "request.namespace + '/' + oldObject.metadata.labels[%s] + ' ' + %s in %s"
                         .formatted(Cel.text(WellKnown.POLICY), Cel.USER, Cel.list(named));
-        // The hook knows the names, too.
+        // The webhook knows the names, too.
         String anyAccount =
                 "%1$s.startsWith(%2$s) && !%1$s.startsWith(%3$s)"
                         .formatted(
@@ -146,7 +146,8 @@ record DisruptionEntries(Entries entries) {
                                 Cel.text(ServiceAccount.user("kube-system", "")));
         return Optional.of(
                 deletions("restarts-by-operators")
-                        .withNamespaceSelector(Selectors.namespaces(policies.enforcedNamespaces()))
+                        .withNamespaceSelector(
+                                WebhookSelectors.namespaces(policies.enforcedNamespaces()))
                         .withTimeoutSeconds(OPERATOR_TIMEOUT_SECONDS)
                         .withMatchConditions(
                                 Cel.ifShort("by-an-operator", exact + orEverywhere)
@@ -160,9 +161,9 @@ record DisruptionEntries(Entries entries) {
     }
 
     private ValidatingWebhookBuilder deletions(String name) {
-        return entries.validating(name, "restarts", Entries.rule("", "v1", "pods", "DELETE"))
-                .withObjectSelector(Selectors.labelled(WellKnown.POLICY))
-                .withSideEffects(Entries.WRITES);
+        return entries.validating(name, "restarts", WebhookEntries.rule("", "v1", "pods", "DELETE"))
+                .withObjectSelector(WebhookSelectors.labelled(WellKnown.POLICY))
+                .withSideEffects(WebhookEntries.WRITES);
     }
 
     private static String hasCondition(String type) {
@@ -215,7 +216,7 @@ record DisruptionEntries(Entries entries) {
     }
 
     private ValidatingWebhookBuilder updates(String name, String hook, String resource) {
-        return entries.validating(name, hook, Entries.rule("apps", "v1", resource, "UPDATE"))
-                .withSideEffects(Entries.WRITES);
+        return entries.validating(name, hook, WebhookEntries.rule("apps", "v1", resource, "UPDATE"))
+                .withSideEffects(WebhookEntries.WRITES);
     }
 }

@@ -21,8 +21,8 @@ import java.util.stream.Stream;
  * The entries for the first pods of a database in a protected namespace. They select namespaces by
  * the label, so they are in place before a namespace is made. They always fail open.
  */
-record FirstPodEntries(Entries entries, HookSettings.FirstPods wanted) {
-    /** A hook that hangs delays each of these pods by the whole timeout. */
+record FirstPodEntries(WebhookEntries entries, WebhookSettings.FirstPods wanted) {
+    /** A webhook that hangs delays each of these pods by the whole timeout. */
     private static final int TIMEOUT_SECONDS = 2;
 
     private static final String OWNERS = "object.metadata.ownerReferences";
@@ -49,14 +49,14 @@ record FirstPodEntries(Entries entries, HookSettings.FirstPods wanted) {
             String name, String operator, List<String> values, Set<String> except) {
         Set<String> without = new TreeSet<>(except);
         without.addAll(entries.settings().unprepared());
-        return entries.mutating(name, "first-pods", Entries.rule("", "v1", "pods", "CREATE"))
+        return entries.mutating(name, "first-pods", WebhookEntries.rule("", "v1", "pods", "CREATE"))
                 .withTimeoutSeconds(TIMEOUT_SECONDS)
                 .withNamespaceSelector(
                         new LabelSelectorBuilder()
                                 .withMatchExpressions(
                                         new LabelSelectorRequirement(
                                                 WellKnown.PROTECT, operator, values),
-                                        Selectors.otherNamespaces(without))
+                                        WebhookSelectors.otherNamespaces(without))
                                 .build())
                 .withMatchConditions(mayBeOfADatabase())
                 .build();

@@ -2,7 +2,7 @@ package dev.holdfast.controller.webhook;
 
 import static dev.holdfast.controller.webhook.Cel.condition;
 
-import dev.holdfast.eviction.Caller;
+import dev.holdfast.eviction.EvictionCaller;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.MatchCondition;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.MutatingWebhook;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.MutatingWebhookBuilder;
@@ -17,19 +17,19 @@ import java.util.Set;
  *
  * @param scheduler the user that our own kube-scheduler is
  */
-record PlacementEntries(Entries entries, String scheduler) {
+record PlacementEntries(WebhookEntries entries, String scheduler) {
     private static final String SELECTED_NODE = "volume.kubernetes.io/selected-node";
 
     /** It binds volumes to claims that need no scheduler, and finishes what a scheduler chose. */
     private static final List<String> VOLUME_CONTROLLER =
             List.of(
                     "system:serviceaccount:kube-system:persistent-volume-binder",
-                    Caller.CONTROLLER_MANAGER);
+                    EvictionCaller.CONTROLLER_MANAGER);
 
-    /** A hook that hangs delays the pods of others by the whole timeout. */
+    /** A webhook that hangs delays the pods of others by the whole timeout. */
     private static final int OTHERS_TIMEOUT_SECONDS = 1;
 
-    List<MutatingWebhook> of(Policies policies) {
+    List<MutatingWebhook> of(CoveredPolicies policies) {
         List<MutatingWebhookBuilder> all = new ArrayList<>();
         Set<String> enforced = policies.enforcedNamespaces();
         if (!enforced.isEmpty()) {
@@ -49,7 +49,9 @@ record PlacementEntries(Entries entries, String scheduler) {
                     bindings("bindings-warned", exposed)
                             .withTimeoutSeconds(OTHERS_TIMEOUT_SECONDS));
         }
-        return all.stream().map(entry -> entry.withSideEffects(Entries.WRITES).build()).toList();
+        return all.stream()
+                .map(entry -> entry.withSideEffects(WebhookEntries.WRITES).build())
+                .toList();
     }
 
     private MutatingWebhookBuilder byHoldfast(MutatingWebhookBuilder entry) {
@@ -66,8 +68,9 @@ record PlacementEntries(Entries entries, String scheduler) {
 
     /** A Binding has no labels of the pod, so the API server asks about a whole namespace. */
     private MutatingWebhookBuilder bindings(String name, Set<String> namespaces) {
-        return entries.mutating(name, "bindings", Entries.rule("", "v1", "pods/binding", "CREATE"))
-                .withNamespaceSelector(Selectors.namespaces(namespaces));
+        return entries.mutating(
+                        name, "bindings", WebhookEntries.rule("", "v1", "pods/binding", "CREATE"))
+                .withNamespaceSelector(WebhookSelectors.namespaces(namespaces));
     }
 
     /** A scheduler chooses the node for which a provisioner is to make the volume. */
@@ -78,8 +81,10 @@ record PlacementEntries(Entries entries, String scheduler) {
                                 Cel.annotated("object", SELECTED_NODE),
                                 Cel.annotated("oldObject", SELECTED_NODE));
         return entries.mutating(
-                        name, "claims", Entries.rule("", "v1", "persistentvolumeclaims", "UPDATE"))
-                .withNamespaceSelector(Selectors.namespaces(namespaces))
+                        name,
+                        "claims",
+                        WebhookEntries.rule("", "v1", "persistentvolumeclaims", "UPDATE"))
+                .withNamespaceSelector(WebhookSelectors.namespaces(namespaces))
                 .withMatchConditions(condition("chooses-a-node", chosen));
     }
 
@@ -87,7 +92,7 @@ record PlacementEntries(Entries entries, String scheduler) {
      * Claims may lack the labels of their member. Where other schedulers place all members, the API
      * server must therefore ask about all claims.
      */
-    private MutatingWebhookBuilder claimsByOthers(Policies policies) {
+    private MutatingWebhookBuilder claimsByOthers(CoveredPolicies policies) {
         MutatingWebhookBuilder entry =
                 byOthers(claims("claims-by-others", policies.enforcedNamespaces()));
         if (entries.settings().ownScheduler()) {
@@ -96,10 +101,10 @@ record PlacementEntries(Entries entries, String scheduler) {
         return entry;
     }
 
-    private static Optional<MatchCondition> selected(Policies policies) {
+    private static Optional<MatchCondition> selected(CoveredPolicies policies) {
         List<String> selectors =
                 policies.enforced().stream()
-                        .filter(policy -> Selectors.usableIn(policy).test("spec.selector"))
+                        .filter(policy -> WebhookSelectors.usableIn(policy).test("spec.selector"))
                         .map(policy -> Cel.selects(policy.namespace(), policy.spec().selector()))
                         .toList();
         return Cel.ifShort("of-a-member", Cel.withLabelsOf("object", Cel.anyOf(selectors)));
@@ -118,7 +123,7 @@ record PlacementEntries(Entries entries, String scheduler) {
                 entries.mutating(
                                 name,
                                 "volumes",
-                                Entries.rule("", "v1", "persistentvolumes", "UPDATE"))
+                                WebhookEntries.rule("", "v1", "persistentvolumes", "UPDATE"))
                         .withMatchConditions(condition("chooses-a-volume", chosen));
         Cel.ifShort("for-an-enforced-namespace", enforced).ifPresent(entry::addToMatchConditions);
         return entry;

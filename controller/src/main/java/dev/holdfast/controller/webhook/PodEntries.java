@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /** The entries for new pods. */
-record PodEntries(Entries entries) {
+record PodEntries(WebhookEntries entries) {
     /** One for the pods that a policy selects, and one for the initializers of each role. */
     List<MutatingWebhook> of(DataPlacementPolicy policy) {
-        Predicate<String> usable = Selectors.usableIn(policy);
+        Predicate<String> usable = WebhookSelectors.usableIn(policy);
         if (!usable.test("spec.selector")) {
             return List.of();
         }
@@ -33,12 +33,14 @@ record PodEntries(Entries entries) {
     private MutatingWebhook entry(DataPlacementPolicy policy, String what, LabelSelector selector) {
         // A namespace has no dot, so two policies never have the same name here.
         String name = policy.label() + "." + policy.namespace() + "." + what;
-        return entries.mutating(name, "pods", Entries.rule("", "v1", "pods", "CREATE"))
+        return entries.mutating(name, "pods", WebhookEntries.rule("", "v1", "pods", "CREATE"))
                 .withFailurePolicy(
-                        Policies.isEnforced(policy) ? entries.enforcing() : Entries.IGNORE)
+                        CoveredPolicies.isEnforced(policy)
+                                ? entries.enforcing()
+                                : WebhookEntries.IGNORE)
                 .withReinvocationPolicy("IfNeeded")
-                .withObjectSelector(Selectors.of(selector))
-                .withNamespaceSelector(Selectors.namespace(policy.namespace()))
+                .withObjectSelector(WebhookSelectors.of(selector))
+                .withNamespaceSelector(WebhookSelectors.namespace(policy.namespace()))
                 .build();
     }
 }

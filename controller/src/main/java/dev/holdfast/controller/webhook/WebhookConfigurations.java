@@ -1,8 +1,8 @@
 package dev.holdfast.controller.webhook;
 
-import dev.holdfast.cluster.live.Causes;
-import dev.holdfast.controller.Coverage;
 import dev.holdfast.controller.LeaderTask;
+import dev.holdfast.controller.WebhookCoverage;
+import dev.holdfast.kube.ApiErrors;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.view.ClusterView;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * they differ.
  */
 public final class WebhookConfigurations implements LeaderTask {
-    /** Between two looks at what stands in the cluster. */
+    /** Between two reconciles of what stands in the cluster. */
     static final Duration READ = Duration.ofSeconds(8);
 
     /** The API server has noticed a new entry by then. */
@@ -47,8 +47,8 @@ public final class WebhookConfigurations implements LeaderTask {
     private static final Logger LOG = LoggerFactory.getLogger(WebhookConfigurations.class);
 
     private final ConfigurationObjects objects;
-    private final HookSettings settings;
-    private final Supplier<Optional<HookAccess>> access;
+    private final WebhookSettings settings;
+    private final Supplier<Optional<WebhookAccess>> access;
     private final LongSupplier nanos;
     private volatile Optional<String> readBack = Optional.empty();
     private volatile Set<String> covered = Set.of();
@@ -62,7 +62,7 @@ public final class WebhookConfigurations implements LeaderTask {
     private long followedAt;
 
     /** What the entries were made from; empty when they must be looked at again. */
-    private Optional<HookAccess> last = Optional.empty();
+    private Optional<WebhookAccess> last = Optional.empty();
 
     /** Policies whose entries were in place at {@link #readAt}. */
     private Set<String> written = Set.of();
@@ -74,8 +74,8 @@ public final class WebhookConfigurations implements LeaderTask {
 
     WebhookConfigurations(
             ConfigurationObjects objects,
-            HookSettings settings,
-            Supplier<Optional<HookAccess>> access,
+            WebhookSettings settings,
+            Supplier<Optional<WebhookAccess>> access,
             LongSupplier nanos) {
         this.objects = objects;
         this.settings = settings;
@@ -91,7 +91,9 @@ public final class WebhookConfigurations implements LeaderTask {
      * @param access what the entries say beside the policies; nothing is written while it is absent
      */
     public static WebhookConfigurations of(
-            KubernetesClient client, HookSettings settings, Supplier<Optional<HookAccess>> access) {
+            KubernetesClient client,
+            WebhookSettings settings,
+            Supplier<Optional<WebhookAccess>> access) {
         return new WebhookConfigurations(
                 new ConfigurationObjects(client), settings, access, System::nanoTime);
     }
@@ -113,13 +115,13 @@ public final class WebhookConfigurations implements LeaderTask {
     }
 
     /** The same, with the reason where it does not. */
-    public Coverage coverage(String policy) {
+    public WebhookCoverage coverage(String policy) {
         if (!settings.prepares(policy.substring(0, policy.indexOf('/')))) {
-            return Coverage.EXCLUDED;
+            return WebhookCoverage.EXCLUDED;
         }
         // In this order: the leader's thread writes them in the other.
-        Coverage otherwise = decided ? Coverage.MISSING : Coverage.UNDECIDED;
-        return covers(policy) ? Coverage.COVERED : otherwise;
+        WebhookCoverage otherwise = decided ? WebhookCoverage.MISSING : WebhookCoverage.UNDECIDED;
+        return covers(policy) ? WebhookCoverage.COVERED : otherwise;
     }
 
     /**
@@ -135,7 +137,7 @@ public final class WebhookConfigurations implements LeaderTask {
     private void noteGuarded(List<DataPlacementPolicy> policies) {
         long now = nanos.getAsLong();
         guardedSince =
-                Policies.of(policies, settings).enforced().stream()
+                CoveredPolicies.of(policies, settings).enforced().stream()
                         .map(DataPlacementPolicy::key)
                         .collect(
                                 Collectors.toUnmodifiableMap(
@@ -164,17 +166,17 @@ public final class WebhookConfigurations implements LeaderTask {
 
     /** Policies whose entries ask about other pods than they are to ask about now. */
     private static Set<String> selectingAnew(Changed change, String namespace) {
-        Set<String> anew = new HashSet<>();
+        Set<String> renewed = new HashSet<>();
         Set<DataPlacementPolicy> now = readable(change.now(), namespace);
         for (DataPlacementPolicy old : readable(change.before(), namespace)) {
             if (now.stream()
                     .noneMatch(policy ->
                             policy.name().equals(old.name())
                                     && policy.spec().selector().equals(old.spec().selector()))) {
-                anew.add(old.key());
+                renewed.add(old.key());
             }
         }
-        return anew;
+        return renewed;
     }
 
     @Override
@@ -190,7 +192,7 @@ public final class WebhookConfigurations implements LeaderTask {
 
     @Override
     public void lead(ClusterView view) {
-        Optional<HookAccess> now = access.get();
+        Optional<WebhookAccess> now = access.get();
         long since = nanos.getAsLong() - readAt;
         if (since >= NOTICED.toNanos()) {
             covered = written;
@@ -239,14 +241,14 @@ public final class WebhookConfigurations implements LeaderTask {
 
     /** One look at all objects. One that cannot be written does not keep the others waiting. */
     private final class Round {
-        private final HookAccess access;
+        private final WebhookAccess access;
         private final Set<String> policies = new HashSet<>();
         private final Set<String> bundles = new HashSet<>();
 
         /** What went wrong first; empty when nothing did. */
         private String problem = "";
 
-        private Round(HookAccess access) {
+        private Round(WebhookAccess access) {
             this.access = access;
         }
 
@@ -259,9 +261,9 @@ public final class WebhookConfigurations implements LeaderTask {
             if (!attempt("the entries for bindings", WebhookConfigurations.this::learnUser)) {
                 return;
             }
-            List<Part> parts = webhooks.mutating(user);
+            List<ConfigurationPart> parts = webhooks.mutating(user);
             for (int i = 0; i < parts.size(); i++) {
-                Part part = parts.get(i);
+                ConfigurationPart part = parts.get(i);
                 String name = name(i);
                 if (keep(
                         "MutatingWebhookConfiguration " + name,
@@ -290,8 +292,8 @@ public final class WebhookConfigurations implements LeaderTask {
                 // The API server may repeat what it was given.
                 String cause =
                         access.path().isEmpty()
-                                ? Causes.of(e)
-                                : Causes.of(e).replace(access.path(), "/...");
+                                ? ApiErrors.of(e)
+                                : ApiErrors.of(e).replace(access.path(), "/...");
                 problem = problem.isEmpty() ? what + ": " + cause : problem;
                 return false;
             }
@@ -301,7 +303,7 @@ public final class WebhookConfigurations implements LeaderTask {
     private void deleteFrom(int part) {
         int spare = part;
         // It may not even read more than these.
-        while (spare < Part.MOST && objects.deleteMutating(name(spare))) {
+        while (spare < ConfigurationPart.MOST && objects.deleteMutating(name(spare))) {
             spare++;
         }
     }

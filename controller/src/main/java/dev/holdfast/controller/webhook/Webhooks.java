@@ -9,12 +9,12 @@ import java.util.List;
 
 /** The {@code webhooks} that the configurations are to have for some policies. */
 final class Webhooks {
-    private final Entries entries;
-    private final Policies policies;
+    private final WebhookEntries entries;
+    private final CoveredPolicies policies;
 
-    Webhooks(HookSettings settings, HookAccess access, List<DataPlacementPolicy> policies) {
-        this.entries = new Entries(settings, access);
-        this.policies = Policies.of(policies, settings);
+    Webhooks(WebhookSettings settings, WebhookAccess access, List<DataPlacementPolicy> policies) {
+        this.entries = new WebhookEntries(settings, access);
+        this.policies = CoveredPolicies.of(policies, settings);
     }
 
     List<ValidatingWebhook> validating() {
@@ -28,30 +28,30 @@ final class Webhooks {
      *
      * @param scheduler the user that our own kube-scheduler is
      */
-    List<Part> mutating(String scheduler) {
+    List<ConfigurationPart> mutating(String scheduler) {
         List<MutatingWebhook> first =
                 new ArrayList<>(new PlacementEntries(entries, scheduler).of(policies));
         first.add(forProbe());
-        // Before the entries of policies, whose hook takes the mark away again.
+        // Before the entries of policies, whose webhook takes the mark away again.
         entries.settings()
                 .firstPods()
                 .ifPresent(wanted -> first.addAll(new FirstPodEntries(entries, wanted).all()));
-        return Part.split(first, policies.all(), new PodEntries(entries)::of);
+        return ConfigurationPart.split(first, policies.all(), new PodEntries(entries)::of);
     }
 
-    /** For {@link HookProbe}. It fails closed, so that the API server tells what went wrong. */
+    /** For {@link WebhookProbe}. It fails closed, so that the API server tells what went wrong. */
     private MutatingWebhook forProbe() {
         return entries.mutating(
                         "probe",
                         "probe",
-                        Entries.rule(
+                        WebhookEntries.rule(
                                 DataPlacementPolicy.GROUP,
                                 DataPlacementPolicy.VERSION,
                                 "placementledgers",
                                 "CREATE"))
                 .withFailurePolicy("Fail")
-                .withNamespaceSelector(Selectors.namespace(entries.settings().namespace()))
-                .withObjectSelector(Selectors.labelled(WellKnown.PROBE))
+                .withNamespaceSelector(WebhookSelectors.namespace(entries.settings().namespace()))
+                .withObjectSelector(WebhookSelectors.labelled(WellKnown.PROBE))
                 .build();
     }
 
@@ -59,7 +59,7 @@ final class Webhooks {
         return entries.validating(
                         "policies",
                         "policies",
-                        Entries.rule(
+                        WebhookEntries.rule(
                                 DataPlacementPolicy.GROUP,
                                 DataPlacementPolicy.VERSION,
                                 "dataplacementpolicies",

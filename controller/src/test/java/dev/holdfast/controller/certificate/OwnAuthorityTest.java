@@ -3,11 +3,11 @@ package dev.holdfast.controller.certificate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.certs.Authority;
+import dev.holdfast.certs.CertificateLifetimes;
+import dev.holdfast.certs.CertificateUsage;
 import dev.holdfast.certs.CertifiedKey;
-import dev.holdfast.certs.Rules;
-import dev.holdfast.certs.Stored;
-import dev.holdfast.certs.Terms;
-import dev.holdfast.certs.Use;
+import dev.holdfast.certs.RotationRules;
+import dev.holdfast.certs.StoredAuthority;
 import dev.holdfast.view.ClusterView;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
@@ -25,7 +25,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
 final class OwnAuthorityTest {
-    private static final Rules RULES = new Rules(Terms.DEFAULT, List.of("holdfast.holdfast.svc"));
+    private static final RotationRules RULES =
+            new RotationRules(CertificateLifetimes.DEFAULT, List.of("holdfast.holdfast.svc"));
     private static final Instant START = Instant.parse("2026-03-01T12:00:00Z");
 
     private final MemoryStore store = new MemoryStore();
@@ -50,7 +51,7 @@ final class OwnAuthorityTest {
     }
 
     private Authority stored() {
-        return Stored.of(store.read().data()) instanceof Stored.Sound sound
+        return StoredAuthority.of(store.read().data()) instanceof StoredAuthority.Sound sound
                 ? sound.authority()
                 : org.assertj.core.api.Assertions.fail(
                         "not sound: " + store.read().data().keySet());
@@ -91,7 +92,8 @@ final class OwnAuthorityTest {
                 for (Future<OwnAuthority> one : racing) {
                     Authority known = one.get().authority().orElseThrow();
                     assertThat(known).isEqualTo(stored());
-                    CertifiedKey leaf = RULES.leaf(Use.SERVER, Optional.empty(), known, now.get());
+                    CertifiedKey leaf =
+                            RULES.leaf(CertificateUsage.SERVER, Optional.empty(), known, now.get());
                     assertThat(chains(leaf, stored())).isTrue();
                 }
                 assertThat(store.writes() - before).isEqualTo(1);
@@ -110,14 +112,14 @@ final class OwnAuthorityTest {
             assertThat(stored().epoch()).isEqualTo(generation);
 
             if (generation > 1) {
-                pass(Terms.DEFAULT.client().valid().plusDays(1));
+                pass(CertificateLifetimes.DEFAULT.client().valid().plusDays(1));
                 store.losesNextAnswer = true;
                 instance().lead(ClusterView.EMPTY);
                 assertThat(store.losesNextAnswer).as("a write").isFalse();
                 assertThat(stored().previous()).isEmpty();
             }
             trusted.set(Optional.of(stored().bundle()));
-            pass(Terms.DEFAULT.signing());
+            pass(CertificateLifetimes.DEFAULT.signing());
         }
     }
 
@@ -179,7 +181,7 @@ final class OwnAuthorityTest {
     void aForeignBundleInTheWebhookConfigurationsHoldsUpTheNextRoot() {
         OwnAuthority leader = instance();
         lead(leader);
-        pass(Terms.DEFAULT.signing());
+        pass(CertificateLifetimes.DEFAULT.signing());
         trusted.set(Optional.of(stored().current().certificatePem()));
         lead(leader);
         assertThat(stored().epoch()).isEqualTo(1);
@@ -204,7 +206,7 @@ final class OwnAuthorityTest {
 
         assertThat(stored()).isEqualTo(made);
         assertThat(behind.problem()).isEmpty();
-        CertifiedKey leaf = RULES.leaf(Use.SERVER, Optional.empty(), made, now.get());
+        CertifiedKey leaf = RULES.leaf(CertificateUsage.SERVER, Optional.empty(), made, now.get());
         assertThat(leaf.certificate().getNotBefore().toInstant())
                 .isBefore(now.get().minus(Duration.ofHours(2)));
     }

@@ -37,6 +37,7 @@ final class FirstPodsTest {
                     },
                     guarded::contains,
                     pod -> leftOut.contains(pod.name()),
+                    () -> true,
                     () -> now);
 
     private static SmallCluster held(int count) {

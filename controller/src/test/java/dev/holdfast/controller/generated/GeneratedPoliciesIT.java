@@ -9,7 +9,7 @@ import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.MoveBack;
 import dev.holdfast.policy.PolicySpec.Enforcement;
 import dev.holdfast.policy.WellKnown;
-import dev.holdfast.policy.document.Decoded;
+import dev.holdfast.policy.document.DecodedPolicy;
 import dev.holdfast.policy.document.PolicyDecoder;
 import dev.holdfast.presets.Presets;
 import dev.holdfast.testkit.SmallCluster;
@@ -83,7 +83,7 @@ final class GeneratedPoliciesIT {
             view =
                     view.apply(
                             new Change.PolicyPut(
-                                    ((Decoded.Ok) PolicyDecoder.decode(tree)).policy()));
+                                    ((DecodedPolicy.Ok) PolicyDecoder.decode(tree)).policy()));
         }
         return view;
     }
@@ -262,7 +262,7 @@ final class GeneratedPoliciesIT {
         assertThat(server.policies).hasSize(1);
 
         mayWrite = true;
-        lead(view(), NamespaceKeeper.SOON);
+        lead(view(), NamespacePolicies.SOON);
         assertThat(server.policies).isEmpty();
     }
 
@@ -340,7 +340,7 @@ final class GeneratedPoliciesIT {
                                 SmallCluster.statefulSet("other", "kv", 3, 0, ETCD)));
         cluster.pod("kv-0", Optional.empty(), ETCD, List.of());
         lead();
-        lead(view(), NamespaceKeeper.RETRY);
+        lead(view(), NamespacePolicies.RETRY);
 
         assertThat(server.policies).containsOnlyKeys("other/etcd-kv");
         assertThat(reasons()).containsOnlyOnce("PolicyWriteFailed");
@@ -348,7 +348,7 @@ final class GeneratedPoliciesIT {
         assertThat(task.leavesOut(cluster.pod("kv-0"))).isTrue();
 
         server.failures.clear();
-        lead(view(), NamespaceKeeper.RETRY);
+        lead(view(), NamespacePolicies.RETRY);
         assertThat(factor()).isEqualTo(3);
         assertThat(gauge("failing")).isZero();
         assertThat(task.leavesOut(cluster.pod("kv-0"))).isFalse();
@@ -375,10 +375,10 @@ final class GeneratedPoliciesIT {
         lead();
         cluster.put(new Change.StatefulSetGone("ns", "kv"));
         lead();
-        lead(view(), NamespaceKeeper.LASTING.dividedBy(2));
+        lead(view(), NamespacePolicies.LASTING.dividedBy(2));
         assertThat(policy().spec().enforcement()).isEqualTo(Enforcement.Enforce);
 
-        lead(view(), NamespaceKeeper.LASTING);
+        lead(view(), NamespacePolicies.LASTING);
         lead();
         assertThat(policy().spec().enforcement()).isEqualTo(Enforcement.Warn);
         assertThat(object().at("/metadata/annotations").path(WellKnown.NOT_ENFORCED).asString())
@@ -390,10 +390,10 @@ final class GeneratedPoliciesIT {
     @Test
     void theWarningAboutAGuessNamesTheValueThatLetsHoldfastReadConfigMaps() {
         assertThat(
-                        NamespaceKeeper.whyNotEnforced(
+                        NamespacePolicies.whyNotEnforced(
                                 Enforcement.Warn, "a guess", List.of("configmaps")))
                 .contains("may not list configmaps (the chart's value readConfigMaps)");
-        assertThat(NamespaceKeeper.whyNotEnforced(Enforcement.Warn, "a guess", List.of()))
+        assertThat(NamespacePolicies.whyNotEnforced(Enforcement.Warn, "a guess", List.of()))
                 .doesNotContain("list");
     }
 

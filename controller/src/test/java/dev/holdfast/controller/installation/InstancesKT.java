@@ -2,12 +2,12 @@ package dev.holdfast.controller.installation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.cluster.live.ClusterClient;
 import dev.holdfast.cluster.live.LiveOptions;
 import dev.holdfast.cluster.live.LiveView;
 import dev.holdfast.cluster.live.ViewListener;
 import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.ControlPlane;
+import dev.holdfast.kube.ClusterClient;
 import dev.holdfast.view.PodState;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * The installed Deployment with simulated pods, kept by a leader that has the installation's
- * rights. The leader's clock runs fast, and Kubernetes notices no dead node within the test.
+ * permissions. The leader's clock runs fast, and Kubernetes notices no dead node within the test.
  */
 @ControlPlane(nodeMonitorGracePeriodSeconds = 3600)
 class InstancesKT {
@@ -37,10 +37,10 @@ class InstancesKT {
                         ClusterClient.of(Config.fromKubeconfig(kubeconfig.toFile()));
                 LiveView view = LiveView.start(client, LiveOptions.defaults(), ViewListener.NONE)) {
             OwnDeployment deployment = new DeploymentObjects(client, "holdfast", "holdfast");
-            Instances instances = new Instances(deployment, nanos::get);
+            InstanceSpread instances = new InstanceSpread(deployment, nanos::get);
             Runnable look =
                     () -> {
-                        nanos.addAndGet(Instances.CALM.toNanos());
+                        nanos.addAndGet(InstanceSpread.CALM.toNanos());
                         instances.lead(view.view());
                     };
             // kwok renews these Leases only after minutes.
@@ -76,7 +76,7 @@ class InstancesKT {
                     () -> {
                         renew(alive);
                         look.run();
-                        nanos.addAndGet(20 * Instances.CALM.toNanos());
+                        nanos.addAndGet(20 * InstanceSpread.CALM.toNanos());
                         return deployment.pods().all().stream()
                                 .noneMatch(pod -> pod.uid().equals(dead.uid()));
                     },

@@ -18,7 +18,9 @@ final class MissingMembersTest {
     private final List<String> woken = new ArrayList<>();
     private final MissingMembers missing =
             new MissingMembers(
-                    pod -> woken.add(pod.name() + " at " + second), () -> second * 1_000_000_000);
+                    pod -> woken.add(pod.name() + " at " + second),
+                    () -> true,
+                    () -> second * 1_000_000_000);
 
     /** With a StatefulSet that wants the ordinals 1 to 3, and has these. */
     private static ClusterView with(ClusterView view, String name, String app, int... ordinals) {
@@ -67,18 +69,5 @@ final class MissingMembersTest {
         lead(with(Scene.empty("Warn", "Off"), "warned", "db", 1), 100);
 
         assertThat(woken).isEmpty();
-    }
-
-    @Test
-    void manyWritesAreSpreadOverRounds() {
-        ClusterView view = Scene.empty("Enforce", "Off");
-        for (int i = 0; i <= MissingMembers.ROUND; i++) {
-            view = with(view, "db" + i, "db", 1);
-        }
-
-        missing.lead(view);
-        assertThat(woken).hasSize(MissingMembers.ROUND);
-        missing.lead(view);
-        assertThat(woken).hasSize(MissingMembers.ROUND + 1).doesNotHaveDuplicates();
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.controller.LeaderTask.Changed;
 import dev.holdfast.policy.PolicyStatus;
-import dev.holdfast.policy.document.Decoded;
+import dev.holdfast.policy.document.DecodedPolicy;
 import dev.holdfast.policy.document.PolicyDecoder;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
@@ -25,7 +25,7 @@ final class ServiceLevelsTest {
     private static final ClusterView VIEW =
             ClusterView.EMPTY.apply(
                     new Change.PolicyPut(
-                            ((Decoded.Ok)
+                            ((DecodedPolicy.Ok)
                                             PolicyDecoder.decode(
                                                     tree(
                                                             """

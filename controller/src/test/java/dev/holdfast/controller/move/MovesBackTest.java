@@ -54,13 +54,13 @@ class MovesBackTest {
         assertThat(story.evictions).isEmpty();
         assertThat(story.note().message())
                 .isEqualTo(
-                        "db-0 moves to a1, a2 when those have been stable for 5m; the move waits until 2026-01-02T03:25:00Z");
+                        "db-0 moves to a1, a2 when those nodes have been stable for 5m; the move waits until 2026-01-02T03:25:00Z");
 
         story.run(60);
         assertThat(story.holds()).isTrue();
         assertThat(reason()).isEqualTo("NothingToMove");
         assertThat(story.events)
-                .containsExactly("Evicted db-0 from b1. On a1, a2 it brings a failing goal nearer");
+                .containsExactly("Evicted db-0 from b1. On a1, a2 it makes the database safer");
         assertThat(List.of(counted("evicted"), counted("gained"), counted("missed")))
                 .containsExactly(1.0, 1.0, 0.0);
     }
@@ -264,12 +264,12 @@ class MovesBackTest {
     @Test
     void membersOfOtherPoliciesThatAreOnTheirWayTakeRoomAndTurns() {
         crowded(ON);
-        Room room = new Room(story);
+        MoveRoom room = new MoveRoom(story);
         Move move = new Move(story.pods().getFirst(), "b1", List.of("a1"));
-        for (int i = 0; i < Room.MOST_MOVES; i++) {
+        for (int i = 0; i < MoveRoom.MOST_MOVES; i++) {
             assertThat(room.isTurnOf("other" + i, story.now())).isTrue();
             assertThat(room.find(story.view, "other" + i, move).isPresent()).isEqualTo(i < 4);
-            room.hold("other" + i, new Step.Evict(move, "a1"), story.now());
+            room.hold("other" + i, new MoveStep.Evict(move, "a1"), story.now());
         }
 
         assertThat(room.isTurnOf(Story.KEY, story.now())).isFalse();

@@ -11,7 +11,7 @@ import dev.holdfast.policy.MoveBackStatus;
 import dev.holdfast.policy.PolicyStatus;
 import dev.holdfast.policy.PolicyStatus.Condition;
 import dev.holdfast.policy.PolicyStatus.Result;
-import dev.holdfast.policy.document.Decoded;
+import dev.holdfast.policy.document.DecodedPolicy;
 import dev.holdfast.policy.document.PolicyDecoder;
 import dev.holdfast.status.Survival;
 import dev.holdfast.view.Change;
@@ -133,8 +133,8 @@ final class Story implements MoveApi {
                  spec: {%s, selector: {matchLabels: {app: db}}, roles: [{%s}]}}
                 """
                         .formatted(++generation, spec, role);
-        Decoded decoded = PolicyDecoder.decode(new YAMLMapper().readValue(text, Map.class));
-        put(new Change.PolicyPut(((Decoded.Ok) decoded).policy()));
+        DecodedPolicy decoded = PolicyDecoder.decode(new YAMLMapper().readValue(text, Map.class));
+        put(new Change.PolicyPut(((DecodedPolicy.Ok) decoded).policy()));
     }
 
     PolicyMembers members() {
@@ -201,7 +201,7 @@ final class Story implements MoveApi {
                 .forEach(node -> put(new Change.NodePut(how.apply(node))));
     }
 
-    /** The nodes are dead and fenced, so their pods are made anew. */
+    /** The nodes are dead and fenced, so their pods are recreated. */
     void lose(String prefix) {
         change(prefix, node -> node.notReady(1));
         pods().stream()

@@ -58,8 +58,7 @@ final class NominatedPodsIT {
                 .asString()
                 .isEqualToIgnoringWhitespace(
                         """
-                        {"apiVersion": "v1", "kind": "Pod",
-                         "metadata": {"annotations": {"%s": null}, "resourceVersion": "7", "uid": "uid-db-0"},
+                        {"metadata": {"annotations": {"%s": null}, "resourceVersion": "7", "uid": "uid-db-0"},
                          "status": {"nominatedNodeName": ""}}
                         """
                                 .formatted(WellKnown.NOMINATED));

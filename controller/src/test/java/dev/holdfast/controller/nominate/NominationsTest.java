@@ -8,6 +8,7 @@ import dev.holdfast.policy.WellKnown;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
+import dev.holdfast.view.PodNeeds;
 import dev.holdfast.view.PodState;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -95,8 +96,8 @@ class NominationsTest {
         rooms.put(seen(stored));
     }
 
-    private static SeenPod seen(Pod pod) {
-        return SeenPod.of(Field.root(SERIALIZATION.convertValue(pod, Map.class)));
+    private static WatchedPod seen(Pod pod) {
+        return WatchedPod.of(Field.root(SERIALIZATION.convertValue(pod, Map.class)));
     }
 
     private void open(int nodesPerZone, String cpu) {
@@ -132,7 +133,19 @@ class NominationsTest {
     }
 
     private void member(String name, String cpu) {
-        view = view.apply(new Change.PodPut(Scene.member(name, Optional.empty())));
+        view =
+                view.apply(
+                        new Change.PodPut(
+                                Scene.member(name, Optional.empty())
+                                        .with(pod -> {
+                                            pod.claims = List.of();
+                                            pod.needs =
+                                                    new PodNeeds(
+                                                            seen(pod(name, cpu, null)).requests(),
+                                                            List.of(),
+                                                            List.of(),
+                                                            false);
+                                        })));
         store(pod(name, cpu, null));
     }
 

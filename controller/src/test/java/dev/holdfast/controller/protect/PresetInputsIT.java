@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import dev.holdfast.cluster.live.ClusterClient;
-import dev.holdfast.presets.format.Resources.Kind;
+import dev.holdfast.kube.ClusterClient;
+import dev.holdfast.presets.format.PresetResources.Kind;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;

@@ -28,7 +28,7 @@ final class RoutingTest {
 
     private final SmallCluster cluster =
             new SmallCluster().nodes("a1").db("db-0@a1", "db-1@a1", "db-2@a1");
-    private final Map<String, Route> stored = new HashMap<>();
+    private final Map<String, RoutingLabels> stored = new HashMap<>();
     private final List<String> writes = new ArrayList<>();
     private final Set<String> failing = new HashSet<>();
     private boolean watchWorks = true;
@@ -43,20 +43,22 @@ final class RoutingTest {
 
     private final class StoredPods implements Routing.Pods {
         @Override
-        public Map<String, Route> leaders(String namespace) {
+        public Map<String, RoutingLabels> leaders(String namespace) {
             return stored.entrySet().stream()
                     .filter(each -> each.getValue().leads())
                     .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
         }
 
         @Override
-        public boolean label(PodState pod, Route route) throws IOException {
+        public boolean label(PodState pod, RoutingLabels route) throws IOException {
             if (failing.contains(pod.name())) {
                 throw new IOException("refused");
             }
             stored.put(pod.uid(), route);
             writes.add(pod.name());
-            assertThat(leaders("ns").values()).extracting(Route::group).doesNotHaveDuplicates();
+            assertThat(leaders("ns").values())
+                    .extracting(RoutingLabels::group)
+                    .doesNotHaveDuplicates();
             if (watchWorks) {
                 cluster.change(pod.name(), fields -> fields.labels = route.among(fields.labels));
             }
@@ -94,7 +96,7 @@ final class RoutingTest {
         last = cluster.view();
         routing.lead(last);
         return Stream.of("db-0", "db-1", "db-2")
-                .map(uid -> stored.getOrDefault(uid, Route.NONE))
+                .map(uid -> stored.getOrDefault(uid, RoutingLabels.NONE))
                 .map(route ->
                         Stream.of(route.role(), route.current(), route.group())
                                 .flatMap(value -> value.stream())

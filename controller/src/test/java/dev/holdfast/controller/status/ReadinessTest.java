@@ -2,8 +2,8 @@ package dev.holdfast.controller.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.controller.Coverage;
 import dev.holdfast.controller.Scene;
+import dev.holdfast.controller.WebhookCoverage;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.PolicyStatus.Condition;
 import dev.holdfast.policy.WellKnown;
@@ -24,16 +24,16 @@ import org.junit.jupiter.params.provider.EnumSource;
 final class ReadinessTest extends StatusScene {
     @Test
     void aNewPolicySaysWhenItsDatabaseMayBeCreated() {
-        coverage = Coverage.MISSING;
+        coverage = WebhookCoverage.MISSING;
         lead(withMembers());
         assertThat(store.condition("AdmissionReady").status()).isEqualTo(Condition.Status.False);
 
-        coverage = Coverage.COVERED;
+        coverage = WebhookCoverage.COVERED;
         seconds.set(5);
         statuses.lead(last);
         assertThat(store.condition("AdmissionReady").status()).isEqualTo(Condition.Status.True);
 
-        coverage = Coverage.MISSING;
+        coverage = WebhookCoverage.MISSING;
         seconds.set(10);
         statuses.lead(last);
         assertThat(store.condition("AdmissionReady").status()).isEqualTo(Condition.Status.False);
@@ -64,7 +64,7 @@ final class ReadinessTest extends StatusScene {
                 });
     }
 
-    /** A member that requests the resource, as the pod hook leaves it whatever its scheduler. */
+    /** A member that requests the resource, as the pod webhook leaves it whatever its scheduler. */
     private Condition preparedWith(String scheduler) {
         PodState member =
                 Scene.member("db-0", Optional.of("n-a"))
@@ -84,7 +84,7 @@ final class ReadinessTest extends StatusScene {
         assertThat(preparedWith("ours").status()).isEqualTo(Condition.Status.True);
         assertThat(preparedWith(Schedulers.GKE).message())
                 .isEqualTo(
-                        "the scheduler gke.io/optimize-utilization-scheduler does not ask Holdfast where to run db-0. Delete it, so that its controller makes it again for ours");
+                        "the scheduler gke.io/optimize-utilization-scheduler does not ask Holdfast where to run db-0. Delete it, so that its controller recreates it for ours");
         assertThat(preparedWith("default-scheduler").status()).isEqualTo(Condition.Status.False);
         assertThat(preparedWith("stork").reason()).isEqualTo("OtherScheduler");
         assertThat(preparedWith("stork").message())
@@ -95,7 +95,7 @@ final class ReadinessTest extends StatusScene {
     }
 
     /** Type and status of the conditions about readiness, after a look some time later. */
-    private List<String> readiness(Coverage hook, State scheduler) {
+    private List<String> readiness(WebhookCoverage hook, State scheduler) {
         coverage = hook;
         schedulers = Schedulers.of("ours").in(scheduler);
         seconds.addAndGet(10);
@@ -111,23 +111,23 @@ final class ReadinessTest extends StatusScene {
     void aPolicyWithoutMembersIsReadyOnceItsHookAndTheSchedulerAre() {
         last = withMembers();
 
-        assertThat(readiness(Coverage.UNDECIDED, State.UNDECIDED))
+        assertThat(readiness(WebhookCoverage.UNDECIDED, State.UNDECIDED))
                 .containsExactly("AdmissionReady=False", "Ready=False");
-        assertThat(readiness(Coverage.COVERED, State.UNDECIDED))
+        assertThat(readiness(WebhookCoverage.COVERED, State.UNDECIDED))
                 .containsExactly("AdmissionReady=True", "Ready=Unknown");
-        assertThat(readiness(Coverage.COVERED, State.MISSING))
+        assertThat(readiness(WebhookCoverage.COVERED, State.MISSING))
                 .containsExactly("AdmissionReady=True", "SchedulerMissing=True", "Ready=False");
-        assertThat(readiness(Coverage.COVERED, State.LEADING))
+        assertThat(readiness(WebhookCoverage.COVERED, State.LEADING))
                 .containsExactly("AdmissionReady=True", "Ready=True");
-        assertThat(readiness(Coverage.COVERED, State.UNWATCHED))
+        assertThat(readiness(WebhookCoverage.COVERED, State.UNWATCHED))
                 .containsExactly("AdmissionReady=True", "Ready=True");
-        assertThat(readiness(Coverage.UNREACHABLE, State.LEADING))
+        assertThat(readiness(WebhookCoverage.UNREACHABLE, State.LEADING))
                 .containsExactly("AdmissionReady=False", "Ready=False");
         assertThat(store.written.getLast().conditions())
                 .filteredOn(each -> each.reason().equals("HookUnreachable"))
                 .hasSize(2)
                 .allMatch(each -> each.message().contains("hostNetwork"));
-        assertThat(readiness(Coverage.EXCLUDED, State.MISSING))
+        assertThat(readiness(WebhookCoverage.EXCLUDED, State.MISSING))
                 .containsExactly("AdmissionReady=False", "Ready=True");
     }
 
@@ -135,11 +135,11 @@ final class ReadinessTest extends StatusScene {
     @EnumSource(names = {"LEADING", "MISSING"})
     void aNewLeaderKeepsWhatItCannotTellYet(State scheduler) {
         last = withMembers();
-        readiness(Coverage.COVERED, scheduler);
+        readiness(WebhookCoverage.COVERED, scheduler);
 
         statuses.follow(last);
-        readiness(Coverage.UNDECIDED, State.UNDECIDED);
-        readiness(Coverage.COVERED, scheduler);
+        readiness(WebhookCoverage.UNDECIDED, State.UNDECIDED);
+        readiness(WebhookCoverage.COVERED, scheduler);
 
         assertThat(store.written).hasSize(1);
     }
@@ -147,10 +147,10 @@ final class ReadinessTest extends StatusScene {
     @Test
     void aNewLeaderKeepsSayingThatTheHooksAreNotReached() {
         last = withMembers();
-        readiness(Coverage.UNREACHABLE, State.LEADING);
+        readiness(WebhookCoverage.UNREACHABLE, State.LEADING);
 
         statuses.follow(last);
-        readiness(Coverage.UNDECIDED, State.UNDECIDED);
+        readiness(WebhookCoverage.UNDECIDED, State.UNDECIDED);
 
         assertThat(store.written).hasSize(1);
     }
@@ -158,7 +158,7 @@ final class ReadinessTest extends StatusScene {
     @Test
     void aNewLeaderDoesNotVouchForTheHookOfAPolicyThatChangedMeanwhile() {
         last = withMembers();
-        readiness(Coverage.COVERED, State.LEADING);
+        readiness(WebhookCoverage.COVERED, State.LEADING);
         var policy = Objects.requireNonNull(last.policy("db", "db")).policy();
 
         statuses.follow(last);
@@ -167,7 +167,7 @@ final class ReadinessTest extends StatusScene {
                         new Change.PolicyPut(
                                 new DataPlacementPolicy("db", "db", 2, policy.spec())));
 
-        assertThat(readiness(Coverage.UNDECIDED, State.LEADING))
+        assertThat(readiness(WebhookCoverage.UNDECIDED, State.LEADING))
                 .containsExactly("AdmissionReady=False", "Ready=False");
     }
 }

@@ -3,9 +3,9 @@ package dev.holdfast.controller.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.cluster.object.ObjectId;
-import dev.holdfast.controller.Coverage;
 import dev.holdfast.controller.LeaderTask.Changed;
 import dev.holdfast.controller.Scene;
+import dev.holdfast.controller.WebhookCoverage;
 import dev.holdfast.policy.PolicyStatus;
 import dev.holdfast.policy.PolicyStatus.Condition;
 import dev.holdfast.policy.document.PolicyDecoder;
@@ -33,7 +33,7 @@ abstract class StatusScene {
     final AtomicLong seconds = new AtomicLong();
     final Map<ObjectId, List<Problem>> refused = new HashMap<>();
     final FakeStore store = new FakeStore();
-    Coverage coverage = Coverage.COVERED;
+    WebhookCoverage coverage = WebhookCoverage.COVERED;
     Schedulers schedulers = Schedulers.of("");
     final PolicyStatuses statuses =
             new PolicyStatuses(
@@ -42,6 +42,7 @@ abstract class StatusScene {
                     Optional.of(_ -> coverage),
                     () -> schedulers,
                     this::tell,
+                    () -> true,
                     () -> seconds.get() * 1_000_000_000,
                     () -> START.plusSeconds(seconds.get()));
     final List<String> events = new ArrayList<>();

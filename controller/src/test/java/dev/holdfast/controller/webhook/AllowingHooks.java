@@ -20,7 +20,7 @@ import java.util.Set;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 
-/** Hooks that allow everything, and remember for which objects they were asked. */
+/** Webhooks that allow everything, and remember for which objects they were asked. */
 final class AllowingHooks {
     private AllowingHooks() {}
 

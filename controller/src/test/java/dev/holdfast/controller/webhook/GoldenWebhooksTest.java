@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Every entry that the API server gets, so that no change goes unseen. {@code
- * -Dholdfast.regenerate=true} writes the file anew.
+ * -Dholdfast.regenerate=true} writes the file again.
  */
 final class GoldenWebhooksTest {
     private static final Path GOLDEN = Path.of("src/test/resources/webhooks.yaml");
@@ -32,15 +32,15 @@ final class GoldenWebhooksTest {
                                 "pg",
                                 "enforcement: Enforce, selector: {matchLabels: {app: pg}}"),
                         WebhooksTest.policy("logs", "es", "selector: {matchLabels: {app: es}}"));
-        HookSettings plain = WebhooksTest.SETTINGS;
+        WebhookSettings plain = WebhooksTest.SETTINGS;
         List<Preset> presets =
                 Presets.builtIn().stream()
                         .filter(preset ->
                                 Set.of("postgres", "kafka", "victoriametrics", "zookeeper")
                                         .contains(preset.name()))
                         .toList();
-        HookSettings settings =
-                new HookSettings(
+        WebhookSettings settings =
+                new WebhookSettings(
                         plain.namespace(),
                         plain.address(),
                         true,
@@ -48,7 +48,7 @@ final class GoldenWebhooksTest {
                         plain.storage(),
                         plain.operators(),
                         Optional.of(
-                                new HookSettings.FirstPods(
+                                new WebhookSettings.FirstPods(
                                         new NewPods(presets), true, Set.of("kube-public"))));
         Webhooks webhooks = new Webhooks(settings, WebhooksTest.ACCESS, policies);
         List<Object> entries = new ArrayList<>(webhooks.validating());

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Which requests make the API server call a hook. */
+/** Which requests make the API server call a webhook. */
 final class HookCallsKT extends RunningLeader {
     HookCallsKT(Cluster cluster) {
         super(cluster);
@@ -66,7 +66,7 @@ final class HookCallsKT extends RunningLeader {
         cluster.await(() -> entries(namespace).isEmpty(), "no entry without its policy");
     }
 
-    /** Whether a dry run of a merge patch makes the API server call a hook. */
+    /** Whether a dry run of a merge patch makes the API server call a webhook. */
     private boolean calls(Path user, String namespace, String object, String patch) {
         called.clear();
         cluster.kubectl(
@@ -151,7 +151,7 @@ final class HookCallsKT extends RunningLeader {
         assertThat(calls(ours, namespace, "pv/free", claimRef("default"))).isFalse();
     }
 
-    /** Whether a user's dry run of a deletion makes the API server call a hook. */
+    /** Whether a user's dry run of a deletion makes the API server call a webhook. */
     private boolean callsOnDelete(String user, String path, String options) throws IOException {
         Path body =
                 Files.writeString(

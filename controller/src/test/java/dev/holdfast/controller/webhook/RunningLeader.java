@@ -1,16 +1,16 @@
 package dev.holdfast.controller.webhook;
 
 import com.sun.net.httpserver.HttpsServer;
-import dev.holdfast.cluster.live.ClusterClient;
 import dev.holdfast.cluster.live.LiveOptions;
 import dev.holdfast.cluster.live.LiveView;
 import dev.holdfast.controller.LeaderWork;
 import dev.holdfast.controller.event.PolicyEvents;
-import dev.holdfast.controller.member.Members;
+import dev.holdfast.controller.member.MemberReconciler;
 import dev.holdfast.controller.status.PolicyStatuses;
 import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.ControlPlane;
 import dev.holdfast.harness.PemFiles;
+import dev.holdfast.kube.ClusterClient;
 import dev.holdfast.view.Schedulers;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.MutatingWebhook;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.MutatingWebhookConfiguration;
@@ -33,7 +33,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A leader with the rights of the installation, on a real API server. */
+/** A leader with the permissions of the installation, on a real API server. */
 @ControlPlane
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 public abstract class RunningLeader {
@@ -68,21 +68,22 @@ public abstract class RunningLeader {
         configurations =
                 WebhookConfigurations.of(
                         client,
-                        new HookSettings(
+                        new WebhookSettings(
                                 "holdfast",
-                                new HookSettings.Address.OfUrl(url),
+                                new WebhookSettings.Address.OfUrl(url),
                                 true,
                                 true,
                                 List.of(),
                                 Set.of()),
-                        () -> Optional.of(new HookAccess(authority, KEY)));
+                        () -> Optional.of(new WebhookAccess(authority, KEY)));
         statuses =
                 PolicyStatuses.of(
                         client,
                         () -> view.get().refused(),
                         Optional.empty(),
                         () -> Schedulers.of(""),
-                        new PolicyEvents(client, "upkeep", Clock.systemUTC()));
+                        new PolicyEvents(client, "upkeep", Clock.systemUTC()),
+                        () -> true);
         work =
                 LeaderWork.start(
                         "upkeep",
@@ -90,7 +91,7 @@ public abstract class RunningLeader {
                         List.of(
                                 configurations,
                                 statuses,
-                                Members.of(client, configurations::covers)));
+                                MemberReconciler.of(client, configurations::covers, () -> true)));
         view.set(LiveView.start(client, LiveOptions.defaults(), work));
     }
 

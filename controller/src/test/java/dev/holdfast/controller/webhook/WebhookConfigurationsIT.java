@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import dev.holdfast.controller.Coverage;
 import dev.holdfast.controller.LeaderTask;
 import dev.holdfast.controller.LeaderTask.Changed;
 import dev.holdfast.controller.Scene;
-import dev.holdfast.controller.webhook.HookSettings.Address;
+import dev.holdfast.controller.WebhookCoverage;
+import dev.holdfast.controller.webhook.WebhookSettings.Address;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Change;
@@ -63,14 +63,14 @@ final class WebhookConfigurationsIT {
         configurations =
                 new WebhookConfigurations(
                         new ConfigurationObjects(client),
-                        new HookSettings(
+                        new WebhookSettings(
                                 "holdfast",
                                 new Address.OfService("holdfast", 443),
                                 true,
                                 true,
                                 List.of(),
                                 Set.of()),
-                        () -> Optional.of(new HookAccess("PEM", "/" + SECRET)),
+                        () -> Optional.of(new WebhookAccess("PEM", "/" + SECRET)),
                         () -> seconds.get() * 1_000_000_000);
     }
 
@@ -198,22 +198,22 @@ final class WebhookConfigurationsIT {
     void aNewLeaderSaysThatAnEntryIsMissingOnlyAfterItHasLookedOrTriedForLong() {
         ClusterView view = Scene.empty("Enforce", "Off");
         configurations.lead(view);
-        assertThat(configurations.coverage("db/db")).isEqualTo(Coverage.UNDECIDED);
+        assertThat(configurations.coverage("db/db")).isEqualTo(WebhookCoverage.UNDECIDED);
 
         lead(view);
-        assertThat(configurations.coverage("db/db")).isEqualTo(Coverage.COVERED);
-        assertThat(configurations.coverage("db/other")).isEqualTo(Coverage.MISSING);
-        assertThat(configurations.coverage("kube-system/db")).isEqualTo(Coverage.EXCLUDED);
+        assertThat(configurations.coverage("db/db")).isEqualTo(WebhookCoverage.COVERED);
+        assertThat(configurations.coverage("db/other")).isEqualTo(WebhookCoverage.MISSING);
+        assertThat(configurations.coverage("kube-system/db")).isEqualTo(WebhookCoverage.EXCLUDED);
 
         configurations.follow(view);
         refused.add("zz-holdfast-pods");
         stored.put("zz-holdfast-pods", List.of());
         lead(view);
-        assertThat(configurations.coverage("db/db")).isEqualTo(Coverage.UNDECIDED);
+        assertThat(configurations.coverage("db/db")).isEqualTo(WebhookCoverage.UNDECIDED);
 
         seconds.addAndGet(WebhookConfigurations.FIRST_LOOK.toSeconds());
         lead(view);
-        assertThat(configurations.coverage("db/db")).isEqualTo(Coverage.MISSING);
+        assertThat(configurations.coverage("db/db")).isEqualTo(WebhookCoverage.MISSING);
     }
 
     @Test

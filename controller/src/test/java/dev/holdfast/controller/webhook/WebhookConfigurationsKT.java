@@ -37,14 +37,14 @@ final class WebhookConfigurationsKT extends RunningLeader {
         for (boolean ownScheduler : List.of(true, false)) {
             Webhooks webhooks =
                     new Webhooks(
-                            new HookSettings(
+                            new WebhookSettings(
                                     "holdfast",
-                                    new HookSettings.Address.OfService("holdfast", 443),
+                                    new WebhookSettings.Address.OfService("holdfast", 443),
                                     true,
                                     ownScheduler,
                                     List.of(),
                                     Set.of()),
-                            new HookAccess(authority, KEY),
+                            new WebhookAccess(authority, KEY),
                             many);
             MutatingWebhookConfiguration mutating = new MutatingWebhookConfiguration();
             mutating.setMetadata(new ObjectMetaBuilder().withName("trial").build());
@@ -93,9 +93,9 @@ final class WebhookConfigurationsKT extends RunningLeader {
         WebhookConfigurations another =
                 WebhookConfigurations.of(
                         client,
-                        new HookSettings(
+                        new WebhookSettings(
                                 "holdfast",
-                                new HookSettings.Address.OfUrl(
+                                new WebhookSettings.Address.OfUrl(
                                         before.getFirst()
                                                 .getClientConfig()
                                                 .getUrl()
@@ -104,7 +104,7 @@ final class WebhookConfigurationsKT extends RunningLeader {
                                 true,
                                 List.of(),
                                 Set.of()),
-                        () -> Optional.of(new HookAccess(authority, KEY)));
+                        () -> Optional.of(new WebhookAccess(authority, KEY)));
         another.lead(view.get().view());
         assertThat(another.readBack()).contains(authority);
         assertThat(podHooks().getMetadata().getResourceVersion()).isEqualTo(version);
@@ -141,16 +141,16 @@ final class WebhookConfigurationsKT extends RunningLeader {
                         .toList();
         Webhooks webhooks =
                 new Webhooks(
-                        new HookSettings(
+                        new WebhookSettings(
                                 "holdfast",
-                                new HookSettings.Address.OfUrl("https://x"),
+                                new WebhookSettings.Address.OfUrl("https://x"),
                                 false,
                                 true,
                                 List.of(),
                                 Set.of()),
-                        new HookAccess(authority + authority, KEY),
+                        new WebhookAccess(authority + authority, KEY),
                         greedy);
-        List<Part> parts = webhooks.mutating("us");
+        List<ConfigurationPart> parts = webhooks.mutating("us");
         String name = PODS + "-5";
 
         assertThat(parts).hasSizeGreaterThan(1);

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.holdfast.cluster.storage.StorageProfile;
-import dev.holdfast.controller.webhook.HookSettings.Address;
+import dev.holdfast.controller.webhook.WebhookSettings.Address;
 import dev.holdfast.policy.DataPlacementPolicy;
-import dev.holdfast.policy.document.Decoded;
+import dev.holdfast.policy.document.DecodedPolicy;
 import dev.holdfast.policy.document.PolicyDecoder;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.HashSet;
@@ -23,8 +23,8 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
 
 final class WebhooksTest {
     private static final YAMLMapper YAML = new YAMLMapper();
-    static final HookSettings SETTINGS =
-            new HookSettings(
+    static final WebhookSettings SETTINGS =
+            new WebhookSettings(
                     "holdfast",
                     new Address.OfService("holdfast", 443),
                     true,
@@ -34,7 +34,7 @@ final class WebhooksTest {
                                     "longhorn-system", "instance-manager-", Optional.empty())),
                     Set.of());
 
-    static final HookAccess ACCESS = new HookAccess("PEM", "/key");
+    static final WebhookAccess ACCESS = new WebhookAccess("PEM", "/key");
 
     static DataPlacementPolicy policy(String namespace, String name, String spec) {
         Map<?, ?> document =
@@ -53,7 +53,7 @@ final class WebhooksTest {
                                                 : "roles: [{name: db, replication: {factor: 3}}], "
                                                         + spec),
                         Map.class);
-        return ((Decoded.Ok) PolicyDecoder.decode(document)).policy();
+        return ((DecodedPolicy.Ok) PolicyDecoder.decode(document)).policy();
     }
 
     private static DataPlacementPolicy policy(String namespace, String name) {
@@ -67,7 +67,7 @@ final class WebhooksTest {
     }
 
     private static List<Map<String, Object>> mutating(
-            HookSettings settings, String hook, DataPlacementPolicy... policies) {
+            WebhookSettings settings, String hook, DataPlacementPolicy... policies) {
         return sent(
                 new Webhooks(settings, ACCESS, List.of(policies))
                                 .mutating("system:serviceaccount:holdfast:o'neil")
@@ -83,7 +83,7 @@ final class WebhooksTest {
     }
 
     private static List<Map<String, Object>> entries(
-            HookSettings settings, DataPlacementPolicy... policies) {
+            WebhookSettings settings, DataPlacementPolicy... policies) {
         return mutating(settings, "/pods", policies);
     }
 
@@ -138,8 +138,9 @@ final class WebhooksTest {
         DataPlacementPolicy warning = policy("shop", "pg");
         DataPlacementPolicy enforced =
                 policy("shop", "pg", "enforcement: Enforce, selector: {matchLabels: {app: db}}");
-        HookSettings open =
-                new HookSettings("holdfast", SETTINGS.address(), false, true, List.of(), Set.of());
+        WebhookSettings open =
+                new WebhookSettings(
+                        "holdfast", SETTINGS.address(), false, true, List.of(), Set.of());
 
         assertThat(entries(SETTINGS, warning).getFirst()).containsEntry("failurePolicy", "Ignore");
         assertThat(entries(open, enforced).getFirst()).containsEntry("failurePolicy", "Ignore");
@@ -147,7 +148,7 @@ final class WebhooksTest {
     }
 
     private static List<List<Object>> bindings(
-            HookSettings settings, DataPlacementPolicy... policies) {
+            WebhookSettings settings, DataPlacementPolicy... policies) {
         return mutating(settings, "/bindings", policies).stream()
                 .map(entry ->
                         List.of(
@@ -187,14 +188,15 @@ final class WebhooksTest {
                                   - matchExpressions: [{key: kubernetes.io/metadata.name, operator: In, values: [logs]}]
                                   - []
                                 """));
-        HookSettings open =
-                new HookSettings("holdfast", SETTINGS.address(), false, true, List.of(), Set.of());
+        WebhookSettings open =
+                new WebhookSettings(
+                        "holdfast", SETTINGS.address(), false, true, List.of(), Set.of());
         assertThat(bindings(open, enforced))
                 .extracting(List::getFirst)
                 .containsExactly("Ignore", "Ignore");
     }
 
-    private static List<String> choices(HookSettings settings, DataPlacementPolicy... policies) {
+    private static List<String> choices(WebhookSettings settings, DataPlacementPolicy... policies) {
         return Stream.of("/claims", "/volumes")
                 .flatMap(hook -> mutating(settings, hook, policies).stream())
                 .map(entry ->
@@ -212,8 +214,9 @@ final class WebhooksTest {
     void onlyOurOwnSchedulerWaitsToChooseAVolumesNodeAndOnlyWhereAPolicyIsEnforced() {
         DataPlacementPolicy enforced =
                 policy("shop", "pg", "enforcement: Enforce, selector: {matchLabels: {app: db}}");
-        HookSettings without =
-                new HookSettings("holdfast", SETTINGS.address(), true, false, List.of(), Set.of());
+        WebhookSettings without =
+                new WebhookSettings(
+                        "holdfast", SETTINGS.address(), true, false, List.of(), Set.of());
 
         assertThat(choices(SETTINGS, policy("blog", "db"))).isEmpty();
         assertThat(choices(SETTINGS, enforced))

@@ -66,7 +66,7 @@ public record Advice(
             OfRole followable =
                     role.goals.isEmpty() && !unmet.isEmpty()
                             ? role.none()
-                            : Followable.of(databases, policy, index, role);
+                            : FeasibleAdvice.of(databases, policy, index, role);
             kept.add(followable);
             better.put(followable, improvements.getOrDefault(role, List.of()));
             all.put(
@@ -88,13 +88,16 @@ public record Advice(
      * @param ranking tries how the role does without each member, which takes time
      */
     public record OfRole(
-            String policy, String name, List<GoalAdvice> goals, Supplier<List<Removal>> ranking) {
+            String policy,
+            String name,
+            List<GoalAdvice> goals,
+            Supplier<List<MemberRemoval>> ranking) {
         public OfRole {
             goals = List.copyOf(goals);
         }
 
         /** Its members, the one to remove first at the beginning. */
-        public List<Removal> removal() {
+        public List<MemberRemoval> removal() {
             return ranking.get();
         }
 
@@ -110,14 +113,14 @@ public record Advice(
         }
 
         private OfRole tried() {
-            List<Removal> removal = removal();
+            List<MemberRemoval> removal = removal();
             return new OfRole(policy, name, goals, () -> removal);
         }
 
         /** Members without which all goals hold, each alone. */
-        public List<Removal> redundant() {
+        public List<MemberRemoval> redundant() {
             return goals.isEmpty()
-                    ? removal().stream().filter(Removal::isRedundant).toList()
+                    ? removal().stream().filter(MemberRemoval::isRedundant).toList()
                     : List.of();
         }
 
@@ -138,13 +141,13 @@ public record Advice(
      * @param now as the engine takes it
      * @param budget bounds the changes that are tried
      */
-    public static Advice of(ClusterView view, Instant now, Budget budget) {
+    public static Advice of(ClusterView view, Instant now, SearchDeadline budget) {
         return of(view, policies(view), now, budget);
     }
 
     /** The same for some of the policies. */
     public static Advice of(
-            ClusterView view, List<PolicyMembers> policies, Instant now, Budget budget) {
+            ClusterView view, List<PolicyMembers> policies, Instant now, SearchDeadline budget) {
         List<OfRole> roles = new ArrayList<>();
         List<Supplier<List<Improvement>>> later = new ArrayList<>();
         for (PolicyMembers policy : policies) {
@@ -172,7 +175,7 @@ public record Advice(
 
     /** Advice about one role. */
     public static OfRole of(
-            ClusterView view, PolicyMembers policy, int role, Instant now, Budget budget) {
+            ClusterView view, PolicyMembers policy, int role, Instant now, SearchDeadline budget) {
         return of(view, policy, role, GoalAdvice.of(view, policy, role, now, budget), budget);
     }
 
@@ -182,11 +185,11 @@ public record Advice(
             PolicyMembers policy,
             int role,
             List<GoalAdvice> goals,
-            Budget budget) {
+            SearchDeadline budget) {
         return new OfRole(
                 policy.policy().key(),
                 policy.roles().get(role).role().name(),
                 goals,
-                () -> Removal.ranking(view, policy, role, budget));
+                () -> MemberRemoval.ranking(view, policy, role, budget));
     }
 }

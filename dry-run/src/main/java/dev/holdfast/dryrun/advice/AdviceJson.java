@@ -1,6 +1,6 @@
 package dev.holdfast.dryrun.advice;
 
-import dev.holdfast.dryrun.situation.Coverage;
+import dev.holdfast.dryrun.situation.NamespaceScope;
 import dev.holdfast.presets.discovery.Evidence;
 import dev.holdfast.presets.discovery.ReportUse;
 import dev.holdfast.status.Remark;
@@ -31,7 +31,7 @@ public record AdviceJson(List<Role> roles, Optional<List<String>> namespaces, St
     }
 
     /** The same with the namespaces that it covers, if these are not all. */
-    public AdviceJson in(Coverage coverage) {
+    public AdviceJson in(NamespaceScope coverage) {
         return new AdviceJson(roles, coverage.namespaces(), evidence);
     }
 
@@ -100,7 +100,7 @@ public record AdviceJson(List<Role> roles, Optional<List<String>> namespaces, St
             String note,
             Optional<String> command,
             Optional<String> caution) {
-        static Action of(Step step) {
+        static Action of(AdviceStep step) {
             return new Action(
                     step.action().name(),
                     step.subject(),
@@ -135,7 +135,7 @@ public record AdviceJson(List<Role> roles, Optional<List<String>> namespaces, St
     }
 
     record Spare(String kind, List<String> subjects, String text, int margin) {
-        static Spare of(Removal one) {
+        static Spare of(MemberRemoval one) {
             return new Spare(
                     "Members",
                     List.of(one.member()),
@@ -154,7 +154,7 @@ public record AdviceJson(List<Role> roles, Optional<List<String>> namespaces, St
             OptionalInt margin,
             boolean losesData,
             List<String> because) {
-        static Removed of(Removal one) {
+        static Removed of(MemberRemoval one) {
             return new Removed(
                     one.member(),
                     one.group(),

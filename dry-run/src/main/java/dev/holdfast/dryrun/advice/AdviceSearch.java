@@ -1,6 +1,6 @@
 package dev.holdfast.dryrun.advice;
 
-import dev.holdfast.dryrun.advice.Trial.Option;
+import dev.holdfast.dryrun.advice.AdviceTrial.Option;
 import dev.holdfast.move.Moves;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.policy.Uncertainty;
@@ -27,20 +27,20 @@ final class AdviceSearch {
 
     /** Changes of one kind that may help a failing goal, made one by one. */
     private interface Changes {
-        Stream<Option> of(Trial trial, int goal);
+        Stream<Option> of(AdviceTrial trial, int goal);
     }
 
-    private final Trial now;
+    private final AdviceTrial now;
     private final Instant time;
-    private final Budget budget;
+    private final SearchDeadline budget;
     private final MemberChanges members;
     private final NewMembers added;
 
-    private AdviceSearch(Trial now, Instant time, Budget budget) {
+    private AdviceSearch(AdviceTrial now, Instant time, SearchDeadline budget) {
         this.now = now;
         this.time = time;
         this.budget = budget;
-        Places places = new Places(now.view(), time);
+        AdvicePlaces places = new AdvicePlaces(now.view(), time);
         this.members = new MemberChanges(places);
         this.added = new NewMembers(places);
     }
@@ -52,8 +52,9 @@ final class AdviceSearch {
      * @param budget shared by all roles of one answer
      */
     static List<GoalAdvice> of(
-            ClusterView view, PolicyMembers policy, int role, Instant time, Budget budget) {
-        AdviceSearch advice = new AdviceSearch(Trial.now(view, policy, role), time, budget.half());
+            ClusterView view, PolicyMembers policy, int role, Instant time, SearchDeadline budget) {
+        AdviceSearch advice =
+                new AdviceSearch(AdviceTrial.now(view, policy, role), time, budget.half());
         List<GoalAdvice> goals = new ArrayList<>();
         for (GoalReport goal : advice.now.answers()) {
             if (goal.result() != Result.HOLD) {
@@ -83,19 +84,20 @@ final class AdviceSearch {
         boolean helpless =
                 goal.result() == Result.FAIL
                         && found.stream().noneMatch(one -> one.givesUp().isEmpty());
-        Optional<String> obstacle = helpless ? Pinning.note(now, goal.goal()) : Optional.empty();
+        Optional<String> obstacle =
+                helpless ? NodeConstraints.note(now, goal.goal()) : Optional.empty();
         if (found.isEmpty() && helpless && budget.isUsedUp()) {
             obstacle =
                     obstacle.or(() ->
                             Optional.of(
-                                    "no change was found in the time for it; there may be one"));
+                                    "the search for a fix ran out of time; holdfast advise -n NAMESPACE has more time for it"));
         }
         if (helpless) {
             obstacle = obstacle.or(() -> CatchingUp.note(now, goal.index()));
         }
         obstacle.map(Remark::of).ifPresent(notes::add);
         if (found.isEmpty() && helpless && obstacle.isEmpty()) {
-            notes.add(Remark.of("no small change was found that makes it hold"));
+            notes.add(Remark.of("no simple fix was found"));
         }
         return new GoalAdvice(goal.index(), goal.goal(), goal.result(), found, notes, obstacle);
     }
@@ -103,7 +105,7 @@ final class AdviceSearch {
     private void suggest(GoalReport goal, List<Suggestion> found) {
         int index = goal.index();
         boolean fails = goal.result() == Result.FAIL;
-        Optional<Trial> moved = fails ? search(now, index, members::of) : Optional.empty();
+        Optional<AdviceTrial> moved = fails ? search(now, index, members::of) : Optional.empty();
         // A corrected policy is no advice where its other changes are enough.
         add(found, index, corrected(index).filter(trial -> !hasAll(trial, moved)));
         if (fails) {
@@ -123,12 +125,12 @@ final class AdviceSearch {
         found.sort(Comparator.comparing(Suggestion::kind));
     }
 
-    private static boolean hasAll(Trial trial, Optional<Trial> of) {
+    private static boolean hasAll(AdviceTrial trial, Optional<AdviceTrial> of) {
         return of.isPresent() && trial.steps().containsAll(of.get().steps());
     }
 
     /** With a policy that says more of the database, if need be with changes of members besides. */
-    private Optional<Trial> corrected(int goal) {
+    private Optional<AdviceTrial> corrected(int goal) {
         return PolicyChanges.corrections(now, goal)
                 .findFirst()
                 .map(now::with)
@@ -139,15 +141,15 @@ final class AdviceSearch {
     }
 
     /** A node helps only if a member then uses it, or can fail over to it. */
-    private Optional<Trial> withNewNode(int goal) {
+    private Optional<AdviceTrial> withNewNode(int goal) {
         Iterator<Option> nodes = NewNode.options(now).iterator();
         while (!budget.isUsedUp() && nodes.hasNext()) {
-            Trial larger = now.with(nodes.next());
+            AdviceTrial larger = now.with(nodes.next());
             if (now.goals().get(goal).goal().afterFailover() && isEnough(larger, goal)) {
                 return Optional.of(larger);
             }
             for (Changes kind : List.<Changes>of(members::of, added::of)) {
-                Optional<Trial> used = search(larger, goal, kind).filter(NewNode::isUsed);
+                Optional<AdviceTrial> used = search(larger, goal, kind).filter(NewNode::isUsed);
                 if (used.isPresent()) {
                     return used;
                 }
@@ -157,8 +159,8 @@ final class AdviceSearch {
     }
 
     /** With members that ask less of their nodes, and then move. */
-    private Optional<Trial> unpinned(int goal) {
-        return Pinning.options(now)
+    private Optional<AdviceTrial> unpinned(int goal) {
+        return NodeConstraints.options(now)
                 .takeWhile(_ -> !budget.isUsedUp())
                 .map(now::with)
                 .flatMap(trial ->
@@ -168,19 +170,19 @@ final class AdviceSearch {
                 .findFirst();
     }
 
-    private boolean isEnough(Trial trial, int goal) {
+    private boolean isEnough(AdviceTrial trial, int goal) {
         return trial.holds(goal) && trial.keepsGoalsOf(now);
     }
 
     /** Makes the change that helps most, again and again, until the goal holds. */
-    private Optional<Trial> search(Trial start, int goal, Changes kind) {
-        Trial trial = start;
+    private Optional<AdviceTrial> search(AdviceTrial start, int goal, Changes kind) {
+        AdviceTrial trial = start;
         for (int i = 0; i < MOST_STEPS; i++) {
-            @Nullable Trial best = null;
+            @Nullable AdviceTrial best = null;
             Iterator<Option> options = kind.of(trial, goal).iterator();
             while (!budget.isUsedUp() && options.hasNext()) {
                 Option option = options.next();
-                Trial next = trial.with(option);
+                AdviceTrial next = trial.with(option);
                 if (isEnough(next, goal)) {
                     return Optional.of(next);
                 }
@@ -198,11 +200,11 @@ final class AdviceSearch {
         return Optional.empty();
     }
 
-    private void add(List<Suggestion> found, int goal, Optional<Trial> made) {
+    private void add(List<Suggestion> found, int goal, Optional<AdviceTrial> made) {
         if (made.isEmpty()) {
             return;
         }
-        Trial trial = made.get();
+        AdviceTrial trial = made.get();
         List<Integer> holds = new ArrayList<>();
         List<GoalReport> answers = trial.answers();
         for (int i = 0; i < answers.size(); i++) {

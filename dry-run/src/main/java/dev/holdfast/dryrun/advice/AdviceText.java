@@ -31,7 +31,7 @@ public final class AdviceText {
                 lines.add("  ", "For more copies to spare: " + one.move().text());
                 how(List.of(one.move()), "    ", lines);
             }
-            List<String> redundant = role.redundant().stream().map(Removal::member).toList();
+            List<String> redundant = role.redundant().stream().map(MemberRemoval::member).toList();
             if (!redundant.isEmpty()) {
                 lines.add(
                         "  ",
@@ -42,7 +42,7 @@ public final class AdviceText {
             if (!role.removal().isEmpty()) {
                 lines.add(
                         "  ",
-                        role.removal().stream().noneMatch(Removal::isRedundant)
+                        role.removal().stream().noneMatch(MemberRemoval::isRedundant)
                                 ? "No member can be removed with all goals known to hold. The least harmful comes first:"
                                 : "To remove a member, take the first of these:");
                 lines.table(
@@ -74,13 +74,13 @@ public final class AdviceText {
 
     /** Advice may name a field of a policy that was generated. */
     public static void hintAtInit(Stream<Suggestion> shown, Lines lines) {
-        if (shown.flatMap(one -> one.steps().stream()).anyMatch(Step::editsPolicy)) {
+        if (shown.flatMap(one -> one.steps().stream()).anyMatch(AdviceStep::editsPolicy)) {
             lines.add("  ", "There is no policy to change yet: holdfast init prints one.");
         }
     }
 
     /** What to know about some steps, and then their commands, each unbroken on its line. */
-    public static void how(List<Step> steps, String indent, Lines lines) {
+    public static void how(List<AdviceStep> steps, String indent, Lines lines) {
         steps.stream()
                 .flatMap(step -> step.caution().stream())
                 .distinct()
@@ -90,7 +90,7 @@ public final class AdviceText {
                 .forEach(command -> lines.command(indent, command));
     }
 
-    private static List<String> row(Removal removal) {
+    private static List<String> row(MemberRemoval removal) {
         List<String> goals = new ArrayList<>();
         if (removal.losesData()) {
             goals.add("data lost");

@@ -1,6 +1,6 @@
 package dev.holdfast.dryrun.advice;
 
-import dev.holdfast.dryrun.advice.Trial.Option;
+import dev.holdfast.dryrun.advice.AdviceTrial.Option;
 import dev.holdfast.replica.RoleHealth;
 import dev.holdfast.report.DataReport;
 import dev.holdfast.report.Group;
@@ -29,7 +29,7 @@ final class CatchingUp {
     /**
      * Waits for each running member that is behind where a goal fails, and then for all of them.
      */
-    static Stream<Option> options(Trial trial, int goal) {
+    static Stream<Option> options(AdviceTrial trial, int goal) {
         List<PodState> late = late(trial, goal);
         return Stream.concat(
                         late.stream().map(List::of),
@@ -38,8 +38,8 @@ final class CatchingUp {
                         new Option(
                                 pods.stream()
                                         .map(pod ->
-                                                new Step(
-                                                        Step.Action.CatchUp,
+                                                new AdviceStep(
+                                                        AdviceStep.Action.CatchUp,
                                                         pod.name(),
                                                         "",
                                                         "",
@@ -48,7 +48,7 @@ final class CatchingUp {
                                 current(trial.view(), pods)));
     }
 
-    private static List<PodState> late(Trial trial, int goal) {
+    private static List<PodState> late(AdviceTrial trial, int goal) {
         return trial.failingReported(goal).stream()
                 .flatMap(
                         group -> group.members().stream().filter(pod -> group.isBehind(pod.name())))
@@ -61,7 +61,7 @@ final class CatchingUp {
     }
 
     /** A change that starts members, after which they catch up by themselves. */
-    static Option after(Trial trial, Option start) {
+    static Option after(AdviceTrial trial, Option start) {
         List<PodState> started = new ArrayList<>();
         for (Change change : start.changes()) {
             if (change instanceof Change.PodPut(PodState pod) && pod.ready()) {
@@ -134,7 +134,7 @@ final class CatchingUp {
     }
 
     /** What to do about a report's no that no change in Kubernetes ends; empty for another no. */
-    static Optional<String> note(Trial trial, int goal) {
+    static Optional<String> note(AdviceTrial trial, int goal) {
         return trial.failingReported(goal).stream()
                 .findFirst()
                 .map(group -> {

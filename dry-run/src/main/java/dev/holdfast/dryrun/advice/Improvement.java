@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 /**
  * A move that raises a margin although every goal of the role holds, and lowers none of the policy.
  */
-public record Improvement(Step move, List<Raised> raised) {
+public record Improvement(AdviceStep move, List<Raised> raised) {
     private static final int MOST = 5;
 
     public Improvement {
@@ -25,15 +25,15 @@ public record Improvement(Step move, List<Raised> raised) {
 
     /** Those that are found in the time; none while a goal of the role does not hold. */
     public static List<Improvement> of(
-            ClusterView view, PolicyMembers policy, int role, Instant time, Budget budget) {
+            ClusterView view, PolicyMembers policy, int role, Instant time, SearchDeadline budget) {
         if (budget.isUsedUp()) {
             return List.of();
         }
-        Trial now = Trial.now(view, policy, role);
+        AdviceTrial now = AdviceTrial.now(view, policy, role);
         if (!IntStream.range(0, now.goals().size()).allMatch(now::holds)) {
             return List.of();
         }
-        return new MemberChanges(new Places(view, time))
+        return new MemberChanges(new AdvicePlaces(view, time))
                 .moves(now, budget)
                 .filter(move -> now.judge(move.steps().getFirst(), time, Moves::keepsMargins))
                 .flatMap(move -> of(now, now.with(move)).stream())
@@ -41,13 +41,13 @@ public record Improvement(Step move, List<Raised> raised) {
                 .toList();
     }
 
-    private static Optional<Improvement> of(Trial before, Trial after) {
+    private static Optional<Improvement> of(AdviceTrial before, AdviceTrial after) {
         List<Raised> raised = new ArrayList<>();
         List<GoalReport> was = before.answers();
         List<GoalReport> is = after.answers();
         for (int goal = 0; goal < was.size(); goal++) {
-            int from = Trial.margin(was.get(goal));
-            int to = Trial.margin(is.get(goal));
+            int from = AdviceTrial.margin(was.get(goal));
+            int to = AdviceTrial.margin(is.get(goal));
             if (to > from) {
                 raised.add(new Raised(goal, from, to));
             }

@@ -2,8 +2,8 @@ package dev.holdfast.dryrun.advice;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.holdfast.dryrun.advice.Step.Action;
-import dev.holdfast.dryrun.advice.Trial.Option;
+import dev.holdfast.dryrun.advice.AdviceStep.Action;
+import dev.holdfast.dryrun.advice.AdviceTrial.Option;
 import dev.holdfast.eviction.Eviction;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.LeftClaims;
@@ -33,9 +33,9 @@ final class MemberChanges {
     /** More members of one replica group are not tried at a time. */
     static final int MOST = 12;
 
-    private final Places places;
+    private final AdvicePlaces places;
 
-    MemberChanges(Places places) {
+    MemberChanges(AdvicePlaces places) {
         this.places = places;
     }
 
@@ -43,7 +43,7 @@ final class MemberChanges {
      * Each member of the failing group that is behind or down, up; then each member in the failure
      * that breaks the goal, on another node, or with a node to fail over to.
      */
-    Stream<Option> of(Trial trial, int goal) {
+    Stream<Option> of(AdviceTrial trial, int goal) {
         List<PodState> members = trial.failing(goal);
         List<PodState> hit =
                 members.stream()
@@ -71,7 +71,7 @@ final class MemberChanges {
     }
 
     /** Each member that runs, on a better node with its volumes. */
-    Stream<Option> moves(Trial trial, Budget budget) {
+    Stream<Option> moves(AdviceTrial trial, SearchDeadline budget) {
         return trial.role().all().values().stream()
                 .filter(pod -> RoleHealth.isHealthy(trial.view(), pod) && WhatIf.moves(pod))
                 .sorted(Comparator.comparing(PodState::name))
@@ -81,7 +81,7 @@ final class MemberChanges {
     }
 
     /** The members of a zone that is down may help only together, with or without a node. */
-    private Optional<Option> startTogether(Trial trial, List<PodState> members) {
+    private Optional<Option> startTogether(AdviceTrial trial, List<PodState> members) {
         List<PodState> waiting =
                 members.stream()
                         .filter(pod -> pod.isPending() || WhatIf.isOnDownNode(trial.view(), pod))
@@ -90,9 +90,9 @@ final class MemberChanges {
         if (waiting.size() < 2) {
             return Optional.empty();
         }
-        List<Step> steps = new ArrayList<>();
+        List<AdviceStep> steps = new ArrayList<>();
         List<Change> changes = new ArrayList<>();
-        Trial started = trial;
+        AdviceTrial started = trial;
         for (PodState pod : waiting) {
             // An earlier step may have brought its node back.
             PodState current =
@@ -107,11 +107,11 @@ final class MemberChanges {
         return steps.size() < 2 ? Optional.empty() : Optional.of(new Option(steps, changes));
     }
 
-    private Stream<Option> start(Trial trial, PodState pod) {
+    private Stream<Option> start(AdviceTrial trial, PodState pod) {
         if (pod.isParked()) {
             Unparking unparking = Unparking.of(trial.view(), pod);
-            Step plain = new Step(Action.Unpark, pod.name(), "", "", "");
-            Step step = unparking.command().map(plain::by).orElse(plain);
+            AdviceStep plain = new AdviceStep(Action.Unpark, pod.name(), "", "", "");
+            AdviceStep step = unparking.command().map(plain::by).orElse(plain);
             Option unpark = new Option(List.of(step), unparking.changes());
             return elsewhere(trial.with(unpark), unparking.pod()).map(unpark::and);
         }
@@ -132,7 +132,7 @@ final class MemberChanges {
     }
 
     /** The member on the best other node that is open, and on the best that is cordoned. */
-    private Stream<Option> elsewhere(Trial trial, PodState pod) {
+    private Stream<Option> elsewhere(AdviceTrial trial, PodState pod) {
         PodPlaces where = places.of(trial.view(), pod);
         Stream<Option> opened =
                 where.cordoned().stream()
@@ -140,7 +140,7 @@ final class MemberChanges {
                         .limit(1)
                         .flatMap(one -> {
                             Option uncordon = uncordon(one.node());
-                            Trial open = trial.with(uncordon);
+                            AdviceTrial open = trial.with(uncordon);
                             return onBest(open, pod, places.of(open.view(), pod))
                                     .filter(option ->
                                             option.steps()
@@ -154,21 +154,21 @@ final class MemberChanges {
     }
 
     /** Nothing starts a member that a scale-down removed. */
-    private static Step start(Trial trial, Step move, PodState pod) {
+    private static AdviceStep start(AdviceTrial trial, AdviceStep move, PodState pod) {
         return LeftClaims.of(trial.view(), pod.namespace(), List.of(pod.name()))
                 .map(remedy -> move.but("But " + remedy.action() + "."))
                 .orElse(move);
     }
 
-    private Optional<Option> onBest(Trial trial, PodState pod, PodPlaces where) {
+    private Optional<Option> onBest(AdviceTrial trial, PodState pod, PodPlaces where) {
         return where.best()
                 .filter(to -> !isOn(pod, to))
                 .map(to -> {
-                    Step move = step(trial, Action.Move, pod, to);
+                    AdviceStep move = step(trial, Action.Move, pod, to);
                     return run(
                             pod.node().isEmpty()
                                     ? start(trial, move, pod)
-                                    : MoveCommand.of(move, trial, pod, places),
+                                    : MoveAdvice.of(move, trial, pod, places),
                             pod,
                             to);
                 });
@@ -179,21 +179,21 @@ final class MemberChanges {
     }
 
     /** Cordoned nodes where the member could restart. */
-    private Stream<Option> spareNodes(Trial trial, PodState pod) {
+    private Stream<Option> spareNodes(AdviceTrial trial, PodState pod) {
         return places.of(trial.view(), pod).cordoned().stream()
                 .limit(MOST)
                 .map(one -> uncordon(one.node()));
     }
 
     private static Option uncordon(NodeState node) {
-        Step step =
-                new Step(Action.Uncordon, node.name(), "", node.name(), "")
+        AdviceStep step =
+                new AdviceStep(Action.Uncordon, node.name(), "", node.name(), "")
                         .by(Kubectl.uncordon(node.name()));
         return new Option(List.of(step), List.of(new Change.NodePut(WhatIf.uncordoned(node))));
     }
 
     /** A node with all its members of the role. */
-    private static Option restored(Trial trial, NodeState node) {
+    private static Option restored(AdviceTrial trial, NodeState node) {
         List<Change> changes = new ArrayList<>();
         changes.add(new Change.NodePut(ready(node)));
         trial.role()
@@ -203,16 +203,16 @@ final class MemberChanges {
                         changes.add(new Change.PodPut(running(pod, node)));
                     }
                 });
-        Step step = new Step(Action.RestoreNode, node.name(), "", node.name(), "");
+        AdviceStep step = new AdviceStep(Action.RestoreNode, node.name(), "", node.name(), "");
         return new Option(List.of(step), changes);
     }
 
-    private static Step step(Trial trial, Action action, PodState pod, NodeState to) {
-        String zone = Places.zone(trial.policy().policy().spec().domains(), to);
-        return new Step(action, pod.name(), pod.node().orElse(""), to.name(), zone);
+    private static AdviceStep step(AdviceTrial trial, Action action, PodState pod, NodeState to) {
+        String zone = AdvicePlaces.zone(trial.policy().policy().spec().domains(), to);
+        return new AdviceStep(action, pod.name(), pod.node().orElse(""), to.name(), zone);
     }
 
-    private static Option run(Step step, PodState pod, NodeState to) {
+    private static Option run(AdviceStep step, PodState pod, NodeState to) {
         return new Option(List.of(step), List.of(new Change.PodPut(running(pod, to))));
     }
 
@@ -233,7 +233,7 @@ final class MemberChanges {
     }
 
     /** Whether a member runs where the breaking failure strikes. */
-    private static boolean isHit(Trial trial, PodState pod, int goal) {
+    private static boolean isHit(AdviceTrial trial, PodState pod, int goal) {
         GoalReport report = trial.goals().get(goal);
         List<DomainValue> failure = report.breakingFailure().orElse(List.of());
         Topology topology = trial.view().topology(trial.policy().policy());
@@ -253,7 +253,7 @@ final class MemberChanges {
     }
 
     /** With its volumes if they can follow; else empty, since that costs more. */
-    private Stream<Option> move(Trial trial, PodState pod) {
+    private Stream<Option> move(AdviceTrial trial, PodState pod) {
         List<Option> moves = elsewhere(trial, pod).toList();
         return moves.isEmpty() && !pod.claims().isEmpty() && mayGo(trial.view(), pod)
                 ? rebuild(trial, pod).stream()
@@ -266,7 +266,7 @@ final class MemberChanges {
         return answer.allowed() && answer.outages().isEmpty();
     }
 
-    private Optional<Option> rebuild(Trial trial, PodState pod) {
+    private Optional<Option> rebuild(AdviceTrial trial, PodState pod) {
         List<Change> emptied = new ArrayList<>();
         ClusterView view = trial.view();
         for (PodState.Mount mount : pod.claims()) {
@@ -283,7 +283,7 @@ final class MemberChanges {
                         new Option(List.of(), emptied)
                                 .and(
                                         run(
-                                                MoveCommand.of(
+                                                MoveAdvice.of(
                                                         step(trial, Action.Rebuild, pod, to),
                                                         trial,
                                                         pod,

@@ -1,7 +1,7 @@
 package dev.holdfast.dryrun.advice;
 
-import dev.holdfast.dryrun.advice.Step.Action;
-import dev.holdfast.dryrun.advice.Trial.Option;
+import dev.holdfast.dryrun.advice.AdviceStep.Action;
+import dev.holdfast.dryrun.advice.AdviceTrial.Option;
 import dev.holdfast.policy.Amount;
 import dev.holdfast.policy.Goal;
 import dev.holdfast.policy.Replication;
@@ -20,17 +20,17 @@ import java.util.stream.Stream;
 
 /**
  * The next pods that a role's StatefulSets would make, and no others: what operators would make of
- * a larger number is unknown. {@link Followable} says how to get them.
+ * a larger number is unknown. {@link FeasibleAdvice} says how to get them.
  */
 final class NewMembers {
-    private final Places places;
+    private final AdvicePlaces places;
 
-    NewMembers(Places places) {
+    NewMembers(AdvicePlaces places) {
         this.places = places;
     }
 
     /** One more member, or two, of each StatefulSet. */
-    Stream<Option> of(Trial trial, int goal) {
+    Stream<Option> of(AdviceTrial trial, int goal) {
         List<StatefulSetState> owners =
                 trial.view()
                         .statefulSets(
@@ -43,8 +43,9 @@ final class NewMembers {
                                 .flatMap(count -> grown(trial, group, owner, count).stream()));
     }
 
-    private Optional<Option> grown(Trial trial, String group, StatefulSetState owner, int count) {
-        List<Step> steps = new ArrayList<>();
+    private Optional<Option> grown(
+            AdviceTrial trial, String group, StatefulSetState owner, int count) {
+        List<AdviceStep> steps = new ArrayList<>();
         List<Change> changes = new ArrayList<>();
         ClusterView view = trial.view();
         for (int i = 0; i < count; i++) {
@@ -64,8 +65,9 @@ final class NewMembers {
             Change put = new Change.PodPut(pod.runningOn(node.get().name()));
             changes.add(put);
             view = view.apply(put);
-            String zone = Places.zone(trial.policy().policy().spec().domains(), node.get());
-            Step step = new Step(Action.AddMember, pod.name(), "", node.get().name(), zone);
+            String zone = AdvicePlaces.zone(trial.policy().policy().spec().domains(), node.get());
+            AdviceStep step =
+                    new AdviceStep(Action.AddMember, pod.name(), "", node.get().name(), zone);
             steps.add(step);
         }
         changes.add(new Change.StatefulSetPut(owner.withReplicas(owner.replicas() + count)));
@@ -74,7 +76,11 @@ final class NewMembers {
 
     /** With a larger factor, where every member of a full group holds all its data. */
     private static Optional<Option> raised(
-            Trial trial, String group, int count, List<Step> steps, List<Change> changes) {
+            AdviceTrial trial,
+            String group,
+            int count,
+            List<AdviceStep> steps,
+            List<Change> changes) {
         Replication replication = trial.role().role().replication();
         int members = trial.role().membersOf(group).size();
         boolean chosen = replication.sharing() == Replication.By.Any;
@@ -83,7 +89,7 @@ final class NewMembers {
         }
         int factor = replication.factor() + count;
         steps.add(
-                new Step(
+                new AdviceStep(
                         Action.RaiseFactor,
                         trial.role().role().name(),
                         Integer.toString(replication.factor()),

@@ -1,7 +1,7 @@
 package dev.holdfast.dryrun.advice;
 
-import dev.holdfast.dryrun.advice.Step.Action;
-import dev.holdfast.dryrun.advice.Trial.Option;
+import dev.holdfast.dryrun.advice.AdviceStep.Action;
+import dev.holdfast.dryrun.advice.AdviceTrial.Option;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.NodeState;
@@ -27,7 +27,7 @@ final class NewNode {
     private NewNode() {}
 
     /** New zone last; nothing when no member runs, for then nobody knows what its nodes need. */
-    static Stream<Option> options(Trial trial) {
+    static Stream<Option> options(AdviceTrial trial) {
         @Nullable NodeState model = model(trial);
         if (model == null) {
             return Stream.empty();
@@ -49,12 +49,12 @@ final class NewNode {
     }
 
     /** Whether a member runs on it. */
-    static boolean isUsed(Trial trial) {
+    static boolean isUsed(AdviceTrial trial) {
         return trial.steps().stream().anyMatch(step -> step.to().equals(NAME));
     }
 
     /** The node of a member, with all the labels that the members ask for. */
-    private static @Nullable NodeState model(Trial trial) {
+    private static @Nullable NodeState model(AdviceTrial trial) {
         List<NodeState> nodes = new ArrayList<>();
         trial.role()
                 .all()
@@ -73,12 +73,12 @@ final class NewNode {
         labels.put(Domain.NODE.key(), NAME);
         labels.putAll(domain);
         return new Option(
-                List.of(new Step(Action.AddNode, NAME, "", place, "")),
+                List.of(new AdviceStep(Action.AddNode, NAME, "", place, "")),
                 List.of(new Change.NodePut(NodeState.ready(NAME, labels))));
     }
 
     /** The first values of a domain, by name. */
-    private static Stream<String> zones(Trial trial, Domain domain) {
+    private static Stream<String> zones(AdviceTrial trial, Domain domain) {
         TreeSet<String> zones = new TreeSet<>();
         for (int id = 0; id < trial.view().nodeBound(); id++) {
             @Nullable NodeState node = trial.view().node(id);

@@ -1,7 +1,7 @@
 package dev.holdfast.dryrun.advice;
 
-import dev.holdfast.dryrun.advice.Step.Action;
-import dev.holdfast.dryrun.advice.Trial.Option;
+import dev.holdfast.dryrun.advice.AdviceStep.Action;
+import dev.holdfast.dryrun.advice.AdviceTrial.Option;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.policy.Replication;
 import dev.holdfast.policy.Role;
@@ -22,7 +22,7 @@ final class PolicyChanges {
     private PolicyChanges() {}
 
     /** The database chooses who holds the data, and keeps it apart by racks. */
-    static Stream<Option> corrections(Trial trial, int goal) {
+    static Stream<Option> corrections(AdviceTrial trial, int goal) {
         Role role = trial.role().role();
         Replication replication = role.replication();
         boolean all = replication.sharing() == Replication.By.All;
@@ -44,7 +44,7 @@ final class PolicyChanges {
                 : edited(trial, Action.CorrectPolicy, "replication", values);
     }
 
-    private static Map<String, Object> rack(Trial trial, String domain) {
+    private static Map<String, Object> rack(AdviceTrial trial, String domain) {
         Map<String, Object> rack = new LinkedHashMap<>();
         rack.put("domain", domain);
         rackLabels(trial).forEach(label -> rack.put("label", label));
@@ -52,7 +52,7 @@ final class PolicyChanges {
     }
 
     /** The label that gives every member its rack, if there is just one. */
-    private static Set<String> rackLabels(Trial trial) {
+    private static Set<String> rackLabels(AdviceTrial trial) {
         List<PodState> members = new ArrayList<>();
         trial.role().all().forEach((_, pod) -> members.add(pod));
         Set<String> labels = new TreeSet<>();
@@ -65,7 +65,7 @@ final class PolicyChanges {
     }
 
     /** Any one member serves. */
-    static Stream<Option> lowerQuorum(Trial trial) {
+    static Stream<Option> lowerQuorum(AdviceTrial trial) {
         Role role = trial.role().role();
         int factor = role.replication().factor();
         if (role.replication().erasure().isPresent()
@@ -79,9 +79,9 @@ final class PolicyChanges {
     }
 
     private static Stream<Option> edited(
-            Trial trial, Action action, String section, Map<String, Object> values) {
+            AdviceTrial trial, Action action, String section, Map<String, Object> values) {
 
-        Step step = new Step(action, trial.role().role().name(), "", yaml(values), "");
+        AdviceStep step = new AdviceStep(action, trial.role().role().name(), "", yaml(values), "");
         return PolicyEdit.role(trial.policy().policy(), trial.roleIndex(), section, values)
                 // Admission would refuse it, for example by: Any beside votes.
                 .filter(policy -> PolicyValidator.malformed(policy).isEmpty())

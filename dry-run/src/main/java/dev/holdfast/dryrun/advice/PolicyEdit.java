@@ -1,7 +1,7 @@
 package dev.holdfast.dryrun.advice;
 
 import dev.holdfast.policy.DataPlacementPolicy;
-import dev.holdfast.policy.document.Decoded;
+import dev.holdfast.policy.document.DecodedPolicy;
 import dev.holdfast.policy.document.PolicyDecoder;
 import dev.holdfast.policy.document.PolicyEncoder;
 import java.util.LinkedHashMap;
@@ -33,7 +33,8 @@ final class PolicyEdit {
                         .mapToObj(i -> i == role ? edited : roles.get(i))
                         .toList());
         document.put("spec", spec);
-        return PolicyDecoder.decode(document) instanceof Decoded.Ok(DataPlacementPolicy changed)
+        return PolicyDecoder.decode(document)
+                        instanceof DecodedPolicy.Ok(DataPlacementPolicy changed)
                 ? Optional.of(policy.with(changed.spec()))
                 : Optional.empty();
     }

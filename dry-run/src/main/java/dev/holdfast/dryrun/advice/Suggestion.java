@@ -9,7 +9,7 @@ import java.util.List;
  * @param holds positions of the role's goals that hold with it and did not before
  * @param margin units to spare of the goal that it is for, under the worst failure
  */
-public record Suggestion(List<Step> steps, List<Integer> holds, int margin) {
+public record Suggestion(List<AdviceStep> steps, List<Integer> holds, int margin) {
     public Suggestion {
         steps = List.copyOf(steps);
         holds = List.copyOf(holds);
@@ -52,8 +52,8 @@ public record Suggestion(List<Step> steps, List<Integer> holds, int margin) {
     public String text() {
         List<String> unparked =
                 steps.stream()
-                        .filter(step -> step.action() == Step.Action.Unpark)
-                        .map(Step::subject)
+                        .filter(step -> step.action() == AdviceStep.Action.Unpark)
+                        .map(AdviceStep::subject)
                         .toList();
         // Several start at once, so nobody can say which gets which node.
         return String.join(
@@ -61,9 +61,9 @@ public record Suggestion(List<Step> steps, List<Integer> holds, int margin) {
                 steps.stream()
                         .filter(step ->
                                 unparked.size() < 2
-                                        || step.action() != Step.Action.Move
+                                        || step.action() != AdviceStep.Action.Move
                                         || !unparked.contains(step.subject()))
-                        .map(Step::text)
+                        .map(AdviceStep::text)
                         .toList());
     }
 
@@ -78,6 +78,6 @@ public record Suggestion(List<Step> steps, List<Integer> holds, int margin) {
     }
 
     Suggestion knowingLess() {
-        return new Suggestion(steps.stream().map(Step::knowingLess).toList(), holds, margin);
+        return new Suggestion(steps.stream().map(AdviceStep::knowingLess).toList(), holds, margin);
     }
 }

@@ -5,11 +5,10 @@ import dev.holdfast.eviction.DisruptionBudget;
 import dev.holdfast.eviction.DisruptionBudget.Count;
 import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.eviction.NodeDrain;
+import dev.holdfast.fit.NodeFit;
 import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
-import dev.holdfast.whatif.NodeRoom;
-import dev.holdfast.whatif.WhatIf;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -50,10 +49,10 @@ public final class BudgetHolds {
         return of(
                 pods,
                 pod ->
-                        WhatIf.nodes(view).stream()
+                        view.nodes().stream()
                                 .noneMatch(node ->
                                         !nodes.contains(node.name())
-                                                && NodeRoom.admits(view, pod, node)));
+                                                && NodeFit.admits(view, pod, node)));
     }
 
     /**

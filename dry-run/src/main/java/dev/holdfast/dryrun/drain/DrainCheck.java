@@ -2,7 +2,6 @@ package dev.holdfast.dryrun.drain;
 
 import dev.holdfast.dryrun.lint.Lint;
 import dev.holdfast.dryrun.situation.Situation;
-import dev.holdfast.dryrun.text.Lines;
 import dev.holdfast.dryrun.text.NodeNames;
 import dev.holdfast.eviction.Eviction;
 import dev.holdfast.eviction.EvictionAnswer;
@@ -15,7 +14,6 @@ import dev.holdfast.presets.discovery.Evidence;
 import dev.holdfast.presets.discovery.ReportUse;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ReasonCode;
-import dev.holdfast.reason.Remedy;
 import dev.holdfast.reason.ShellCommand;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.view.ClusterView;
@@ -24,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param subject what was asked about
  * @param stranded the members that a drain of the node leaves without a node, as {@code
- *     namespace/name}; absent for a pod, and where it was not looked at. They do not change the
+ *     namespace/name}; absent for a pod, and where it was not checked. They do not change the
  *     answer: the data is safe without them.
  * @param budgets what holds the evictions up. That does not change the answer either.
  * @param notes what to know besides: assumptions, and which pods a node has
@@ -40,6 +39,7 @@ import org.jspecify.annotations.Nullable;
  * @param annotations commands that say that a workload of the general rules needs a majority
  * @param reports those about its databases
  * @param unasked what it takes for granted without reports, and how to get them
+ * @param asides those of the notes that are about databases which are not in the way
  */
 public record DrainCheck(
         Subject subject,
@@ -51,11 +51,12 @@ public record DrainCheck(
         Optional<Evidence> evidence,
         List<String> annotations,
         List<ReportUse> reports,
-        Optional<String> unasked) {
+        Optional<String> unasked,
+        Set<String> asides) {
     /** A warning spells out a command for so many nodes at most. */
     private static final int MOST_IN_COMMAND = 5;
 
-    /** One that is about no database, or has yet to get its {@link Grounds}. */
+    /** One that is about no database, or has yet to get its {@link DrainEvidence}. */
     public DrainCheck(
             Subject subject,
             EvictionAnswer answer,
@@ -73,7 +74,8 @@ public record DrainCheck(
                 Optional.empty(),
                 List.of(),
                 List.of(),
-                Optional.empty());
+                Optional.empty(),
+                Set.of());
     }
 
     public DrainCheck {
@@ -114,7 +116,7 @@ public record DrainCheck(
         /** May be drained, and never come back. */
         REPLACED_NODE("replaced");
 
-        private final String verb;
+        final String verb;
 
         Kind(String verb) {
             this.verb = verb;
@@ -141,7 +143,7 @@ public record DrainCheck(
                                 .flatMap(notes -> notes)
                                 .toList(),
                         Lint.of(databases, pod));
-        return new Grounds(databases).of(check, List.of(pod), List.of());
+        return new DrainEvidence(databases, situation.now()).of(check, List.of(pod), List.of());
     }
 
     /**
@@ -190,7 +192,7 @@ public record DrainCheck(
                                 .of(known == null ? List.of() : List.of(known)),
                         unreadBudgets(situation).stream().toList(),
                         Lint.of(databases));
-        return new Grounds(databases)
+        return new DrainEvidence(databases, situation.now())
                 .of(check, List.of(), copies.neededBy(node.name()))
                 .knowingLess(new UnknownNodes(situation, databases).causes(List.of(node.name())));
     }
@@ -236,7 +238,8 @@ public record DrainCheck(
                 evidence,
                 annotations,
                 reports,
-                unasked);
+                unasked,
+                asides);
     }
 
     /** Yes, no or unknown. */
@@ -259,17 +262,16 @@ public record DrainCheck(
                 .toList();
     }
 
-    private List<String> ofData() {
+    List<String> ofData() {
         List<String> warnings = new ArrayList<>(answer.warnings());
         String plan = plan();
         if (stranded.isEmpty() && subject.kind() != Kind.POD) {
-            warnings.add(
-                    "whether its members get another node was not looked at; " + plan + " says");
+            warnings.add("whether its members get another node was not checked; " + plan + " says");
         }
         stranded.filter(members -> !members.isEmpty())
                 .ifPresent(members ->
                         warnings.add(
-                                "no other node takes %s now, so %s would stay down; %s says why"
+                                "no other node takes %s now, so %s would be down until a node is uncordoned or added; %s says why"
                                         .formatted(
                                                 String.join(", ", members),
                                                 members.size() == 1 ? "it" : "they",
@@ -285,52 +287,5 @@ public record DrainCheck(
         List<String> words = new ArrayList<>(List.of("holdfast", "plan"));
         subject.names().forEach(node -> words.addAll(List.of("--drain", node)));
         return ShellCommand.of(words.toArray(String[]::new));
-    }
-
-    /** The answer for people. */
-    public Lines lines() {
-        String name = subject.name();
-        String verb = subject.kind().verb + (subject.names().size() > 1 ? " together" : "");
-        String sentence =
-                switch (verdict()) {
-                    case HOLD -> name + " may be " + verb + ".";
-                    case FAIL -> name + " must not be " + verb + ":";
-                    case UNKNOWN -> "Whether " + name + " may be " + verb + " is unknown:";
-                };
-        Lines lines = new Lines();
-        // A yes then rests on less than the reader expects. Any other answer names its own causes.
-        boolean yes = verdict() == PolicyStatus.Result.HOLD;
-        if (yes) {
-            ReportUse.texts(reports, false).forEach(text -> lines.add("", text));
-        }
-        lines.verdict(sentence, verdict());
-        for (Reason reason : answer.reasons()) {
-            lines.add("  ", reason.toString());
-        }
-        answer.reasons().stream()
-                .flatMap(reason -> reason.remedies().stream())
-                .distinct()
-                .forEach(remedy -> add(remedy, lines));
-        ofData().forEach(warning -> lines.add("  ", "warning: " + warning));
-        for (BudgetHold hold : budgets) {
-            lines.add("  ", "warning: " + hold.text());
-            add(hold.remedy(), lines);
-        }
-        notes.forEach(note -> lines.add("", note));
-        if (verdict() == PolicyStatus.Result.UNKNOWN && !annotations.isEmpty()) {
-            lines.add("", "If a workload needs a majority, say so:");
-            annotations.forEach(command -> lines.command("  " + command));
-        }
-        unasked.ifPresent(note -> lines.add("", note));
-        evidence.ifPresent(weakest -> lines.add("", weakest.text()));
-        reports.stream()
-                .filter(report -> report.fresh() || !yes)
-                .forEach(report -> lines.add("", report.text()));
-        return lines;
-    }
-
-    private static void add(Remedy remedy, Lines lines) {
-        lines.add("  ", "To do: " + remedy.action());
-        remedy.command().ifPresent(command -> lines.command("  " + command));
     }
 }

@@ -36,7 +36,7 @@ final class NodeChecks {
     private final ClusterView view;
     private final StorageDrain copies;
     private final Lint findings;
-    private final Grounds grounds;
+    private final DrainEvidence evidence;
 
     private final NodePods running;
     private final UnknownNodes unknown;
@@ -46,7 +46,7 @@ final class NodeChecks {
         this.situation = situation;
         this.databases = databases;
         this.view = databases.view();
-        this.grounds = new Grounds(databases);
+        this.evidence = new DrainEvidence(databases, situation.now());
         this.copies = StorageDrain.ofEverything(view);
         this.findings = Lint.of(databases);
         this.running = new NodePods(databases);
@@ -91,7 +91,7 @@ final class NodeChecks {
                         holds.ofDrain(pods),
                         notes(pods, members, stopped),
                         findings);
-        return grounds.of(check, members, stopped).knowingLess(unknown.causes(nodes));
+        return evidence.of(check, members, stopped).knowingLess(unknown.causes(nodes));
     }
 
     Map<String, DrainCheck> all(boolean replace) {
@@ -132,7 +132,7 @@ final class NodeChecks {
                         holds.ofDrain(running.on(node)),
                         notes(running.on(node), members, copies.neededBy(node)),
                         findings);
-        return grounds.of(check, members, copies.neededBy(node))
+        return evidence.of(check, members, copies.neededBy(node))
                 .knowingLess(unknown.causes(List.of(node)));
     }
 

@@ -2,7 +2,7 @@ package dev.holdfast.dryrun.drain;
 
 import dev.holdfast.eviction.DisruptionBudget;
 import dev.holdfast.presets.discovery.Databases;
-import dev.holdfast.presets.recognition.Recognised;
+import dev.holdfast.presets.recognition.RecognisedDatabase;
 import dev.holdfast.reason.BudgetRemedy;
 import dev.holdfast.reason.Remedy;
 import dev.holdfast.replica.RoleHealth;
@@ -80,7 +80,8 @@ public final class OperatorBudgets {
                 .operators()
                 .lift(pod, budget)
                 .map(lift -> {
-                    Recognised database = databases.operators().databaseOf(pod).orElseThrow();
+                    RecognisedDatabase database =
+                            databases.operators().databaseOf(pod).orElseThrow();
                     return new Rule(
                             database.preset().database(),
                             lift.needs(),

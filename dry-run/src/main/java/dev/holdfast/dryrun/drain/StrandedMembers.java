@@ -2,11 +2,11 @@ package dev.holdfast.dryrun.drain;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.holdfast.fit.NodeFit;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
-import dev.holdfast.whatif.NodeRoom;
 import dev.holdfast.whatif.PodPlaces;
 import dev.holdfast.whatif.WhatIf;
 import java.time.Instant;
@@ -31,8 +31,8 @@ final class StrandedMembers {
                 WhatIf.leaving(view, drained).stream()
                         .collect(Collectors.partitioningBy(pod -> !view.policiesOf(pod).isEmpty()));
         ClusterView after = WhatIf.drained(view, drained);
-        NodeRoom room = new NodeRoom(after);
-        room.settle(byMembership.getOrDefault(false, List.of()), WhatIf.nodes(after));
+        NodeFit room = new NodeFit(after);
+        room.settle(byMembership.getOrDefault(false, List.of()), after.nodes());
         List<String> stranded = new ArrayList<>();
         for (PodState member : byMembership.getOrDefault(true, List.of())) {
             PodState waiting = WhatIf.waiting(member);

@@ -2,7 +2,7 @@ package dev.holdfast.dryrun.lint;
 
 import dev.holdfast.dryrun.text.Lines;
 import dev.holdfast.policy.PolicyStatus.Result;
-import dev.holdfast.policy.check.Finding;
+import dev.holdfast.policy.check.PolicyFinding;
 import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.reason.Severity;
 import dev.holdfast.status.PolicyReview;
@@ -30,7 +30,7 @@ public record Lint(List<Item> items) {
      *
      * @param policy {@code namespace/name}
      */
-    public record Item(String policy, Finding finding) {
+    public record Item(String policy, PolicyFinding finding) {
         /** The word that people and {@code --fail-on} use. */
         public String severity() {
             return finding.severity() == Severity.Refused ? "error" : "warning";

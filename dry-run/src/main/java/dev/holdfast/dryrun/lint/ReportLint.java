@@ -1,6 +1,6 @@
 package dev.holdfast.dryrun.lint;
 
-import dev.holdfast.policy.check.Finding;
+import dev.holdfast.policy.check.PolicyFinding;
 import dev.holdfast.reason.PolicyCode;
 import dev.holdfast.report.Group;
 import dev.holdfast.report.Member;
@@ -26,16 +26,18 @@ public final class ReportLint {
      */
     public static List<Lint.Item> of(ClusterView view, ReportState report) {
         ReportSpec spec = report.report().spec();
-        List<Finding> findings = new ArrayList<>();
+        List<PolicyFinding> findings = new ArrayList<>();
         new ReportCheck(spec)
                 .errors()
                 .forEach(error ->
-                        findings.add(Finding.of(PolicyCode.REPORT, error.path(), error.message())));
+                        findings.add(
+                                PolicyFinding.of(
+                                        PolicyCode.REPORT, error.path(), error.message())));
         if (findings.isEmpty()) {
             for (int i = 0; i < spec.groups().size(); i++) {
                 String path = "spec.groups[" + i + "]";
                 doubt(report, spec.groups().get(i))
-                        .map(doubt -> Finding.of(PolicyCode.REPORT_NEEDS, path, doubt))
+                        .map(doubt -> PolicyFinding.of(PolicyCode.REPORT_NEEDS, path, doubt))
                         .ifPresent(findings::add);
             }
             if (view.nodeCount() > 0) {
@@ -76,12 +78,12 @@ public final class ReportLint {
                 : Optional.empty();
     }
 
-    private static List<Finding> againstCluster(ClusterView view, ReportState report) {
-        List<Finding> findings = new ArrayList<>();
+    private static List<PolicyFinding> againstCluster(ClusterView view, ReportState report) {
+        List<PolicyFinding> findings = new ArrayList<>();
         ReportSpec spec = report.report().spec();
         report.fault(view.time())
                 .map(fault ->
-                        Finding.of(
+                        PolicyFinding.of(
                                 PolicyCode.REPORT_OLD,
                                 spec.failure().isPresent() ? "spec.failure" : "spec.observedAt",
                                 fault + "; it gives no yes"))
@@ -91,7 +93,7 @@ public final class ReportLint {
             @Nullable PodState pod = view.pod(report.report().namespace(), member.pod());
             if (pod == null || !report.vouchesFor(pod)) {
                 findings.add(
-                        Finding.of(
+                        PolicyFinding.of(
                                 PolicyCode.REPORT_OLD,
                                 "spec.members[" + i + "]",
                                 why(member, pod)));

@@ -2,10 +2,10 @@ package dev.holdfast.dryrun.lint;
 
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.LabelSelector;
-import dev.holdfast.policy.check.Finding;
+import dev.holdfast.policy.check.PolicyFinding;
 import dev.holdfast.reason.PolicyCode;
 import dev.holdfast.reason.Severity;
-import dev.holdfast.status.Stopped;
+import dev.holdfast.status.StoppedDatabase;
 import dev.holdfast.status.Survival;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PolicyMembers;
@@ -30,10 +30,10 @@ final class SelectedPods {
      * What is wrong when a policy selects no pod; empty when it does, or when there are no pods. It
      * is an error unless a StatefulSet is to make the pods.
      */
-    static Optional<Finding> none(ClusterView view, PolicyMembers members) {
+    static Optional<PolicyFinding> none(ClusterView view, PolicyMembers members) {
         // Most policies have members; the pods of all namespaces are looked at for the others only.
         if (members.roles().stream().anyMatch(role -> !role.all().isEmpty())
-                || Stopped.of(view, members).isPresent()) {
+                || StoppedDatabase.of(view, members).isPresent()) {
             return Optional.empty();
         }
         DataPlacementPolicy policy = members.policy();
@@ -68,7 +68,7 @@ final class SelectedPods {
                                 + String.join(", ", elsewhere.keySet())
                                 + " would match: is the policy in the wrong namespace?";
         return Optional.of(
-                new Finding(
+                new PolicyFinding(
                         PolicyCode.NO_PODS.id(),
                         awaited ? Severity.Warned : Severity.Refused,
                         "spec.selector",

@@ -3,12 +3,12 @@ package dev.holdfast.dryrun.overview;
 import dev.holdfast.dryrun.drain.DrainCheck;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.dryrun.situation.Situation.Unread;
-import dev.holdfast.dryrun.survive.Summary;
+import dev.holdfast.dryrun.survive.SurviveSummary;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.presets.discovery.Evidence;
-import dev.holdfast.status.Health;
-import dev.holdfast.view.Need;
+import dev.holdfast.status.DatabaseHealth;
+import dev.holdfast.view.DatabaseNeed;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,25 +46,25 @@ public record Overview(
             String policy,
             Optional<String> preset,
             List<Member> members,
-            Health now,
-            List<Health> zones,
-            Health anyNode,
+            DatabaseHealth now,
+            List<DatabaseHealth> zones,
+            DatabaseHealth anyNode,
             Evidence evidence,
-            List<Need> needs) {
+            List<DatabaseNeed> needs) {
         public Database {
             members = List.copyOf(members);
             zones = List.copyOf(zones);
         }
 
         /** After the loss of the zone that hurts most. */
-        public Health anyZone() {
+        public DatabaseHealth anyZone() {
             return zones.stream().reduce(now, Overview::worse);
         }
 
         int weight() {
             Optional<Result> zone =
                     zones.isEmpty() ? Optional.empty() : Optional.of(anyZone().result());
-            return Summary.weight(
+            return SurviveSummary.weight(
                     zone,
                     Optional.of(anyNode.result()),
                     Optional.empty(),
@@ -97,22 +97,22 @@ public record Overview(
             String zone,
             List<Hit> databases,
             DrainCheck drain,
-            Map<Need, Health> needed) {
+            Map<DatabaseNeed, DatabaseHealth> needed) {
         public OfNode {
             databases = List.copyOf(databases);
             needed = Map.copyOf(needed);
         }
 
         /** What is left of a database without this node. */
-        public Health leaves(Database database) {
+        public DatabaseHealth leaves(Database database) {
             return databases.stream()
                     .filter(hit -> hit.policy.equals(database.policy))
                     .findFirst()
                     .map(Hit::health)
                     .orElseGet(() ->
                             database.needs.stream()
-                                    .map(need -> needed.getOrDefault(need, Health.WORKS))
-                                    .reduce(database.now, Health::and));
+                                    .map(need -> needed.getOrDefault(need, DatabaseHealth.WORKS))
+                                    .reduce(database.now, DatabaseHealth::and));
         }
 
         int weight() {
@@ -126,7 +126,7 @@ public record Overview(
     }
 
     /** What the loss of a node does to one database. */
-    public record Hit(String policy, Health health) {}
+    public record Hit(String policy, DatabaseHealth health) {}
 
     /**
      * The answer for a whole cluster.
@@ -134,7 +134,7 @@ public record Overview(
      * @param databases of the situation's view
      */
     public static Overview of(Situation situation, Databases databases) {
-        return new Survey(databases).overview(situation);
+        return new OverviewSurvey(databases).overview(situation);
     }
 
     /**
@@ -147,7 +147,7 @@ public record Overview(
         if (forDrains.isEmpty()) {
             return this;
         }
-        Map<String, List<Need>> needs =
+        Map<String, List<DatabaseNeed>> needs =
                 databases.stream().collect(Collectors.toMap(Database::policy, Database::needs));
         return new Overview(
                 zones,
@@ -208,10 +208,11 @@ public record Overview(
                 unknown.stream().filter(shown).toList());
     }
 
-    private static Health less(Health health, String policy, List<Need> needs, List<Unread> all) {
+    private static DatabaseHealth less(
+            DatabaseHealth health, String policy, List<DatabaseNeed> needs, List<Unread> all) {
         List<Unread> unread = Unread.about(policy, needs, all);
         return Unread.voids(health.result(), unread)
-                ? Health.unknown(Unread.causes(unread))
+                ? DatabaseHealth.unknown(Unread.causes(unread))
                 : health;
     }
 
@@ -220,7 +221,7 @@ public record Overview(
         return databases.stream().filter(one -> one.policy.equals(policy)).findFirst();
     }
 
-    static Health worse(Health one, Health other) {
+    static DatabaseHealth worse(DatabaseHealth one, DatabaseHealth other) {
         return other.weight() > one.weight() ? other : one;
     }
 }

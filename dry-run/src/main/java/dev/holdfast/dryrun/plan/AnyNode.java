@@ -1,11 +1,11 @@
 package dev.holdfast.dryrun.plan;
 
+import dev.holdfast.fit.NodeFit;
+import dev.holdfast.fit.Obstacle;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
-import dev.holdfast.whatif.NodeRoom;
-import dev.holdfast.whatif.Obstacle;
 import dev.holdfast.whatif.WhatIf;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -19,14 +19,14 @@ final class AnyNode {
     private static final int MOST = 1_000;
 
     private final String policy;
-    private final Scope scope;
+    private final PlanScope scope;
     private int tried;
 
     /**
      * @param policy {@code namespace/name}
      * @param scope its lost nodes are lost after the members were placed
      */
-    AnyNode(String policy, Scope scope) {
+    AnyNode(String policy, PlanScope scope) {
         this.policy = policy;
         this.scope = scope;
     }
@@ -39,15 +39,15 @@ final class AnyNode {
      *     too
      */
     boolean isSafe(ClusterView view, List<PodState> members) {
-        return isSafe(view, new NodeRoom(view), members);
+        return isSafe(view, new NodeFit(view), members);
     }
 
-    private boolean isSafe(ClusterView view, NodeRoom atFirst, List<PodState> members) {
+    private boolean isSafe(ClusterView view, NodeFit atFirst, List<PodState> members) {
         if (members.isEmpty()) {
             return GoalChanges.hold(WhatIf.lost(view, scope.lost()), policy, scope);
         }
         PodState member = members.getFirst();
-        NodeRoom room = atFirst.in(view, member.namespace());
+        NodeFit room = atFirst.in(view, member.namespace());
         boolean fits = false;
         for (int id = 0; id < view.nodeBound(); id++) {
             @Nullable NodeState node = view.node(id);

@@ -2,11 +2,11 @@ package dev.holdfast.dryrun.plan;
 
 import dev.holdfast.dryrun.plan.PlacementReview.GoalChange;
 import dev.holdfast.dryrun.plan.PlacementReview.GoalState;
-import dev.holdfast.dryrun.survive.Results;
+import dev.holdfast.dryrun.survive.SurviveResults;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.policy.Replication;
 import dev.holdfast.presets.discovery.Databases;
-import dev.holdfast.status.Stopped;
+import dev.holdfast.status.StoppedDatabase;
 import dev.holdfast.status.Survival;
 import dev.holdfast.status.Survival.GoalReport;
 import dev.holdfast.status.Wording;
@@ -52,7 +52,7 @@ final class GoalChanges {
             Databases databases,
             ClusterView after,
             Set<String> policies,
-            Scope scope) {
+            PlanScope scope) {
         Map<Key, GoalState> then = outcomes(before.view(), policies, scope, true);
         Map<Key, GoalState> now = outcomes(after, policies, scope, true);
         Set<Key> keys = new TreeSet<>(now.keySet());
@@ -74,7 +74,7 @@ final class GoalChanges {
      * Whether all goals of a policy hold, by its own members. After a loss only counts what works
      * without.
      */
-    static boolean hold(ClusterView view, String policy, Scope scope) {
+    static boolean hold(ClusterView view, String policy, PlanScope scope) {
         boolean lost = !scope.lost().isEmpty();
         return outcomes(view, Set.of(policy), scope, false).values().stream()
                 .allMatch(outcome ->
@@ -83,7 +83,7 @@ final class GoalChanges {
     }
 
     private static Map<Key, GoalState> outcomes(
-            ClusterView view, Set<String> policies, Scope scope, boolean withNeeds) {
+            ClusterView view, Set<String> policies, PlanScope scope, boolean withNeeds) {
         Map<Key, GoalState> outcomes = new TreeMap<>();
         List<PolicyMembers> found = new ArrayList<>();
         view.forEachPolicy(found::add);
@@ -93,7 +93,8 @@ final class GoalChanges {
                 if (policies.contains(policy.policy().key())
                         && Survival.isInUse(view, policy, role)
                         // Only a loss concerns a stopped database.
-                        && !(scope.lost().isEmpty() && Stopped.of(view, policy).isPresent())) {
+                        && !(scope.lost().isEmpty()
+                                && StoppedDatabase.of(view, policy).isPresent())) {
                     List<GoalReport> goals =
                             withNeeds
                                     ? Survival.goals(view, policy, role)
@@ -104,7 +105,8 @@ final class GoalChanges {
                     List<GoalReport> telling =
                             goals.stream()
                                     .filter(goal ->
-                                            !mayLeaveOut || !Results.isMoot(view, policy, goal))
+                                            !mayLeaveOut
+                                                    || !SurviveResults.isMoot(view, policy, goal))
                                     .toList();
                     for (GoalReport goal : telling.isEmpty() ? goals : telling) {
                         outcomes.put(

@@ -1,6 +1,6 @@
 package dev.holdfast.dryrun.plan;
 
-import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.Rollout;
 import java.util.List;
@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param resources what presets read afterwards; empty when that stays as it is
  */
 public record Manifests(
-        List<Change> changes, List<Rollout> rollouts, Optional<Resources> resources) {
+        List<Change> changes, List<Rollout> rollouts, Optional<PresetResources> resources) {
     public Manifests {
         changes = List.copyOf(changes);
         rollouts = List.copyOf(rollouts);

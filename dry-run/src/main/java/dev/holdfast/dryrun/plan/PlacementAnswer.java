@@ -53,7 +53,7 @@ final class PlacementAnswer {
     private final Manifests applied;
     private final Spec spec;
     private final Databases before;
-    private final Objections objections = new Objections();
+    private final PlanObjections objections = new PlanObjections();
     private final Map<String, Member> members = new LinkedHashMap<>();
 
     PlacementAnswer(Situation situation, Manifests applied, Spec spec) {
@@ -69,11 +69,11 @@ final class PlacementAnswer {
             changed = WhatIf.applied(changed, change);
         }
         List<Problem> problems = new ArrayList<>();
-        Scope scope = Scope.of(changed, situation.everyPod(), applied, spec, problems);
+        PlanScope scope = PlanScope.of(changed, situation.everyPod(), applied, spec, problems);
         if (!problems.isEmpty()) {
             return new Conclusion.Refused(problems);
         }
-        Resizing resizing = new Resizing(situation, objections);
+        PlannedResize resizing = new PlannedResize(situation, objections);
         ClusterView scaled = resizing.of(changed, scope);
         resizing.gone().stream().sorted(IN_TURN).forEach(pod -> members.put(pod.key(), gone(pod)));
         Databases databases =
@@ -100,7 +100,7 @@ final class PlacementAnswer {
     }
 
     /** The policies that speak for the pods that are asked about. */
-    private Set<String> policies(Databases databases, Scope scope) {
+    private Set<String> policies(Databases databases, PlanScope scope) {
         ClusterView view = databases.view();
         Set<String> policies = new TreeSet<>();
         Set<String> open = new TreeSet<>();
@@ -112,7 +112,7 @@ final class PlacementAnswer {
                 doubt(databases, scope, statefulSet.pod(0));
             }
         }
-        Reach loss = new Reach(view, scope.lost());
+        AffectedDatabases loss = new AffectedDatabases(view, scope.lost());
         for (PodState pod : pods) {
             if (!scope.lost().isEmpty() && isUnjudged(databases, pod) && loss.touches(pod)) {
                 doubt(databases, scope, pod);
@@ -172,7 +172,7 @@ final class PlacementAnswer {
     }
 
     /** With a node for everybody who waits, one after the other. */
-    private ClusterView place(Databases databases, Scope scope, Set<String> policies) {
+    private ClusterView place(Databases databases, PlanScope scope, Set<String> policies) {
         ClusterView view = databases.view();
         List<PodState> evicted = WhatIf.leaving(view, scope.drained());
         List<PodState> ours = new ArrayList<>();
@@ -198,7 +198,8 @@ final class PlacementAnswer {
         }
         ours.sort(IN_TURN);
         ClusterView open = WhatIf.drained(view, scope.drained());
-        Placing placing = new Placing(situation, open, scope.drained(), objections);
+        PlannedPlacement placing =
+                new PlannedPlacement(situation, open, scope.drained(), objections);
         placing.settle(others);
         for (PodState pod : ours) {
             Member member = placing.member(pod.namespace(), pod.name());
@@ -221,7 +222,7 @@ final class PlacementAnswer {
     }
 
     /** Asks what {@code drain-check} asks. */
-    private void evict(Databases databases, Scope scope, Set<String> policies) {
+    private void evict(Databases databases, PlanScope scope, Set<String> policies) {
         ClusterView view = databases.view();
         List<String> nodes = scope.drained().stream().map(NodeState::name).toList();
         List<PodState> there = WhatIf.running(view, scope.drained());
@@ -267,10 +268,10 @@ final class PlacementAnswer {
     }
 
     /** Where policies only warn, a yes must hold on whichever nodes the members run. */
-    private void tryAnyNode(Databases databases, Placing placing, Scope scope) {
+    private void tryAnyNode(Databases databases, PlannedPlacement placing, PlanScope scope) {
         Map<String, List<PodState>> free = new TreeMap<>();
         ClusterView open = placing.view();
-        for (Placing.Free one : placing.free()) {
+        for (PlannedPlacement.Free one : placing.free()) {
             open = open.apply(new Change.PodPut(WhatIf.waiting(one.pod())));
             for (PolicyMembers policy : placing.view().policiesOf(one.pod())) {
                 free.computeIfAbsent(policy.policy().key(), _ -> new ArrayList<>()).add(one.pod());
@@ -283,7 +284,7 @@ final class PlacementAnswer {
         if (free.isEmpty()) {
             return;
         }
-        for (Placing.Free one : placing.free()) {
+        for (PlannedPlacement.Free one : placing.free()) {
             if (!one.allowed()) {
                 objections.add(
                         false,
@@ -302,7 +303,7 @@ final class PlacementAnswer {
     }
 
     /** A database that nobody knows may suffer. */
-    private void doubt(Databases databases, Scope scope, PodState pod) {
+    private void doubt(Databases databases, PlanScope scope, PodState pod) {
         if (scope.isEverything() && isUnjudged(databases, pod)) {
             objections.add(
                     false,
@@ -328,7 +329,7 @@ final class PlacementAnswer {
 
     /** The pods of a named database are shown, whether or not anything judges their data. */
     private static boolean isPlaced(
-            ClusterView view, Scope scope, Set<String> policies, PodState pod) {
+            ClusterView view, PlanScope scope, Set<String> policies, PodState pod) {
         return isMember(view, policies, pod)
                 || (!scope.isEverything() && scope.has(pod) && !pod.finished());
     }
@@ -340,7 +341,8 @@ final class PlacementAnswer {
     }
 
     /** Says where the members of lost nodes could start. Only a failover depends on that. */
-    private void replace(Databases databases, ClusterView view, Scope scope, Set<String> policies) {
+    private void replace(
+            Databases databases, ClusterView view, PlanScope scope, Set<String> policies) {
         ClusterView open = view;
         List<PodState> ours = new ArrayList<>();
         List<PodState> others = new ArrayList<>();
@@ -357,7 +359,8 @@ final class PlacementAnswer {
             }
         }
         ours.sort(IN_TURN);
-        Placing placing = new Placing(situation, open, scope.lost(), new Objections());
+        PlannedPlacement placing =
+                new PlannedPlacement(situation, open, scope.lost(), new PlanObjections());
         placing.settle(others);
         for (PodState pod : ours) {
             members.put(pod.key(), placing.member(pod.namespace(), pod.name()));

@@ -147,7 +147,7 @@ public record PlacementReview(
     /** The answer. */
     @Doc("The answer.")
     public record Status(
-            @Doc("Whether it is well.") @Schema.Required Verdict verdict,
+            @Doc("Whether the answer is yes, no or unknown.") @Schema.Required Verdict verdict,
             @Doc("The answer in a sentence.") @Schema.Required String summary,
             @Doc("What to do next, where something helps.") Optional<String> next,
             @Doc("The members. Without a subject only those that do not stay where they are.")
@@ -155,11 +155,11 @@ public record PlacementReview(
                     List<Member> members,
             @Doc("The goals of their policies, before and after.") @Schema.Size(max = 100_000)
                     List<GoalChange> goals,
-            @Doc("What the pods use that is not looked at here. It makes a `yes` unknown.")
+            @Doc("What the pods use that is not checked here. It makes a `yes` unknown.")
                     @Schema.Size(max = 100_000)
                     @Schema.Each("One thing.")
                     List<String> notModelled,
-            @Doc("What the answer takes for granted.")
+            @Doc("What the answer assumes.")
                     @Schema.Size(max = 100_000)
                     @Schema.Each("One sentence.")
                     List<String> assumed,
@@ -190,7 +190,7 @@ public record PlacementReview(
                     @Schema.Size(max = 100_000)
                     List<ReportUse> reports,
             @Doc(
-                            "What the answer takes for granted without reports, and how to get them. Only with `?fields=all`.")
+                            "What the answer assumes without reports, and how to get them. Only with `?fields=all`.")
                     Optional<String> unasked) {
         public Status {
             operated = List.copyOf(operated);

@@ -4,9 +4,9 @@ import static dev.holdfast.policy.PolicyStatus.Result.FAIL;
 import static dev.holdfast.policy.PolicyStatus.Result.UNKNOWN;
 
 import dev.holdfast.dryrun.advice.Advice;
-import dev.holdfast.dryrun.advice.Budget;
-import dev.holdfast.dryrun.advice.Followable;
-import dev.holdfast.dryrun.advice.Step;
+import dev.holdfast.dryrun.advice.AdviceStep;
+import dev.holdfast.dryrun.advice.FeasibleAdvice;
+import dev.holdfast.dryrun.advice.SearchDeadline;
 import dev.holdfast.dryrun.advice.Suggestion;
 import dev.holdfast.dryrun.plan.PlacementReview.GoalChange;
 import dev.holdfast.dryrun.plan.PlacementReview.GoalState;
@@ -21,10 +21,10 @@ import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.presets.discovery.Evidence;
 import dev.holdfast.reason.ToDo;
-import dev.holdfast.status.Health;
-import dev.holdfast.status.Remaining;
+import dev.holdfast.status.DatabaseHealth;
+import dev.holdfast.status.RemainingService;
 import dev.holdfast.view.ClusterView;
-import dev.holdfast.view.Need;
+import dev.holdfast.view.DatabaseNeed;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.whatif.WhatIf;
 import java.time.Duration;
@@ -48,13 +48,13 @@ record PlacementStatus(
         Situation situation,
         Spec spec,
         Databases before,
-        Objections objections,
+        PlanObjections objections,
         Map<String, Member> members) {
     /** So many changes are tried for advice; each costs a millisecond or more. */
     private static final int MOST_TRIALS = 100;
 
     PlacementReview.Status of(
-            Databases databases, ClusterView after, Scope scope, Set<String> asked) {
+            Databases databases, ClusterView after, PlanScope scope, Set<String> asked) {
         Set<String> untouched = untouched(databases, after, scope);
         // Nobody has asked a workload of the general rules to survive anything.
         Set<String> strangers = new TreeSet<>(untouched);
@@ -164,11 +164,11 @@ record PlacementStatus(
      * The evictions of a needed database were not asked about, so its drained members count as
      * lost.
      */
-    private void doubtNeeded(Databases databases, Scope scope, Set<String> policies) {
+    private void doubtNeeded(Databases databases, PlanScope scope, Set<String> policies) {
         ClusterView lost = WhatIf.lost(databases.view(), scope.troubled());
         for (String policy : policies) {
-            for (Need need : databases.needs(policy)) {
-                Health left = Remaining.after(spec.lose()).of(lost, need);
+            for (DatabaseNeed need : databases.needs(policy)) {
+                DatabaseHealth left = RemainingService.after(spec.lose()).of(lost, need);
                 if (!policies.contains(need.policy()) && left.result() != Result.HOLD) {
                     objections.doubt(policy + ": " + left.text());
                 }
@@ -185,10 +185,10 @@ record PlacementStatus(
      * In a question about all databases: the policies with nothing on the lost and the drained
      * nodes, before or after. A database that they need is judged by itself.
      */
-    private Set<String> untouched(Databases databases, ClusterView after, Scope scope) {
+    private Set<String> untouched(Databases databases, ClusterView after, PlanScope scope) {
         Set<String> untouched = new TreeSet<>();
         if (scope.isEverything() && scope.isTrouble()) {
-            Reach reach = new Reach(databases.view(), scope.troubled());
+            AffectedDatabases reach = new AffectedDatabases(databases.view(), scope.troubled());
             Set<String> touched = new TreeSet<>();
             for (ClusterView view : List.of(databases.view(), after)) {
                 view.forEachPolicy(policy ->
@@ -201,7 +201,7 @@ record PlacementStatus(
 
     /** Says why the answer is no where {@code drain-check} or {@code plan --lose} says yes. */
     private void compareWithLoss(
-            Databases databases, Scope scope, Set<String> policies, List<GoalChange> goals) {
+            Databases databases, PlanScope scope, Set<String> policies, List<GoalChange> goals) {
         if (objections.evictionsAllowed()) {
             objections.note(
                     "drain-check says yes: it asks only whether the evictions are allowed. plan also asks that every member gets a node, and that every goal holds afterwards.");
@@ -212,7 +212,7 @@ record PlacementStatus(
                 remaining(lose, WhatIf.lost(databases.view(), scope.drained()), policies)
                         .values()
                         .stream()
-                        .allMatch(Health.WORKS::equals);
+                        .allMatch(DatabaseHealth.WORKS::equals);
         if (!survivesLoss || !situation.unreadAtLarge().isEmpty()) {
             return;
         }
@@ -247,7 +247,8 @@ record PlacementStatus(
     private void advise(Databases databases, ClusterView after, List<GoalChange> goals) {
         AtomicLong trials = new AtomicLong();
         // Counts trials instead of time, so that equal questions get equal answers.
-        Budget budget = Budget.of(Duration.ofNanos(MOST_TRIALS), trials::getAndIncrement);
+        SearchDeadline budget =
+                SearchDeadline.of(Duration.ofNanos(MOST_TRIALS), trials::getAndIncrement);
         for (PolicyMembers policy : Advice.policies(after)) {
             for (int role = 0; role < policy.roles().size(); role++) {
                 String key = policy.policy().key();
@@ -257,7 +258,7 @@ record PlacementStatus(
                                 goal.policy().equals(key)
                                         && goal.role().equals(name)
                                         && fails(goal))) {
-                    Followable.of(
+                    FeasibleAdvice.of(
                                     databases,
                                     policy,
                                     role,
@@ -275,7 +276,7 @@ record PlacementStatus(
         boolean undoes =
                 best.steps().stream()
                         .anyMatch(step ->
-                                step.action() == Step.Action.Uncordon
+                                step.action() == AdviceStep.Action.Uncordon
                                         && spec.drain().contains(step.subject()));
         return ToDo.of((undoes ? "after the drain, " : "") + best.text());
     }
@@ -285,13 +286,13 @@ record PlacementStatus(
     }
 
     /** What is left of some databases in a view that lacks these domains. */
-    private static Map<String, Health> remaining(
+    private static Map<String, DatabaseHealth> remaining(
             List<String> lose, ClusterView view, Set<String> policies) {
-        Map<String, Health> left = new TreeMap<>();
+        Map<String, DatabaseHealth> left = new TreeMap<>();
         for (String key : policies) {
             view.policy(key)
                     .ifPresent(policy ->
-                            left.put(key, Remaining.after(lose).ofRolesInUse(view, policy)));
+                            left.put(key, RemainingService.after(lose).ofRolesInUse(view, policy)));
         }
         return left;
     }

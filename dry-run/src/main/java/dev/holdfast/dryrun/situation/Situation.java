@@ -4,13 +4,13 @@ import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.presets.discovery.Evidence;
-import dev.holdfast.presets.discovery.Judging;
-import dev.holdfast.presets.facts.Consent;
+import dev.holdfast.presets.discovery.PresetMode;
+import dev.holdfast.presets.facts.DrainConsent;
 import dev.holdfast.presets.format.Preset;
-import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
-import dev.holdfast.view.Need;
+import dev.holdfast.view.DatabaseNeed;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,13 +32,13 @@ import java.util.stream.Stream;
 public record Situation(
         ClusterView view,
         List<Preset> presets,
-        Resources resources,
+        PresetResources resources,
         Instant now,
         boolean everyPod,
         List<Unread> unread,
         DisruptionBudgets budgets,
-        Coverage coverage,
-        Judging judging) {
+        NamespaceScope coverage,
+        PresetMode judging) {
     public Situation {
         view = view.at(now);
         presets = List.copyOf(presets);
@@ -49,12 +49,12 @@ public record Situation(
     public Situation(
             ClusterView view,
             List<Preset> presets,
-            Resources resources,
+            PresetResources resources,
             Instant now,
             boolean everyPod,
             List<Unread> unread,
             DisruptionBudgets budgets,
-            Coverage coverage) {
+            NamespaceScope coverage) {
         this(
                 view,
                 presets,
@@ -64,18 +64,26 @@ public record Situation(
                 unread,
                 budgets,
                 coverage,
-                presets.isEmpty() ? Judging.POLICIES_ONLY : Judging.ALL);
+                presets.isEmpty() ? PresetMode.POLICIES_ONLY : PresetMode.ALL);
     }
 
     /** A whole cluster without PodDisruptionBudgets. */
     public Situation(
             ClusterView view,
             List<Preset> presets,
-            Resources resources,
+            PresetResources resources,
             Instant now,
             boolean everyPod,
             List<Unread> unread) {
-        this(view, presets, resources, now, everyPod, unread, DisruptionBudgets.NONE, Coverage.ALL);
+        this(
+                view,
+                presets,
+                resources,
+                now,
+                everyPod,
+                unread,
+                DisruptionBudgets.NONE,
+                NamespaceScope.ALL);
     }
 
     /**
@@ -114,8 +122,9 @@ public record Situation(
         }
 
         /** Those that concern a database, or one that it needs. */
-        public static List<Unread> about(String policy, List<Need> needs, List<Unread> all) {
-            return Stream.concat(Stream.of(policy), needs.stream().map(Need::policy))
+        public static List<Unread> about(
+                String policy, List<DatabaseNeed> needs, List<Unread> all) {
+            return Stream.concat(Stream.of(policy), needs.stream().map(DatabaseNeed::policy))
                     .flatMap(key -> about(key, all).stream())
                     .distinct()
                     .toList();
@@ -196,7 +205,7 @@ public record Situation(
     }
 
     /** The same cluster with other resources. */
-    public Situation with(Resources others) {
+    public Situation with(PresetResources others) {
         return new Situation(
                 view, presets, others, now, everyPod, unread, budgets, coverage, judging);
     }
@@ -218,11 +227,11 @@ public record Situation(
                 unread,
                 budgets,
                 coverage,
-                new Judging(judging.generates(), required, judging.consent()));
+                new PresetMode(judging.generates(), required, judging.consent()));
     }
 
     /** This cluster, in which a drain accepts these risks. */
-    public Situation accepting(Consent consent) {
+    public Situation accepting(DrainConsent consent) {
         return new Situation(
                 view,
                 presets,
@@ -232,7 +241,7 @@ public record Situation(
                 unread,
                 budgets,
                 coverage,
-                new Judging(judging.generates(), judging.required(), consent));
+                new PresetMode(judging.generates(), judging.required(), consent));
     }
 
     /** Another state of the cluster, with policies of presets where it has none. */

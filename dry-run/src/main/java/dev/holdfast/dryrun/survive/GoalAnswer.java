@@ -4,7 +4,7 @@ import dev.holdfast.dryrun.text.Lines.Cell;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.presets.discovery.Databases.Known;
-import dev.holdfast.status.Stopped;
+import dev.holdfast.status.StoppedDatabase;
 import dev.holdfast.status.Survival.GoalReport;
 import dev.holdfast.status.Survival.RoleReport;
 import dev.holdfast.status.Wording;
@@ -30,7 +30,7 @@ public record GoalAnswer(String failure, Result result, String because, boolean 
                         .filter(Known::isSinglePod)
                         .isPresent();
         String own;
-        Optional<Stopped> stopped = Stopped.of(databases.view(), policy);
+        Optional<StoppedDatabase> stopped = StoppedDatabase.of(databases.view(), policy);
         if (goal.needed().isPresent()) {
             own = Wording.because(chosen, goal);
         } else if (stopped.isPresent() && goal.result() == Result.FAIL) {
@@ -60,7 +60,7 @@ public record GoalAnswer(String failure, Result result, String because, boolean 
                 Wording.failure(goal.goal()),
                 goal.result(),
                 own,
-                Results.isMoot(databases.view(), policy, goal));
+                SurviveResults.isMoot(databases.view(), policy, goal));
     }
 
     /** The same goal, of which nothing can be said for these causes. */

@@ -1,10 +1,10 @@
 package dev.holdfast.dryrun.survive;
 
 import dev.holdfast.dryrun.advice.Advice;
-import dev.holdfast.dryrun.advice.Budget;
-import dev.holdfast.dryrun.advice.Followable;
+import dev.holdfast.dryrun.advice.FeasibleAdvice;
+import dev.holdfast.dryrun.advice.SearchDeadline;
 import dev.holdfast.eviction.DisruptionBudgets;
-import dev.holdfast.placement.Hold;
+import dev.holdfast.placement.PlacementHold;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.policy.Replication;
 import dev.holdfast.presets.discovery.Databases;
@@ -22,7 +22,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Makes the {@link Survive.OfRole} of each role from what the engine says. For one thread. */
-record RoleAnswers(Databases databases, DisruptionBudgets budgets, Instant now, Budget budget) {
+record RoleAnswers(
+        Databases databases, DisruptionBudgets budgets, Instant now, SearchDeadline budget) {
 
     Survive.OfRole of(PolicyMembers policy, int index, RoleReport report) {
         ClusterView view = databases.view();
@@ -41,7 +42,7 @@ record RoleAnswers(Databases databases, DisruptionBudgets budgets, Instant now, 
         Advice.OfRole advice =
                 allHold(alone)
                         ? Advice.of(view, policy, index, List.of(), budget)
-                        : Followable.ofTiedPod(databases, policy, index, alone, budget)
+                        : FeasibleAdvice.ofTiedPod(databases, policy, index, alone, budget)
                                 .orElseGet(() -> searched(policy, index));
         Optional<Known> known = Optional.ofNullable(databases.known().get(key));
         return new Survive.OfRole(
@@ -61,7 +62,7 @@ record RoleAnswers(Databases databases, DisruptionBudgets budgets, Instant now, 
                 databases.evidence(key, report.name()),
                 databases.needs(key),
                 Stream.concat(
-                                Hold.of(view, policy, members, now).stream()
+                                PlacementHold.of(view, policy, members, now).stream()
                                         .map(hold -> hold.text() + "."),
                                 databases.notes(key).stream())
                         .toList(),
@@ -76,7 +77,7 @@ record RoleAnswers(Databases databases, DisruptionBudgets budgets, Instant now, 
     }
 
     private Advice.OfRole searched(PolicyMembers policy, int index) {
-        return Followable.of(
+        return FeasibleAdvice.of(
                 databases, policy, index, Advice.of(databases.view(), policy, index, now, budget));
     }
 

@@ -1,15 +1,15 @@
 package dev.holdfast.dryrun.survive;
 
 import dev.holdfast.dryrun.advice.Advice;
-import dev.holdfast.dryrun.advice.Budget;
+import dev.holdfast.dryrun.advice.SearchDeadline;
 import dev.holdfast.dryrun.lint.Lint;
 import dev.holdfast.dryrun.situation.Situation.Unread;
 import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.policy.PolicyStatus.Result;
-import dev.holdfast.presets.discovery.Basis;
 import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.presets.discovery.Evidence;
+import dev.holdfast.presets.discovery.PresetBasis;
 import dev.holdfast.presets.discovery.ReportUse;
 import dev.holdfast.status.HeldMembers;
 import dev.holdfast.status.Survival;
@@ -17,9 +17,8 @@ import dev.holdfast.status.Survival.GoalReport;
 import dev.holdfast.status.Survival.RoleReport;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.ClusterView;
-import dev.holdfast.view.Need;
+import dev.holdfast.view.DatabaseNeed;
 import dev.holdfast.view.PolicyMembers;
-import dev.holdfast.whatif.WhatIf;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,8 +58,8 @@ public record Survive(
     }
 
     /** One line for each database. */
-    public Summary summary() {
-        return Summary.of(roles, zoneless);
+    public SurviveSummary summary() {
+        return SurviveSummary.of(roles, zoneless);
     }
 
     /** The roles in the order of the {@link #summary}. */
@@ -75,10 +74,10 @@ public record Survive(
     /** The worst result. What was not read or not judged is unknown. */
     public Result result() {
         return summary().databases().stream()
-                .map(Summary.Database::result)
+                .map(SurviveSummary.Database::result)
                 .reduce(
                         unread.isEmpty() && unjudged.isEmpty() ? Result.HOLD : Result.UNKNOWN,
-                        Results::worse);
+                        SurviveResults::worse);
     }
 
     /** What people want to know besides the answer. */
@@ -111,7 +110,7 @@ public record Survive(
             Advice.OfRole advice,
             Optional<Assumed> preset,
             Evidence evidence,
-            List<Need> needs,
+            List<DatabaseNeed> needs,
             List<String> notes,
             Optional<UnknownWorkload> workload,
             List<ReportUse> reports) {
@@ -149,7 +148,7 @@ public record Survive(
 
         /** The evidence is the weakest of its own and theirs. */
         private String needed() {
-            List<String> names = needs.stream().map(Need::policy).distinct().toList();
+            List<String> names = needs.stream().map(DatabaseNeed::policy).distinct().toList();
             return names.isEmpty() ? "" : "The answer includes " + Wording.names(names) + ". ";
         }
 
@@ -202,7 +201,7 @@ public record Survive(
     }
 
     /** A database that a preset judges, and what that rests on for a role. */
-    public record Assumed(String database, Basis basis) {}
+    public record Assumed(String database, PresetBasis basis) {}
 
     /**
      * The answer for every role of the policies that are shown, sorted by policy.
@@ -216,7 +215,7 @@ public record Survive(
             Databases databases,
             DisruptionBudgets budgets,
             Instant now,
-            Budget budget) {
+            SearchDeadline budget) {
         ClusterView view = databases.view();
         List<PolicyMembers> policies =
                 Advice.policies(view).stream()
@@ -253,17 +252,12 @@ public record Survive(
                 lint.join(),
                 List.of(),
                 storage.notes(),
-                WhatIf.nodes(view).stream()
+                view.nodes().stream()
                         .noneMatch(node -> node.labels().containsKey(Domain.ZONE.key())),
                 databases.unasked(
                         policies.stream().map(it -> it.policy().key()).toList(),
                         withYes::contains,
                         "survive"));
-    }
-
-    /** The same for all policies of a cluster without PodDisruptionBudgets. */
-    public static Survive of(Databases databases, Instant now, Budget budget) {
-        return of(_ -> true, databases, DisruptionBudgets.NONE, now, budget);
     }
 
     /**

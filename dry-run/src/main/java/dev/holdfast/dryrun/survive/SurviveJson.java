@@ -2,20 +2,20 @@ package dev.holdfast.dryrun.survive;
 
 import dev.holdfast.dryrun.advice.AdviceJson;
 import dev.holdfast.dryrun.lint.Lint;
-import dev.holdfast.dryrun.situation.Coverage;
+import dev.holdfast.dryrun.situation.NamespaceScope;
 import dev.holdfast.policy.DomainValue;
 import dev.holdfast.policy.Goal.Operation;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.policy.document.OldName;
-import dev.holdfast.presets.discovery.Basis;
+import dev.holdfast.presets.discovery.PresetBasis;
 import dev.holdfast.presets.discovery.ReportUse;
-import dev.holdfast.status.Condition;
 import dev.holdfast.status.Exposure;
 import dev.holdfast.status.HeldMembers;
 import dev.holdfast.status.Remark;
+import dev.holdfast.status.RoleCondition;
 import dev.holdfast.status.Survival.GoalReport;
 import dev.holdfast.status.Survival.RoleReport;
-import dev.holdfast.view.Need;
+import dev.holdfast.view.DatabaseNeed;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,7 +51,7 @@ public record SurviveJson(
     }
 
     /** The same with the namespaces that it covers, if these are not all. */
-    public SurviveJson in(Coverage coverage) {
+    public SurviveJson in(NamespaceScope coverage) {
         return new SurviveJson(
                 roles,
                 heldUp,
@@ -75,7 +75,7 @@ public record SurviveJson(
             boolean zones,
             List<Database> databases) {
         static Total of(Survive answer) {
-            Summary all = answer.summary();
+            SurviveSummary all = answer.summary();
             return new Total(
                     answer.result().toString(),
                     all.count(Result.FAIL),
@@ -93,7 +93,7 @@ public record SurviveJson(
             Optional<String> node,
             Optional<String> other,
             String evidence) {
-        static Database of(Summary.Database one) {
+        static Database of(SurviveSummary.Database one) {
             return new Database(
                     one.policy(),
                     one.result().toString(),
@@ -105,7 +105,7 @@ public record SurviveJson(
     }
 
     record Needed(String what, String policy, List<String> roles, boolean sure) {
-        static Needed of(Need need) {
+        static Needed of(DatabaseNeed need) {
             return new Needed(
                     need.what(),
                     need.policy(),
@@ -137,12 +137,12 @@ public record SurviveJson(
             List<ReportUse> reports) {
         static Role of(Survive.OfRole role) {
             RoleReport report = role.report();
-            Optional<Basis> basis = role.preset().map(Survive.Assumed::basis);
+            Optional<PresetBasis> basis = role.preset().map(Survive.Assumed::basis);
             return new Role(
                     role.advice().policy(),
                     role.preset().map(Survive.Assumed::database),
-                    basis.map(Basis::read).filter(read -> !read.isEmpty()),
-                    basis.map(Basis::assumed),
+                    basis.map(PresetBasis::read).filter(read -> !read.isEmpty()),
+                    basis.map(PresetBasis::assumed),
                     report.name(),
                     report.members(),
                     report.missing(),
@@ -150,7 +150,7 @@ public record SurviveJson(
                     IntStream.range(0, report.goals().size())
                             .mapToObj(i -> Goal.of(report.goals().get(i), role.answers().get(i)))
                             .toList(),
-                    report.conditions().stream().map(Condition::labelled).toList(),
+                    report.conditions().stream().map(RoleCondition::labelled).toList(),
                     Exposed.of(report.exposure()),
                     new Unknown(List.of(OldName.EXPECTED_MINUTES.warning())),
                     AdviceJson.Goal.allOf(role.advice()),

@@ -1,6 +1,6 @@
 package dev.holdfast.dryrun.survive;
 
-import dev.holdfast.dryrun.situation.Coverage;
+import dev.holdfast.dryrun.situation.NamespaceScope;
 import dev.holdfast.dryrun.situation.Situation.Unread;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.policy.document.Printable;
@@ -26,7 +26,7 @@ public final class SurviveJunit {
     }
 
     /** A no is a failure. An unknown is one if it fails the job, and is skipped otherwise. */
-    public static String of(Survive answer, Coverage coverage, FailOn failOn) {
+    public static String of(Survive answer, NamespaceScope coverage, FailOn failOn) {
         SurviveJunit report = new SurviveJunit(failOn);
         Map<String, List<Test>> suites = new LinkedHashMap<>();
         answer.unread()

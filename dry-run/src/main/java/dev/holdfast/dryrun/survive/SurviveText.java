@@ -8,9 +8,9 @@ import dev.holdfast.dryrun.survive.Survive.OfRole;
 import dev.holdfast.dryrun.text.Lines;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.presets.discovery.ReportUse;
-import dev.holdfast.status.Condition;
 import dev.holdfast.status.Exposure;
 import dev.holdfast.status.HeldMembers;
+import dev.holdfast.status.RoleCondition;
 import dev.holdfast.status.Survival.RoleReport;
 import dev.holdfast.status.Wording;
 import java.util.HashSet;
@@ -30,16 +30,8 @@ public final class SurviveText {
     /** A line for each database, a table for each role, then the nodes that do not answer. */
     public static Lines of(Survive answer, Set<Detail> details) {
         Lines lines = new Lines();
-        answer.unread().forEach(cause -> lines.add("", Unread.mayHide(cause)));
+        opening(answer, Integer.MAX_VALUE, lines);
         Set<List<String>> said = new HashSet<>();
-        Summary summary = answer.summary();
-        if (summary.databases().size() > 1) {
-            withoutReports(answer, lines);
-            summary.addTo(lines);
-        }
-        if (answer.zoneless()) {
-            withoutZones(answer, lines);
-        }
         for (OfRole role : answer.worstFirst()) {
             lines.gap().add("", header(role));
             role.basis().forEach(paragraph -> lines.add("  ", paragraph));
@@ -50,15 +42,11 @@ public final class SurviveText {
                     (role.counted().isEmpty() ? role.answers() : role.counted())
                             .stream().map(GoalAnswer::row).toList());
             lines.gap();
-            role.workload()
-                    .ifPresent(workload -> {
-                        workload.sentences().forEach(sentence -> lines.add("  ", sentence));
-                        workload.commands().forEach(command -> lines.command("    ", command));
-                    });
+            role.workload().ifPresent(workload -> workload(workload, lines));
             role.notes().stream()
                     .filter(note -> said.add(List.of(role.policy(), note)))
                     .forEach(note -> lines.add("  ", "Note: " + note));
-            for (Condition condition : role.report().conditions()) {
+            for (RoleCondition condition : role.report().conditions()) {
                 lines.add("  ", "Note: " + condition.text());
             }
             if (!role.parked().isEmpty()) {
@@ -85,6 +73,30 @@ public final class SurviveText {
             lines.gap().add("", Wording.names(note.policies()) + ": " + note.text());
             note.command().ifPresent(lines::command);
         }
+        closing(answer, lines);
+        return lines;
+    }
+
+    /** What is not known, and then the table with at most so many rows. */
+    static void opening(Survive answer, int rows, Lines lines) {
+        answer.unread().forEach(cause -> lines.add("", Unread.mayHide(cause)));
+        SurviveSummary summary = answer.summary();
+        if (summary.databases().size() > 1) {
+            withoutReports(answer, lines);
+            summary.addTo(lines, rows);
+        }
+        if (answer.zoneless()) {
+            withoutZones(answer, lines);
+        }
+    }
+
+    static void workload(UnknownWorkload workload, Lines lines) {
+        workload.sentences().forEach(sentence -> lines.add("  ", sentence));
+        workload.commands().forEach(command -> lines.command("    ", command));
+    }
+
+    /** What concerns all databases. */
+    static void closing(Survive answer, Lines lines) {
         fencing(answer.held(), lines);
         if (!answer.unjudged().isEmpty()) {
             lines.gap()
@@ -94,7 +106,6 @@ public final class SurviveText {
                                     + String.join(", ", answer.unjudged()));
         }
         answer.unasked().ifPresent(note -> lines.gap().add("", note));
-        return lines;
     }
 
     private static void withoutReports(Survive answer, Lines lines) {
@@ -133,7 +144,7 @@ public final class SurviveText {
         }
     }
 
-    private static void bestFix(OfRole role, Lines lines) {
+    static void bestFix(OfRole role, Lines lines) {
         Optional<Suggestion> best = role.advice().best();
         if (best.isPresent()) {
             lines.add("  ", fix(role, best.get()));
@@ -166,7 +177,7 @@ public final class SurviveText {
         }
     }
 
-    private static String header(OfRole role) {
+    static String header(OfRole role) {
         RoleReport report = role.report();
         int named = Math.min(NAMED, role.down().size());
         String down =
@@ -206,7 +217,7 @@ public final class SurviveText {
     private static void exposure(Exposure exposure, Lines lines) {
         lines.add(
                 "  ",
-                "Data now: %s unavailable, %s at the limit, %s with copies to spare, %s unknown"
+                "Data now: %s unavailable, %s one loss from an outage, %s with copies to spare, %s unknown"
                         .formatted(
                                 percent(exposure.below()),
                                 percent(exposure.atLimit()),

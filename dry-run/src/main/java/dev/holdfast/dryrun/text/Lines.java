@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Lines for people, 80 columns wide where the words allow it. Control characters are escaped,
@@ -15,6 +16,9 @@ import java.util.Optional;
 public final class Lines {
     /** The columns of a line. */
     public static final int WIDTH = 80;
+
+    /** The lines of one screen. */
+    private static final int SCREEN = 40;
 
     private static final String RESET = "\u001b[0m";
 
@@ -197,6 +201,11 @@ public final class Lines {
             }
             lines.add(text.toString().stripTrailing());
         }
+    }
+
+    /** These lines if they fit one screen, and else a shorter text. */
+    public Lines orIfTooLong(Supplier<Lines> shorter) {
+        return lines.size() <= SCREEN ? this : shorter.get();
     }
 
     /** Everything, each line with its end. */

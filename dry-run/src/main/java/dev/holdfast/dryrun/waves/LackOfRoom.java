@@ -2,14 +2,13 @@ package dev.holdfast.dryrun.waves;
 
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.eviction.ControlPlane;
-import dev.holdfast.presets.facts.Acceptance;
+import dev.holdfast.presets.facts.RiskAcceptance;
 import dev.holdfast.presets.recognition.AutoscalerStatus;
-import dev.holdfast.replica.Nodes;
+import dev.holdfast.replica.UsableNodes;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
-import dev.holdfast.whatif.WhatIf;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -26,10 +25,10 @@ final class LackOfRoom {
 
     private final Situation situation;
     private final ClusterView view;
-    private final Shapes shapes;
+    private final PodShapes shapes;
     private @Nullable Boolean clusterAutoscaler;
 
-    LackOfRoom(Situation situation, Shapes shapes) {
+    LackOfRoom(Situation situation, PodShapes shapes) {
         this.situation = situation;
         this.view = shapes.view();
         this.shapes = shapes;
@@ -47,15 +46,14 @@ final class LackOfRoom {
     boolean isAccepted(PodState pod) {
         return view.policiesOf(pod).isEmpty()
                 ? situation.judging().consent().pause()
-                        || Acceptance.isAnnotated(view, situation.resources(), pod)
+                        || RiskAcceptance.isAnnotated(view, situation.resources(), pod)
                 : view.facts(pod.namespace()).accepted().pause().contains(pod.name());
     }
 
     /** Whether a pod stays down until its node is back, even if that node goes alone. */
     boolean waits(PodState pod) {
-        return !Room.isMadeElsewhere(pod)
-                || !(shapes.hasRoomBesides(shapes.of(pod), view.nodeId(pod.node().orElse("")))
-                        || getsNewNode(pod));
+        return !WavePacking.isMadeElsewhere(pod)
+                || !(shapes.fitsElsewhere(pod) || getsNewNode(pod));
     }
 
     /**
@@ -74,7 +72,7 @@ final class LackOfRoom {
         labels.values().removeIf(value -> value.equals(host) || value.equals(node.name()));
         NodeState twin = NodeState.ready("", labels);
         return pod.constraints().affinity().matches(twin)
-                && Nodes.volumeAffinities(view, pod).stream()
+                && UsableNodes.volumeAffinities(view, pod).stream()
                         .allMatch(affinity -> affinity.matches(twin));
     }
 
@@ -89,7 +87,7 @@ final class LackOfRoom {
             });
             clusterAutoscaler =
                     !own.isEmpty()
-                            || WhatIf.nodes(view).stream()
+                            || view.nodes().stream()
                                     .flatMap(node -> node.taints().stream())
                                     .anyMatch(taint -> taint.key().endsWith("ClusterAutoscaler"))
                             || AutoscalerStatus.in(situation.resources()).isPresent();

@@ -52,10 +52,10 @@ public record Waves(
             List<String> leaders,
             List<String> waiting,
             List<String> warnings,
-            Optional<Hindrance> border) {}
+            Optional<WaveBlocker> border) {}
 
     /** A node that cannot go even alone, and why. */
-    public record Blocked(String node, Hindrance hindrance) {}
+    public record Blocked(String node, WaveBlocker blocker) {}
 
     /**
      * PodDisruptionBudgets that cost waves.
@@ -74,7 +74,7 @@ public record Waves(
      */
     public static Waves of(
             Situation situation, Databases databases, WaveOptions options, List<String> unknown) {
-        return new Planner(situation, databases, options).waves(unknown);
+        return new WavePlanner(situation, databases, options).waves(unknown);
     }
 
     /** The waves that may be taken: none while something could not be read. */
@@ -84,7 +84,7 @@ public record Waves(
 
     /** Yes if every node is in a wave, and no if one must stay. */
     public Result verdict() {
-        if (blocked.stream().anyMatch(one -> !one.hindrance.cause().equals("unknown"))) {
+        if (blocked.stream().anyMatch(one -> !one.blocker.cause().equals("unknown"))) {
             return Result.FAIL;
         }
         return blocked.isEmpty() && unknown.isEmpty() ? Result.HOLD : Result.UNKNOWN;

@@ -59,7 +59,7 @@ public record WavesJson(
             String node, String cause, boolean temporary, List<String> reasons, List<String> toDo) {
 
         private static Blocked of(Waves.Blocked blocked) {
-            Hindrance why = blocked.hindrance();
+            WaveBlocker why = blocked.blocker();
             return new Blocked(
                     blocked.node(),
                     why.cause(),

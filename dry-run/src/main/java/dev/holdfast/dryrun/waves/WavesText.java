@@ -81,7 +81,7 @@ public final class WavesText {
      *
      * @param title names them
      */
-    public record Alike(String title, List<String> nodes, Hindrance why) {}
+    public record Alike(String title, List<String> nodes, WaveBlocker why) {}
 
     /** The nodes that cannot go. */
     public static List<Alike> blocked(Waves answer) {
@@ -90,9 +90,9 @@ public final class WavesText {
 
     /** These nodes by their reasons. */
     public static List<Alike> blocked(List<Waves.Blocked> all) {
-        Map<Hindrance, List<String>> nodes = new LinkedHashMap<>();
+        Map<WaveBlocker, List<String>> nodes = new LinkedHashMap<>();
         all.forEach(one ->
-                nodes.computeIfAbsent(one.hindrance(), _ -> new ArrayList<>()).add(one.node()));
+                nodes.computeIfAbsent(one.blocker(), _ -> new ArrayList<>()).add(one.node()));
         return nodes.entrySet().stream()
                 .map(each ->
                         new Alike(
@@ -102,12 +102,13 @@ public final class WavesText {
                 .toList();
     }
 
-    private static String title(Hindrance why, List<String> nodes) {
+    private static String title(WaveBlocker why, List<String> nodes) {
         String names = NodeNames.of(nodes);
         if (why.cause().equals("unknown")) {
             return "Whether %s may go is unknown:".formatted(names);
         }
-        return names + (why.passes() ? " cannot go now:" : " can never go as things are:");
+        return names
+                + (why.passes() ? " cannot go now:" : " cannot go until something is changed:");
     }
 
     /** The number of a wave, from 1, and its size. */
@@ -138,10 +139,12 @@ public final class WavesText {
     private static void add(Alike alike, Lines lines) {
         lines.add("", alike.title);
         some("  ", alike.why.reasons(), lines);
-        for (Remedy remedy : alike.why.remedies().stream().limit(MOST).toList()) {
-            lines.add("  ", "To do: " + remedy.action());
-            remedy.command().ifPresent(command -> lines.command("  " + command));
-        }
+        alike.why.remedies().stream().limit(MOST).forEach(remedy -> toDo(remedy, lines));
+    }
+
+    static void toDo(Remedy remedy, Lines lines) {
+        lines.add("  ", "To do: " + remedy.action());
+        remedy.command().ifPresent(command -> lines.command("  " + command));
     }
 
     private static void wave(int number, Waves.Wave wave, Lines lines) {
@@ -151,7 +154,8 @@ public final class WavesText {
             lines.add("  ", "Leaders: " + Wording.names(wave.leaders()));
         }
         if (!wave.waiting().isEmpty()) {
-            lines.add("  ", "Down until the wave ends: " + Wording.names(wave.waiting()));
+            lines.add(
+                    "  ", "No node to start on during the wave: " + Wording.names(wave.waiting()));
         }
         some("  ", wave.warnings().stream().map("warning: "::concat).toList(), lines);
         border(number, wave).ifPresent(text -> lines.add("  ", text));

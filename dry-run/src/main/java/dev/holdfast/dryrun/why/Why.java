@@ -5,8 +5,10 @@ import dev.holdfast.dryrun.text.Lines;
 import dev.holdfast.dryrun.text.NodeNames;
 import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.eviction.Rebuild;
-import dev.holdfast.move.check.Decision;
+import dev.holdfast.fit.NodeFit;
+import dev.holdfast.fit.Obstacle;
 import dev.holdfast.move.check.MoveCheck;
+import dev.holdfast.move.check.MoveDecision;
 import dev.holdfast.placement.PlacementDecision;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.presets.discovery.Databases;
@@ -19,8 +21,6 @@ import dev.holdfast.reason.ToDo;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyWait;
-import dev.holdfast.whatif.NodeRoom;
-import dev.holdfast.whatif.Obstacle;
 import dev.holdfast.whatif.PodPlaces;
 import dev.holdfast.whatif.WhatIf;
 import java.time.Instant;
@@ -44,7 +44,7 @@ import java.util.function.Predicate;
  * @param nodes sorted by name
  * @param refusals why it may not run on the nodes that are not allowed
  * @param toDo what gives it a node, if it may run on none
- * @param notModelled what may exclude more nodes, and is not looked at
+ * @param notModelled what may exclude more nodes, and is not checked
  * @param volumes where the pod's data is
  * @param assumed what a preset assumes, where no policy covers the pod
  * @param reports those about its database
@@ -133,7 +133,7 @@ public record Why(
                 nodes,
                 refusals(places),
                 newClaims(view, pod, now).or(() -> toDo(view, pod, places)),
-                pod.isParked() ? List.of() : NodeRoom.notModelled(view, pod),
+                pod.isParked() ? List.of() : NodeFit.notModelled(view, pod),
                 VolumeCopies.of(view, pod),
                 databases.assumed(pod),
                 databases.evidence(pod),
@@ -145,14 +145,9 @@ public record Why(
     private static Optional<ToDo> newClaims(ClusterView view, PodState pod, Instant now) {
         boolean helps =
                 Rebuild.waitsForLostDisk(view, pod)
-                        && new MoveCheck(
-                                                view,
-                                                new NodeRoom(view),
-                                                DisruptionBudgets.NONE,
-                                                now,
-                                                true)
+                        && new MoveCheck(view, new NodeFit(view), DisruptionBudgets.NONE, now, true)
                                         .of(pod)
-                                instanceof Decision.Go;
+                                instanceof MoveDecision.Go;
         return helps
                 ? Optional.of(ToDo.of(new Remedy.NewClaims(pod.namespace(), pod.name())))
                 : Optional.empty();
@@ -232,7 +227,7 @@ public record Why(
             remarks.add("The policy only warns: kube-scheduler may use the other nodes too.");
         }
         if (!notModelled.isEmpty()) {
-            remarks.add("Not looked at: " + String.join(", ", notModelled) + ".");
+            remarks.add("Not checked: " + String.join(", ", notModelled) + ".");
         }
         assumed.ifPresent(remarks::add);
         if (applies) {

@@ -69,7 +69,7 @@ final class AdviceTest {
                         cluster.members("db"),
                         0,
                         Instant.EPOCH,
-                        Budget.of(Duration.ofDays(1), () -> 0));
+                        SearchDeadline.of(Duration.ofDays(1), () -> 0));
 
         assertThat(found)
                 .map(one -> one.move().text())
@@ -214,9 +214,7 @@ final class AdviceTest {
         GoalAdvice advice = advice(cluster).goals().getFirst();
 
         assertThat(advice.suggestions()).isEmpty();
-        assertThat(advice.notes())
-                .map(Remark::text)
-                .containsExactly("no small change was found that makes it hold");
+        assertThat(advice.notes()).map(Remark::text).containsExactly("no simple fix was found");
     }
 
     @Test
@@ -224,14 +222,16 @@ final class AdviceTest {
         SmallCluster cluster =
                 withRole(THREE).nodes("a1", "b1", "c1").db("db-0@a1", "db-1@b1", "db-2");
         AtomicLong clock = new AtomicLong();
-        Budget budget = Budget.of(Duration.ofNanos(1), () -> clock.addAndGet(1_000_000));
+        SearchDeadline budget =
+                SearchDeadline.of(Duration.ofNanos(1), () -> clock.addAndGet(1_000_000));
 
         Advice.OfRole role = Advice.of(cluster.view(), NOW, budget).roles().getFirst();
 
         assertThat(role.goals().getFirst().suggestions()).isEmpty();
         assertThat(role.goals().getFirst().notes())
                 .map(Remark::text)
-                .containsExactly("no change was found in the time for it; there may be one");
+                .containsExactly(
+                        "the search for a fix ran out of time; holdfast advise -n NAMESPACE has more time for it");
         assertThat(role.removal()).isEmpty();
     }
 
@@ -260,7 +260,7 @@ final class AdviceTest {
                 withRole(THREE).nodes("a1", "b1", "c1").db("db-0@a1", "db-1@b1", "db-2@c1");
 
         assertThat(advice(cluster).redundant()).isEmpty();
-        assertThat(advice(cluster).removal()).hasSize(3).noneMatch(Removal::isRedundant);
+        assertThat(advice(cluster).removal()).hasSize(3).noneMatch(MemberRemoval::isRedundant);
     }
 
     @Test

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.dryrun.Examples;
-import dev.holdfast.dryrun.advice.Step.Action;
+import dev.holdfast.dryrun.advice.AdviceStep.Action;
 import dev.holdfast.dryrun.why.Why;
 import dev.holdfast.eviction.Eviction;
 import dev.holdfast.policy.LabelSelector;
@@ -56,7 +56,7 @@ final class FollowedAdviceTest {
                 for (Suggestion suggestion : goal.suggestions()) {
                     String what = "seed " + seed + ": " + suggestion.text();
                     build(seed);
-                    for (Step step : suggestion.steps()) {
+                    for (AdviceStep step : suggestion.steps()) {
                         follow(step, what);
                         followed.add(step.action());
                         deleted +=
@@ -183,7 +183,7 @@ final class FollowedAdviceTest {
                                 Role.Members.of(parked))));
     }
 
-    private void follow(Step step, String what) {
+    private void follow(AdviceStep step, String what) {
         switch (step.action()) {
             case RestoreMember -> cluster.change(step.subject(), pod -> pod.ready = true);
             case CatchUp -> throw new AssertionError("no report says who is behind: " + what);
@@ -235,7 +235,7 @@ final class FollowedAdviceTest {
         putPolicy();
     }
 
-    private static String lastWord(Step step) {
+    private static String lastWord(AdviceStep step) {
         return List.of(step.command().orElseThrow().split(" ", -1)).getLast();
     }
 
@@ -246,7 +246,7 @@ final class FollowedAdviceTest {
                 .toList();
     }
 
-    private void run(Step step, String what) {
+    private void run(AdviceStep step, String what) {
         assertThat(allowed(step.subject())).as("why allows the node; " + what).contains(step.to());
         cluster.put(new Change.PodPut(cluster.pod(step.subject()).runningOn(step.to())));
     }

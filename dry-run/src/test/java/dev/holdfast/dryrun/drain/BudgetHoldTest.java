@@ -4,13 +4,13 @@ import static dev.holdfast.testkit.Answers.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.dryrun.Examples;
-import dev.holdfast.dryrun.situation.Coverage;
+import dev.holdfast.dryrun.situation.NamespaceScope;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.eviction.DisruptionBudget;
 import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.presets.discovery.Databases;
-import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.PodState;
 import java.util.List;
@@ -46,12 +46,12 @@ final class BudgetHoldTest {
                 new Situation(
                         cluster.view(),
                         List.of(),
-                        Resources.NONE,
+                        PresetResources.NONE,
                         NOW,
                         true,
                         List.of(),
                         budgets,
-                        Coverage.ALL);
+                        NamespaceScope.ALL);
         DrainCheck check = DrainCheck.ofNode(situation, Databases.without(cluster.view()), node);
         assertThat(check.answer().allowed()).as("no budget changes the answer").isTrue();
         return check;
@@ -69,7 +69,7 @@ final class BudgetHoldTest {
     void aBudgetThatNeverAllowsAnEvictionIsNamedWithWhatToDo() {
         DrainCheck check = drain("b1", DisruptionBudgets.of(List.of(budget("web", 0, false))));
 
-        assertThat(check.lines().text())
+        assertThat(DrainCheckText.of(check, true).text())
                 .startsWith(
                         "b1 may be drained.\n  warning: PodDisruptionBudget db/web never allows")
                 .contains("\n    kubectl edit pdb web -n db\n");

@@ -36,7 +36,7 @@ final class DrainCheckTest {
     void aMemberOfAFullGroupMayGo() {
         DrainCheck answer = check(two().db("db-2@c1").zonal("db-0", "a"), "db-0");
 
-        assertThat(answer.lines().text())
+        assertThat(DrainCheckText.of(answer, true).text())
                 .isEqualTo("db/db-0 may be evicted.\nEvidence: declared.\n");
         assertThat(fields(DrainCheckJson.of(answer)))
                 .containsEntry("allowed", true)
@@ -58,7 +58,7 @@ final class DrainCheckTest {
     void theLastMemberOfAQuorumMustStay() {
         DrainCheck answer = check(two().db("db-2"), "db-0");
 
-        assertThat(answer.lines().text())
+        assertThat(DrainCheckText.of(answer, true).text())
                 .startsWith("db/db-0 must not be evicted:\n  HF4001: ")
                 .contains("db-2", "  To do: ");
         assertThat(fields(DrainCheckJson.of(answer))).containsEntry("allowed", false);
@@ -81,7 +81,8 @@ final class DrainCheckTest {
         DrainCheck answer =
                 DrainCheck.ofNode(situation(cluster), Databases.without(cluster.view()), "d1");
 
-        assertThat(answer.lines().text()).startsWith("Whether d1 may be drained is unknown:");
+        assertThat(DrainCheckText.of(answer, true).text())
+                .startsWith("Whether d1 may be drained is unknown:");
     }
 
     @Test
@@ -89,7 +90,7 @@ final class DrainCheckTest {
         DrainCheck answer =
                 check(two().db("other").change("other", pod -> pod.labels = Map.of()), "other");
 
-        assertThat(answer.lines().text())
+        assertThat(DrainCheckText.of(answer, true).text())
                 .startsWith("Whether db/other may be evicted is unknown:\n  HF4004: ");
         assertThat(fields(DrainCheckJson.of(answer)))
                 .containsEntry("allowed", false)
@@ -170,9 +171,9 @@ final class DrainCheckTest {
                 DrainCheck.ofNodes(situation(cluster), Databases.without(cluster.view()), false);
         DrainCheck local = requireNonNull(all.get("a1"));
 
-        assertThat(local.lines().text())
+        assertThat(DrainCheckText.of(local, true).text())
                 .startsWith("a1 may be drained.")
-                .contains("warning: no other node takes db/db-0 now, so it would stay down");
+                .contains("warning: no other node takes db/db-0 now, so it would be down");
         assertThat(DrainCheckJson.of(local).stranded()).contains(List.of("db/db-0"));
         assertThat(requireNonNull(all.get("b1")).stranded()).contains(List.of());
     }
@@ -192,7 +193,7 @@ final class DrainCheckTest {
                                 .warnings())
                 .last()
                 .asString()
-                .contains("was not looked at", "holdfast plan --drain a1");
+                .contains("was not checked", "holdfast plan --drain a1");
         assertThat(DrainCheck.ofNode(situation(cluster), databases, "a1").stranded()).isPresent();
     }
 
@@ -201,7 +202,7 @@ final class DrainCheckTest {
         SmallCluster cluster =
                 two().db("db-2").zonal("db-2", "c").change(NodeState::cordoned, "c1");
 
-        assertThat(check(cluster, "db-0").lines().text().lines())
+        assertThat(DrainCheckText.of(check(cluster, "db-0"), true).text().lines())
                 .contains("    kubectl uncordon c1");
     }
 
@@ -213,7 +214,7 @@ final class DrainCheckTest {
         DrainCheck answer =
                 DrainCheck.ofNode(situation(cluster), Databases.without(cluster.view()), "d1");
 
-        assertThat(answer.lines().text())
+        assertThat(DrainCheckText.of(answer, true).text())
                 .startsWith("d1 may be drained.")
                 .endsWith("volumes there: db/db-0\nEvidence: declared.\n");
     }

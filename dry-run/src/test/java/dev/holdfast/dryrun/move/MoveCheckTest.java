@@ -9,13 +9,14 @@ import dev.holdfast.dryrun.advice.Suggestion;
 import dev.holdfast.dryrun.why.Why;
 import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.eviction.Eviction;
-import dev.holdfast.move.check.Cautions;
-import dev.holdfast.move.check.Decision;
-import dev.holdfast.move.check.Decision.Cause;
-import dev.holdfast.move.check.Decision.Go;
-import dev.holdfast.move.check.Decision.Refused;
-import dev.holdfast.move.check.Decision.Way;
+import dev.holdfast.fit.NodeFit;
+import dev.holdfast.move.check.MoveCautions;
 import dev.holdfast.move.check.MoveCheck;
+import dev.holdfast.move.check.MoveDecision;
+import dev.holdfast.move.check.MoveDecision.Cause;
+import dev.holdfast.move.check.MoveDecision.Go;
+import dev.holdfast.move.check.MoveDecision.Refused;
+import dev.holdfast.move.check.MoveDecision.Way;
 import dev.holdfast.move.check.ParkCheck;
 import dev.holdfast.policy.Role;
 import dev.holdfast.policy.WellKnown;
@@ -25,7 +26,6 @@ import dev.holdfast.view.Change;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
-import dev.holdfast.whatif.NodeRoom;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -54,23 +54,23 @@ final class MoveCheckTest {
         return cluster.local("db-0", "a1").local("db-1", "a2").local("db-2", "b1");
     }
 
-    private Decision move(String pod) {
+    private MoveDecision move(String pod) {
         return new MoveCheck(
-                        cluster.view(), new NodeRoom(cluster.view()), DisruptionBudgets.NONE, NOW)
+                        cluster.view(), new NodeFit(cluster.view()), DisruptionBudgets.NONE, NOW)
                 .of(cluster.pod(pod));
     }
 
-    private Decision park(String pod) {
+    private MoveDecision park(String pod) {
         return ParkCheck.of(cluster.view(), DisruptionBudgets.NONE, cluster.pod(pod), NOW);
     }
 
-    private static Go go(Decision decision, Way way) {
+    private static Go go(MoveDecision decision, Way way) {
         assertThat(decision).isInstanceOf(Go.class);
         assertThat(((Go) decision).way()).isEqualTo(way);
         return (Go) decision;
     }
 
-    private static String refused(Decision decision, Cause cause) {
+    private static String refused(MoveDecision decision, Cause cause) {
         assertThat(decision).isInstanceOf(Refused.class);
         assertThat(((Refused) decision).cause()).as(decision.toString()).isEqualTo(cause);
         return decision.toString();
@@ -315,7 +315,7 @@ final class MoveCheckTest {
         assertThat(refused(move("db-0"), Cause.OWNER)).contains("Cluster pg");
 
         cluster.put(new Change.PolicyGone("db", "p"));
-        for (Decision decision : List.of(move("db-1"), park("db-1"))) {
+        for (MoveDecision decision : List.of(move("db-1"), park("db-1"))) {
             refused(decision, Cause.NO_POLICY);
         }
     }
@@ -336,7 +336,7 @@ final class MoveCheckTest {
         assertThat(
                         new MoveCheck(
                                         cluster.view(),
-                                        new NodeRoom(cluster.view()),
+                                        new NodeFit(cluster.view()),
                                         DisruptionBudgets.NONE,
                                         NOW,
                                         true)
@@ -399,7 +399,7 @@ final class MoveCheckTest {
 
         cluster.enforce(THREE + ", volume: {claims: [other]}");
         assertThat(
-                        new Cautions(cluster.view(), cluster.pod("db-0"), NOW)
+                        new MoveCautions(cluster.view(), cluster.pod("db-0"), NOW)
                                 .ofDeleting(
                                         List.of(
                                                 requireNonNull(

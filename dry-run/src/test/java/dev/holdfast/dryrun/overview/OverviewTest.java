@@ -10,7 +10,7 @@ import dev.holdfast.dryrun.overview.Overview.OfNode;
 import dev.holdfast.dryrun.situation.Situation.Unread;
 import dev.holdfast.eviction.EvictionResult;
 import dev.holdfast.presets.discovery.Databases;
-import dev.holdfast.status.Health;
+import dev.holdfast.status.DatabaseHealth;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.VolumeState;
@@ -25,7 +25,7 @@ final class OverviewTest {
     }
 
     private static List<String> words(Database database) {
-        return database.zones().stream().map(Health::word).toList();
+        return database.zones().stream().map(DatabaseHealth::word).toList();
     }
 
     @Test
@@ -38,7 +38,7 @@ final class OverviewTest {
 
         Database database = overview.databases().getFirst();
         assertThat(overview.zones()).containsExactly("a", "b", "c");
-        assertThat(database.now()).isEqualTo(Health.WORKS);
+        assertThat(database.now()).isEqualTo(DatabaseHealth.WORKS);
         assertThat(words(database)).containsExactly("down", "works", "works");
         assertThat(database.anyNode().word()).isEqualTo("works");
         assertThat(database.anyZone().text()).isEqualTo("the data cannot be read or written");

@@ -3,7 +3,7 @@ package dev.holdfast.dryrun.plan;
 import static java.util.Objects.requireNonNull;
 
 import dev.holdfast.dryrun.drain.DrainCheckJson;
-import dev.holdfast.dryrun.drain.NodeTableJson;
+import dev.holdfast.dryrun.drain.DrainTableJson;
 import dev.holdfast.dryrun.waves.WavesJson;
 import dev.holdfast.policy.document.Committed;
 import dev.holdfast.policy.document.ShapeSchema;
@@ -211,7 +211,7 @@ final class OpenApiTest {
                                 "DrainCheck",
                                 schema(DrainCheckJson.class),
                                 "NodeTable",
-                                schema(NodeTableJson.class),
+                                schema(DrainTableJson.class),
                                 "Waves",
                                 schema(WavesJson.class),
                                 "Status",

@@ -12,7 +12,7 @@ import dev.holdfast.dryrun.plan.PlacementReview.Verdict;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.policy.document.Problem;
 import dev.holdfast.presets.Presets;
-import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClaimState;
@@ -207,7 +207,12 @@ final class PlacementReviewTest extends Planned {
         }
         Situation situation =
                 new Situation(
-                        cluster.view(), Presets.builtIn(), Resources.NONE, NOW, true, List.of());
+                        cluster.view(),
+                        Presets.builtIn(),
+                        PresetResources.NONE,
+                        NOW,
+                        true,
+                        List.of());
 
         assertThat(
                         IntStream.of(3, 2, 0)
@@ -345,7 +350,8 @@ final class PlacementReviewTest extends Planned {
     @Test
     void aStatefulSetMayBeInANamespaceThatWasNotRead() {
         Situation some =
-                new Situation(cluster.view(), List.of(), Resources.NONE, NOW, false, List.of());
+                new Situation(
+                        cluster.view(), List.of(), PresetResources.NONE, NOW, false, List.of());
 
         assertThat(
                         PlacementReview.answer(
@@ -378,7 +384,8 @@ final class PlacementReviewTest extends Planned {
     void everyDatabaseIsNotKnownWhileNamespacesAreUnread() {
         cluster.db("db-0@a1", "db-1@b1", "db-2@c1").put(set(3, ONE_CPU));
         Situation some =
-                new Situation(cluster.view(), List.of(), Resources.NONE, NOW, false, List.of());
+                new Situation(
+                        cluster.view(), List.of(), PresetResources.NONE, NOW, false, List.of());
         Spec all =
                 new Spec(
                         Optional.empty(),

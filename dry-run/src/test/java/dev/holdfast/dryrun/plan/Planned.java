@@ -11,7 +11,7 @@ import dev.holdfast.dryrun.plan.PlacementReview.Status;
 import dev.holdfast.dryrun.plan.PlacementReview.Subject;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.policy.LabelSelector;
-import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.NodeState;
@@ -98,7 +98,8 @@ abstract class Planned {
 
     Conclusion ask(Spec spec, Change... applied) {
         return PlacementReview.answer(
-                new Situation(cluster.view(), List.of(), Resources.NONE, NOW, true, List.of()),
+                new Situation(
+                        cluster.view(), List.of(), PresetResources.NONE, NOW, true, List.of()),
                 Manifests.of(List.of(applied)),
                 spec);
     }

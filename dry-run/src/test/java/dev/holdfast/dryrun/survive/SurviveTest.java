@@ -9,8 +9,9 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.dryrun.Examples;
-import dev.holdfast.dryrun.advice.Budget;
+import dev.holdfast.dryrun.advice.SearchDeadline;
 import dev.holdfast.dryrun.situation.Situation.Unread;
+import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.testkit.SmallCluster;
 import java.time.Duration;
@@ -172,13 +173,19 @@ final class SurviveTest {
     @Test
     void removalOfMembersIsTriedForJsonOnly() {
         AtomicInteger asked = new AtomicInteger();
-        Budget budget = Budget.of(Duration.ofSeconds(1), asked::incrementAndGet);
+        SearchDeadline budget = SearchDeadline.of(Duration.ofSeconds(1), asked::incrementAndGet);
         SmallCluster cluster =
                 new SmallCluster()
                         .nodes("a1", "b1", "c1")
                         .enforce("replication: {factor: 3}, survive: [{lose: {zone: 1}}]")
                         .db("db-0@a1", "db-1@b1", "db-2@c1");
-        Survive answer = Survive.of(Databases.without(cluster.view()), NOW, budget);
+        Survive answer =
+                Survive.of(
+                        _ -> true,
+                        Databases.without(cluster.view()),
+                        DisruptionBudgets.NONE,
+                        NOW,
+                        budget);
         SurviveText.of(answer, EnumSet.allOf(Survive.Detail.class)).text();
         int before = asked.get();
 

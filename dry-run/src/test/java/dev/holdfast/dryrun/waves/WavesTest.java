@@ -8,14 +8,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.dryrun.Questions;
 import dev.holdfast.dryrun.Unanswerable;
 import dev.holdfast.dryrun.drain.DrainCheck;
-import dev.holdfast.dryrun.situation.Coverage;
+import dev.holdfast.dryrun.drain.DrainCheckText;
+import dev.holdfast.dryrun.situation.NamespaceScope;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.eviction.DisruptionBudget;
 import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.policy.Amount;
+import dev.holdfast.policy.Domain;
 import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.policy.PolicyStatus.Result;
-import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.NodeAffinity;
@@ -24,7 +26,6 @@ import dev.holdfast.view.PodNeeds;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.SchedulingConstraints;
 import dev.holdfast.view.VolumeState;
-import dev.holdfast.whatif.WhatIf;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -42,23 +43,24 @@ final class WavesTest {
 
     private final List<DisruptionBudget> budgets = new ArrayList<>();
     private boolean everyPod = true;
+    private NamespaceScope scope = NamespaceScope.ALL;
 
     private Questions questions(SmallCluster cluster) {
         return new Questions(
                 new Situation(
                         cluster.view(),
                         List.of(),
-                        Resources.NONE,
+                        PresetResources.NONE,
                         NOW,
                         everyPod,
                         List.of(),
                         DisruptionBudgets.of(budgets),
-                        Coverage.ALL),
+                        scope),
                 () -> 0);
     }
 
     private static List<String> names(SmallCluster cluster) {
-        return WhatIf.nodes(cluster.view()).stream().map(NodeState::name).toList();
+        return cluster.view().nodes().stream().map(NodeState::name).toList();
     }
 
     private Waves waves(SmallCluster cluster, int max, boolean replace) throws Unanswerable {
@@ -126,6 +128,84 @@ final class WavesTest {
         return cluster;
     }
 
+    private static void keepApart(SmallCluster cluster, String topologyKey, String... pods) {
+        var term =
+                new PodNeeds.Apart(
+                        new LabelSelector(Map.of("app", "web"), List.of()), topologyKey, List.of());
+        for (String name : pods) {
+            cluster.change(
+                    name,
+                    pod -> pod.needs = new PodNeeds(Map.of(), List.of(term), List.of(), false));
+        }
+    }
+
+    @Test
+    void aPodThatAntiAffinityKeepsFromAllOtherNodesWaitsForItsOwn() throws Unanswerable {
+        SmallCluster cluster = withRole(RACKS).nodes("a1", "b1");
+        web(cluster, "web-x", "a1", 0);
+        web(cluster, "web-y", "b1", 0);
+        keepApart(cluster, Domain.ZONE.key(), "web-x", "web-y");
+
+        Waves answer = waves(cluster, 1, false);
+
+        assertThat(answer.blocked()).isEmpty();
+        assertThat(answer.waves())
+                .flatExtracting(Waves.Wave::waiting)
+                .containsExactly("db/web-x", "db/web-y");
+    }
+
+    @Test
+    void twoPodsThatMustBeApartDoNotCountOnTheSameFreeZone() throws Unanswerable {
+        SmallCluster cluster = withRole(RACKS).nodes("a1", "b1", "c1");
+        web(cluster, "web-x", "a1", 0);
+        web(cluster, "web-y", "b1", 0);
+        WaveOptions both = new WaveOptions(List.of("a1", "b1"), WaveOptions.UNLIMITED, false);
+        assertThat(sets(questions(cluster).waves(both))).containsExactly("a1 b1");
+
+        keepApart(cluster, Domain.ZONE.key(), "web-x", "web-y");
+
+        assertThat(sets(questions(cluster).waves(both))).containsExactly("a1", "b1");
+    }
+
+    @Test
+    void aLargePodLeavesTheOnlyPossibleNodeToOneWithAntiAffinity() throws Unanswerable {
+        SmallCluster cluster = withCpu(withRole(RACKS).nodes("a1", "b1", "c1"), 4);
+        web(cluster, "web-x", "a1", 0);
+        web(cluster, "web-y", "b1", 0);
+        keepApart(cluster, Domain.ZONE.key(), "web-x", "web-y");
+        cluster.change(
+                "web-x",
+                pod ->
+                        pod.needs =
+                                new PodNeeds(
+                                        Map.of("cpu", 1L), pod.needs.apart(), List.of(), false));
+        web(cluster, "batch", "a1", 4);
+        cluster.change("batch", pod -> pod.labels = Map.of());
+
+        assertThat(sets(questions(cluster).waves(new WaveOptions(List.of("a1"), 1, false))))
+                .containsExactly("a1");
+    }
+
+    @Test
+    void whoReadOneNamespaceOfARunningClusterIsToldToReadAll() throws Unanswerable {
+        everyPod = false;
+        scope = NamespaceScope.askedFor(List.of("db"));
+
+        assertThat(waves(ring()).unknown()).singleElement().asString().endsWith("add -A");
+    }
+
+    @Test
+    void theShortAnswerGivesEachReasonOnce() throws Unanswerable {
+        budget("db", 0);
+
+        String text = WavesBrief.of(waves(ring())).text();
+
+        assertThat(text.lines()).hasSizeLessThanOrEqualTo(40);
+        assertThat(text)
+                .containsOnlyOnce("kubectl edit pdb")
+                .contains("No node may be drained now.", "5 more reasons", "--verbose");
+    }
+
     @Test
     void aWholeRackGoesTogether() throws Unanswerable {
         Waves answer = waves(ring());
@@ -138,7 +218,7 @@ final class WavesTest {
 
                         Wave 1: 3 nodes in zone a, with 3 members
                           a1 a2 a3
-                          Down until the wave ends: db/db-0, db/db-1, db/db-2
+                          No node to start on during the wave: db/db-0, db/db-1, db/db-2
                           Not together with wave 2: HF4001: db/db\
                         """);
         assertThat(answer.waves().getLast().border()).isEmpty();
@@ -159,7 +239,7 @@ final class WavesTest {
         Waves answer = waves(ring(), 2, false);
 
         assertThat(sets(answer)).containsExactly("a1 a2", "a3", "b1 b2", "b3", "c1 c2", "c3");
-        assertThat(answer.waves().getFirst().border()).contains(new Hindrance.Full(2));
+        assertThat(answer.waves().getFirst().border()).contains(new WaveBlocker.Full(2));
     }
 
     @Test
@@ -190,7 +270,7 @@ final class WavesTest {
         assertThat(sets(answer)).containsExactly("a1 a2 a3", "b1 b3", "c1 c2 c3");
         assertThat(answer.verdict()).isEqualTo(Result.FAIL);
         assertThat(answer.lines().text())
-                .contains("Only 8 of 9 nodes", "b2 can never go", "db/web never allows");
+                .contains("Only 8 of 9 nodes", "b2 cannot go until", "db/web never allows");
     }
 
     @Test
@@ -210,7 +290,7 @@ final class WavesTest {
         Waves answer = waves(ring().change("db-0", pod -> pod.ready = false));
 
         assertThat(sets(answer)).containsExactly("a1 a2 a3");
-        assertThat(answer.blocked()).hasSize(6).allMatch(one -> one.hindrance().passes());
+        assertThat(answer.blocked()).hasSize(6).allMatch(one -> one.blocker().passes());
     }
 
     @Test
@@ -234,7 +314,7 @@ final class WavesTest {
         web(cluster, "web-y", "b1", 3);
 
         assertThat(waves(cluster).blocked())
-                .flatExtracting(one -> one.hindrance().reasons())
+                .flatExtracting(one -> one.blocker().reasons())
                 .containsExactly(
                         "no other node has room for db/web-x",
                         "no other node has room for db/web-y");
@@ -286,7 +366,8 @@ final class WavesTest {
     void aReplacedNodeTakesItsLocalVolumesWithIt() throws Unanswerable {
         DrainCheck rack = questions(ring()).drain(List.of("a1", "a2", "a3"), true);
 
-        assertThat(rack.lines().text()).startsWith("a1 to a3 may be replaced together.");
+        assertThat(DrainCheckText.of(rack, true).text())
+                .startsWith("a1 to a3 may be replaced together.");
         assertThat(rack.answer().losses())
                 .singleElement()
                 .asString()
@@ -310,7 +391,7 @@ final class WavesTest {
                     .singleElement()
                     .satisfies(one -> {
                         assertThat(one.node()).isEqualTo("a1");
-                        assertThat(one.hindrance().reasons().getFirst())
+                        assertThat(one.blocker().reasons().getFirst())
                                 .contains("would lose data for good");
                     });
         }
@@ -559,7 +640,7 @@ final class WavesTest {
         assertThat(waves(withCopies(VolumeState.Copy.State.Stale, 2)).lines().text())
                 .contains("a1 cannot go now");
         assertThat(waves(withCopies(VolumeState.Copy.State.Stale, 1)).lines().text())
-                .contains("a1 can never go");
+                .contains("a1 cannot go until");
     }
 
     @Test

@@ -5,21 +5,21 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.app.Run;
 import dev.holdfast.app.config.Configuration;
-import dev.holdfast.app.exit.ExitCode;
 import dev.holdfast.certs.Authority;
 import dev.holdfast.certs.CertifiedKey;
 import dev.holdfast.controller.LeaderTask;
 import dev.holdfast.controller.LeaderWork;
 import dev.holdfast.controller.certificate.OwnCertificates;
 import dev.holdfast.controller.certificate.SecretStore;
+import dev.holdfast.exit.ExitCode;
 import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.ControlPlane;
 import dev.holdfast.harness.Scheduler;
 import dev.holdfast.serving.Endpoint;
-import dev.holdfast.serving.Limits;
 import dev.holdfast.serving.ListenAt;
+import dev.holdfast.serving.ListenerLimits;
 import dev.holdfast.serving.Reply;
-import dev.holdfast.serving.Shell;
+import dev.holdfast.serving.ServerShell;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhookConfiguration;
@@ -129,7 +129,7 @@ class CertificatesKT {
     void rotationIsNotNoticedByAWebhookThatIsCalledAHundredTimesASecond() throws Exception {
         AtomicReference<Optional<String>> readBack = new AtomicReference<>(Optional.empty());
         AtomicInteger calls = new AtomicInteger();
-        try (Shell shell = new Shell()) {
+        try (ServerShell shell = new ServerShell()) {
             OwnCertificates tls =
                     OwnCertificates.of(
                             cluster.client(),
@@ -144,7 +144,7 @@ class CertificatesKT {
             int port =
                     shell.openCalls(
                             new ListenAt(cluster.hostAddress(), 0, Optional.of(listener)),
-                            Limits.DEFAULT,
+                            ListenerLimits.DEFAULT,
                             "admission",
                             List.of(allowing(calls)));
             LeaderTask webhooks =

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.app.Main;
 import dev.holdfast.app.Run;
-import dev.holdfast.app.exit.ExitCode;
-import dev.holdfast.cluster.live.Listing;
+import dev.holdfast.cluster.live.ClusterListing;
+import dev.holdfast.exit.ExitCode;
 import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.ControlPlane;
 import dev.holdfast.harness.StatefulSetSpec;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The questions, asked of a running cluster with the rights of whoever asks. */
+/** The questions, asked of a running cluster with the permissions of whoever asks. */
 @ControlPlane
 final class RunningClusterKT {
 
@@ -330,7 +330,8 @@ final class RunningClusterKT {
         cluster.kubectl("apply", "-f", objects.toString()).orThrow();
         cluster.undo(() -> cluster.kubectl("delete", "pv", ceph, "--wait=false").orThrow());
 
-        Listing listing = Listing.of(cluster.client(), List.of("kube-public"), List.of());
+        ClusterListing listing =
+                ClusterListing.of(cluster.client(), List.of("kube-public"), List.of(), false);
         Run survive = ask(cluster.kubeconfig(), "survive", "-n", "kube-public");
         Run init = ask(cluster.kubeconfig(), "init", "-n", "kube-public");
 
@@ -449,6 +450,6 @@ final class RunningClusterKT {
 
         assertThat(run.exitCode()).isEqualTo(ExitCode.DATA);
         assertThat(run.out()).isEmpty();
-        assertThat(run.err()).contains("without the right to list nodes and pods");
+        assertThat(run.err()).contains("without the permission to list nodes and pods");
     }
 }

@@ -120,7 +120,7 @@ class BindingsKT {
                         + "no binding by Holdfast's kube-schedulers against a policy%n"
                         + "%.0f bindings by the other one without the guard, %d of them against a"
                         + " policy%n"
-                        + "the hook added %.0f ms on average to a binding of many at once%n"
+                        + "the webhook added %.0f ms on average to a binding of many at once%n"
                         + "with one instance it added %.0f ms (p50) to a binding alone, in which it"
                         + " writes once; a write took %.0f ms%n",
                 ROUNDS * MEMBERS,
@@ -136,7 +136,7 @@ class BindingsKT {
         holdfast.await(() -> bound(pods()) >= members, members + " members bound");
     }
 
-    /** For how long the API server waits for the hook when one member starts. */
+    /** For how long the API server waits for the webhook when one member starts. */
     private double millisAlone() {
         HookMetrics.Waited before = metrics.waited();
         List<Pod> members = pods().stream().filter(pod -> !isOfOther(pod)).toList();
@@ -147,7 +147,7 @@ class BindingsKT {
         return metrics.waited().millisSince(before);
     }
 
-    /** The hook writes once: a slow API server is not its fault. */
+    /** The webhook writes once: a slow API server is not its fault. */
     private double millisOfAWrite() {
         Pod pod = pods().getFirst();
         long began = System.nanoTime();

@@ -349,7 +349,7 @@ final class DrainKT {
     @Test
     @Tag("full")
     void theRolesOfTheManualAreEnoughAndAMissingRightCordonsNothing() throws Exception {
-        String manual = Files.readString(Path.of("../docs/how-to/upgrade-nodes.md"));
+        String manual = Files.readString(Path.of("../docs/reference/drain.md"));
         Path roles =
                 Files.writeString(
                         work.resolve("roles.yaml"),

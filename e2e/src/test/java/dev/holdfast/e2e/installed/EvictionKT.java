@@ -3,11 +3,11 @@ package dev.holdfast.e2e.installed;
 import static dev.holdfast.e2e.fixture.Holdfast.ONE_EACH;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.app.exit.ExitCode;
 import dev.holdfast.e2e.fixture.Holdfast;
 import dev.holdfast.e2e.fixture.Installed;
 import dev.holdfast.e2e.fixture.Longhorn;
 import dev.holdfast.e2e.fixture.SharedInstallation;
+import dev.holdfast.exit.ExitCode;
 import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.CommandResult;
 import dev.holdfast.harness.LocalVolume;
@@ -129,7 +129,7 @@ final class EvictionKT {
     void aPolicyThatWarnsRefusesNothingAndTheDrainPrintsWhy() {
         String namespace = withOneMemberDown();
         holdfast.patchSpec(namespace, "'enforcement': 'Warn'");
-        // The hooks for evictions are only in namespaces with an enforced policy.
+        // The webhooks for evictions are only in namespaces with an enforced policy.
         holdfast.enforce(namespace, List.of("other"));
 
         CommandResult drain =

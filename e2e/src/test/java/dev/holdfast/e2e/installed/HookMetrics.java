@@ -4,7 +4,7 @@ import dev.holdfast.harness.Cluster;
 import java.util.HashMap;
 import java.util.Map;
 
-/** What the API server counts about the hooks for bindings, over all its processes. */
+/** What the API server counts about the webhooks for bindings, over all its processes. */
 final class HookMetrics {
     private static final String PREFIX = "apiserver_admission_webhook_";
 
@@ -46,7 +46,7 @@ final class HookMetrics {
     }
 
     /**
-     * For how long the API server waited for the hook until now.
+     * For how long the API server waited for the webhook until now.
      *
      * @param bindings by Holdfast's kube-schedulers that were allowed
      */

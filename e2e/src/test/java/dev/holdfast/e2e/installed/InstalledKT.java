@@ -367,7 +367,7 @@ class InstalledKT {
         }
     }
 
-    /** Calls to hooks of ours, as the API server counts them. */
+    /** Calls to webhooks of ours, as the API server counts them. */
     private double hookCalls() {
         String metrics = cluster.kubectl("get", "--raw=/metrics").orThrow().output();
         String calls = "apiserver_admission_webhook_request_total{";

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** {@code holdfast move}, {@code park} and {@code unpark}, and the marks for autoscalers. */
+/** {@code holdfast move}, {@code park} and {@code unpark}, and the hints for autoscalers. */
 @SharedInstallation
 final class MoveKT {
     private static final String TRUST = "--trust-new-volumes";

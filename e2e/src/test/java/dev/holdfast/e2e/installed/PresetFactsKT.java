@@ -105,7 +105,7 @@ final class PresetFactsKT {
 
         holdfast.awaitStatus(namespace, "it needs ZooKeeper " + shared);
         assertThat(holdfast.tryEviction(namespace, held).errors())
-                .contains("which cannot spare node " + nodeOf(shared, "zk-1"));
+                .contains("which would not work without node " + nodeOf(shared, "zk-1"));
         assertThat(holdfast.run("drain-check", namespace + "/" + held).exitCode()).isEqualTo(1);
         assertThat(holdfast.tryEviction(namespace, free).exitCode()).isZero();
     }

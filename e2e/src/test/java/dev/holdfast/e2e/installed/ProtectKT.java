@@ -25,8 +25,8 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * A label on a namespace protects its databases from their first pod on. Holdfast runs as its
- * manifests install it: two instances, with the rights of their account. Zone a has most nodes, and
- * the pods of enforced policies prefer it.
+ * manifests install it: two instances, with the permissions of their account. Zone a has most
+ * nodes, and the pods of enforced policies prefer it.
  */
 @SharedInstallation
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /**
- * The installation while its kube-scheduler hangs or does not fit, or its hooks are not reached.
+ * The installation while its kube-scheduler hangs or does not fit, or its webhooks are not reached.
  */
 @Tag("full")
 @ControlPlane

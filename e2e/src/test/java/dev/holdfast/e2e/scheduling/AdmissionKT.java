@@ -2,9 +2,9 @@ package dev.holdfast.e2e.scheduling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.app.exit.CommandFailed;
 import dev.holdfast.app.service.Running;
 import dev.holdfast.e2e.fixture.InProcess;
+import dev.holdfast.exit.CommandFailed;
 import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.CommandResult;
 import dev.holdfast.harness.ControlPlane;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The API server calls the hooks over TLS. */
+/** The API server calls the webhooks over TLS. */
 @ControlPlane(scheduler = Scheduler.MANUAL, shared = true)
 class AdmissionKT {
 

@@ -31,8 +31,9 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /**
- * Listed zones and placeholders, with the configuration and the rights that the chart gives. The
- * default kube-scheduler does not ask Holdfast, so it judges placeholders as an autoscaler does.
+ * Listed zones and placeholders, with the configuration and the permissions that the chart gives.
+ * The default kube-scheduler does not ask Holdfast, so it judges placeholders as an autoscaler
+ * does.
  */
 @ControlPlane(scheduler = Scheduler.MANUAL, shared = true)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

@@ -3,10 +3,10 @@ package dev.holdfast.e2e.scheduling;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.app.Manifests;
-import dev.holdfast.app.config.Settings;
-import dev.holdfast.app.exit.CommandFailed;
+import dev.holdfast.app.config.ConfigurationKeys;
 import dev.holdfast.app.service.Running;
 import dev.holdfast.e2e.fixture.InProcess;
+import dev.holdfast.exit.CommandFailed;
 import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.ControlPlane;
 import dev.holdfast.harness.PemFiles;
@@ -31,7 +31,8 @@ class MonitoringKT {
     private static final Pattern METRIC = Pattern.compile("\\bholdfast_[a-z_]+");
 
     /**
-     * Of the hooks, the certificates, reports and protected namespaces, which this service lacks.
+     * Of the webhooks, the certificates, reports and protected namespaces, which this service
+     * lacks.
      */
     private static final Set<String> EXPECTED =
             Set.of(
@@ -79,7 +80,7 @@ class MonitoringKT {
         assertThat(asked).isNotEmpty().isSubsetOf(there);
     }
 
-    private static Settings withTls(Settings settings, Path folder) {
+    private static ConfigurationKeys withTls(ConfigurationKeys settings, Path folder) {
         PemFiles files = PemFiles.make(folder, "server");
         return settings.with("extender.listen.tls.certificate", files.certificate().toString())
                 .with("extender.listen.tls.key", files.key().toString());

@@ -214,7 +214,7 @@ class OutageKT {
             cluster.kubectl(command.replaceFirst("kubectl ", "").split(" ", -1)).orThrow();
             cluster.await(
                     () -> pods(namespace).size() == 3 && !uids(namespace).equals(before),
-                    "db-1 made anew");
+                    "db-1 recreated");
             assertThat(cluster.awaitPlacement(set).get("db-1")).isNotEqualTo(node);
             assertThat(uids(namespace)).filteredOn(before::contains).hasSize(2);
         } finally {

@@ -168,7 +168,7 @@ class PendingPolicyKT {
         String first = uid(namespace);
         // kubectl 1.33 may take the pod's successor for it, and wait for ever.
         cluster.kubectl("delete", "pod", "db-1", "-n", namespace, "--wait=false").orThrow();
-        cluster.await(() -> !uid(namespace).equals(first), "db-1 made anew");
+        cluster.await(() -> !uid(namespace).equals(first), "db-1 recreated");
         assertThat(zones(set(namespace))).containsExactly("a", "b", "c");
     }
 

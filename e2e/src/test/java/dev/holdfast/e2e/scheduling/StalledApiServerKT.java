@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.app.config.ConfigurationFile;
 import dev.holdfast.app.config.InvalidConfiguration;
-import dev.holdfast.app.exit.CommandFailed;
 import dev.holdfast.app.service.Running;
 import dev.holdfast.e2e.fixture.InProcess;
+import dev.holdfast.exit.CommandFailed;
 import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.ControlPlane;
 import dev.holdfast.harness.CuttableProxy;
@@ -92,7 +92,7 @@ class StalledApiServerKT {
                 grows(each, "pods", namespace);
             }
 
-            proxy.mend();
+            proxy.fix();
             for (Running each : List.of(fail, ignore)) {
                 each.await(
                         "a judgement again",

@@ -4,8 +4,8 @@ import static dev.holdfast.e2e.fixture.Terminal.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.app.Run;
-import dev.holdfast.app.exit.ExitCode;
 import dev.holdfast.e2e.fixture.Terminal;
+import dev.holdfast.exit.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.app.Manifests;
 import dev.holdfast.app.Run;
-import dev.holdfast.app.exit.CommandFailed;
 import dev.holdfast.app.service.Running;
+import dev.holdfast.exit.CommandFailed;
 import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.ControlPlane;
 import dev.holdfast.harness.Scheduler;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What an installation, with the rights of the chart, sees of protected namespaces. */
+/** What an installation, with the permissions of the chart, sees of protected namespaces. */
 @Tag("full")
 @ControlPlane(scheduler = Scheduler.MANUAL)
 class NamespaceLabelKT {

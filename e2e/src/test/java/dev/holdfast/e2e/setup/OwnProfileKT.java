@@ -7,8 +7,8 @@ import dev.holdfast.app.Manifests;
 import dev.holdfast.app.Run;
 import dev.holdfast.app.config.ConfigurationFile;
 import dev.holdfast.app.config.InvalidConfiguration;
-import dev.holdfast.app.exit.CommandFailed;
 import dev.holdfast.app.service.Running;
+import dev.holdfast.exit.CommandFailed;
 import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.ControlPlane;
 import dev.holdfast.harness.Scheduler;
@@ -24,7 +24,8 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A storage system that Holdfast does not know: its profile is given in the configuration file, its
- * objects are read from a real API server with the account's own rights, and answers follow them.
+ * objects are read from a real API server with the account's own permissions, and answers follow
+ * them.
  */
 @ControlPlane(scheduler = Scheduler.MANUAL)
 class OwnProfileKT {

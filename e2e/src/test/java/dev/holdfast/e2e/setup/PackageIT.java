@@ -5,8 +5,8 @@ import static dev.holdfast.e2e.setup.Unpacked.asStranger;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.app.Run;
-import dev.holdfast.app.exit.ExitCode;
 import dev.holdfast.e2e.fixture.Terminal;
+import dev.holdfast.exit.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -404,7 +404,7 @@ class RealNodesKT {
     }
 
     private void awaitAnswers() {
-        cluster.await(() -> calls.workedInARow() >= SURE, "the hooks answer");
+        cluster.await(() -> calls.workedInARow() >= SURE, "the webhooks answer");
     }
 
     private void awaitMembers() {

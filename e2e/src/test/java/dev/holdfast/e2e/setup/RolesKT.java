@@ -3,7 +3,7 @@ package dev.holdfast.e2e.setup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.app.Manifests;
-import dev.holdfast.app.config.Settings;
+import dev.holdfast.app.config.ConfigurationKeys;
 import dev.holdfast.controller.event.PodEvents;
 import dev.holdfast.e2e.fixture.InProcess;
 import dev.holdfast.e2e.fixture.ReplicatedMember;
@@ -25,7 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** The service with the rights that manifests/ give, on a real API server. */
+/** The service with the permissions that manifests/ give, on a real API server. */
 @ControlPlane(scheduler = Scheduler.MANUAL)
 class RolesKT {
 
@@ -55,7 +55,7 @@ class RolesKT {
         String node = cluster.addNodes("a", 1).getFirst();
         ReplicatedMember.define(cluster);
         Path kubeconfig = kubeconfig();
-        Settings settings =
+        ConfigurationKeys settings =
                 InProcess.settings(kubeconfig)
                         .with("leader.namespace", "holdfast")
                         .with("leader.nominate", true)

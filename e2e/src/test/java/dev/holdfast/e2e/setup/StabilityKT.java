@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.app.Manifests;
 import dev.holdfast.app.Release;
-import dev.holdfast.certs.Stored;
+import dev.holdfast.certs.StoredAuthority;
 import dev.holdfast.controller.certificate.SecretStore;
 import dev.holdfast.controller.ledger.PlacementLedger;
 import dev.holdfast.e2e.fixture.Helm;
@@ -130,9 +130,9 @@ class StabilityKT {
         Map<String, String> data =
                 new SecretStore(cluster.client(), namespace, name(secret)).read().data();
 
-        assertThat(Stored.of(data))
+        assertThat(StoredAuthority.of(data))
                 .isInstanceOfSatisfying(
-                        Stored.Sound.class,
+                        StoredAuthority.Sound.class,
                         sound -> assertThat(sound.authority().data()).containsAllEntriesOf(data));
     }
 

@@ -5,14 +5,15 @@ import dev.holdfast.eviction.Eviction;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.NewVolumes;
 import dev.holdfast.eviction.Rebuild;
+import dev.holdfast.fit.NodeFit;
 import dev.holdfast.move.MoveAnswer;
 import dev.holdfast.move.Moves;
-import dev.holdfast.move.Stay;
-import dev.holdfast.move.check.Decision.Aim;
-import dev.holdfast.move.check.Decision.Cause;
-import dev.holdfast.move.check.Decision.Go;
-import dev.holdfast.move.check.Decision.Refused;
-import dev.holdfast.move.check.Decision.Way;
+import dev.holdfast.move.StayReason;
+import dev.holdfast.move.check.MoveDecision.Aim;
+import dev.holdfast.move.check.MoveDecision.Cause;
+import dev.holdfast.move.check.MoveDecision.Go;
+import dev.holdfast.move.check.MoveDecision.Refused;
+import dev.holdfast.move.check.MoveDecision.Way;
 import dev.holdfast.reason.HoldfastCommand;
 import dev.holdfast.reason.Remedy;
 import dev.holdfast.reason.ShellCommand;
@@ -28,7 +29,6 @@ import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.ReportState;
 import dev.holdfast.view.StatefulSetState;
-import dev.holdfast.whatif.NodeRoom;
 import dev.holdfast.whatif.Unparking;
 import java.time.Duration;
 import java.time.Instant;
@@ -48,7 +48,7 @@ public final class MoveCheck {
     private static final Duration STUCK = Duration.ofMinutes(5);
 
     private final ClusterView view;
-    private final NodeRoom room;
+    private final NodeFit room;
     private final DisruptionBudgets budgets;
     private final Instant now;
     private final boolean trustsNewVolumes;
@@ -56,7 +56,7 @@ public final class MoveCheck {
     /**
      * @param room of this view
      */
-    public MoveCheck(ClusterView view, NodeRoom room, DisruptionBudgets budgets, Instant now) {
+    public MoveCheck(ClusterView view, NodeFit room, DisruptionBudgets budgets, Instant now) {
         this(view, room, budgets, now, false);
     }
 
@@ -66,7 +66,7 @@ public final class MoveCheck {
      */
     public MoveCheck(
             ClusterView view,
-            NodeRoom room,
+            NodeFit room,
             DisruptionBudgets budgets,
             Instant now,
             boolean trustsNewVolumes) {
@@ -91,15 +91,15 @@ public final class MoveCheck {
     }
 
     /** The decision about a member. */
-    public Decision of(PodState pod) {
+    public MoveDecision of(PodState pod) {
         return of(pod, Aim.BETTER_PLACE);
     }
 
     /** The same while a move is under way that has this aim. */
-    public Decision of(PodState pod, Aim aim) {
-        Optional<PolicyMembers> policy = Owners.policy(view, pod);
+    public MoveDecision of(PodState pod, Aim aim) {
+        Optional<PolicyMembers> policy = OwnerChecks.policy(view, pod);
         if (policy.isEmpty()) {
-            return Owners.noPolicy(pod);
+            return OwnerChecks.noPolicy(pod);
         }
         @Nullable NodeState node = pod.node().map(view::node).orElse(null);
         if (node == null || node.isOutOfService()) {
@@ -111,7 +111,7 @@ public final class MoveCheck {
                     "node %s of %s is not Ready, so its pod may not end"
                             .formatted(node.name(), pod.name()),
                     ToDo.of(
-                            "bring the node back, or fence it as this says",
+                            "bring the node back, or switch it off and fence it; this command shows how",
                             ShellCommand.of("holdfast", "survive", "-n", pod.namespace())));
         }
         if (pod.terminating()) {
@@ -127,9 +127,9 @@ public final class MoveCheck {
         return pod.ready() ? running(policy.get(), pod, node) : notReady(policy.get(), pod);
     }
 
-    private Decision running(PolicyMembers policy, PodState pod, NodeState node) {
+    private MoveDecision running(PolicyMembers policy, PodState pod, NodeState node) {
         Moves moves = moves(view, policy);
-        if (!(moves.of(pod) instanceof Stay stay)) {
+        if (!(moves.of(pod) instanceof StayReason stay)) {
             return evicted(moves, pod, node);
         }
         return switch (stay.cause()) {
@@ -174,7 +174,7 @@ public final class MoveCheck {
     }
 
     /** A disk that was replaced with its node keeps the pod from starting, for ever. */
-    private Decision notReady(PolicyMembers policy, PodState pod) {
+    private MoveDecision notReady(PolicyMembers policy, PodState pod) {
         if (pod.past() == PodState.Past.WAS_READY) {
             return Refused.of(
                     Cause.NOT_RUNNING,
@@ -189,7 +189,7 @@ public final class MoveCheck {
         return stuck ? emptied(policy, view, pod, pod, Aim.ANY_PLACE) : Go.waitFor(pod);
     }
 
-    private Decision withoutNode(PolicyMembers policy, PodState pod, Aim aim) {
+    private MoveDecision withoutNode(PolicyMembers policy, PodState pod, Aim aim) {
         ClusterView free = view;
         PodState member = pod;
         if (pod.isParked()) {
@@ -218,18 +218,18 @@ public final class MoveCheck {
         for (ReportState report : view.reportsOf(pod)) {
             running = running.apply(new Change.ReportGone(pod.namespace(), report.report().name()));
         }
-        return moves(running, policy).of(back) instanceof Stay stay
-                        && stay.cause() == Stay.Cause.VOLUME_CANNOT_FOLLOW
+        return moves(running, policy).of(back) instanceof StayReason stay
+                        && stay.cause() == StayReason.Cause.VOLUME_CANNOT_FOLLOW
                 ? emptied(policy, running, back, pod, Aim.BETTER_PLACE)
                 : isWellPlaced(pod);
     }
 
     /** With the volumes that it has. */
-    private Decision evicted(Moves moves, PodState pod, NodeState from) {
+    private MoveDecision evicted(Moves moves, PodState pod, NodeState from) {
         if (!Moves.isMadeAnew(pod)) {
             return Refused.of(
                     Cause.OWNER,
-                    "no controller makes %s anew on another node".formatted(pod.name()));
+                    "no controller recreates %s on another node".formatted(pod.name()));
         }
         NextPod next = new NextPod(view, room, pod, now);
         Set<String> better = Set.copyOf(moves.better(pod));
@@ -243,11 +243,11 @@ public final class MoveCheck {
                                         && (one.allowedByPolicy()
                                                 || better.contains(one.node().name()))))
                 .or(() -> notModelled(pod))
-                .or(() -> Owners.againstNextPod(view, pod))
+                .or(() -> OwnerChecks.againstNextPod(view, pod))
                 .or(() -> deletesData ? againstRebuild(pod) : Optional.empty())
                 .or(() -> againstEviction(pod))
                 .or(() -> deletesData ? againstNewVolumes(pod) : Optional.empty())
-                .<Decision>map(refused -> refused)
+                .<MoveDecision>map(refused -> refused)
                 .orElseGet(() ->
                         new Go(
                                 Way.EVICT,
@@ -265,16 +265,16 @@ public final class MoveCheck {
      * @param compared the view in which {@code member} is at the place that is to be bettered
      * @param pod the member as it is
      */
-    private Decision emptied(
+    private MoveDecision emptied(
             PolicyMembers policy, ClusterView compared, PodState member, PodState pod, Aim aim) {
-        @Nullable StatefulSetState owner = Owners.statefulSet(view, pod);
+        @Nullable StatefulSetState owner = OwnerChecks.statefulSet(view, pod);
         if (owner == null) {
-            return Owners.noStatefulSet(pod);
+            return OwnerChecks.noStatefulSet(pod);
         }
         NewClaims claims = NewClaims.of(compared, owner, member);
         NextPod next = new NextPod(claims.view(), room, claims.pod(), now);
         boolean held = new NextPod(compared, room, member, now).fitsNowhere();
-        Optional<Refused> unparkable = Owners.againstParking(owner, policy, pod);
+        Optional<Refused> unparkable = OwnerChecks.againstParking(owner, policy, pod);
         // Parking also holds a member whose node is uncordoned meanwhile.
         boolean parks = pod.isParked() || !held || (unparkable.isEmpty() && pod.ready());
         Optional<Refused> against =
@@ -291,14 +291,14 @@ public final class MoveCheck {
                                         ? notModelled(owner.pod(0).with(it -> it.name = pod.name()))
                                         : Optional.empty())
                         .or(() -> parks ? unparkable.map(MoveCheck::orCordon) : Optional.empty())
-                        .or(() -> Owners.againstNextPod(view, pod))
+                        .or(() -> OwnerChecks.againstNextPod(view, pod))
                         .or(() -> ParkCheck.againstStop(view, budgets, pod, now))
                         .or(() -> againstNewVolumes(pod));
         if (against.isPresent()) {
             return against.get();
         }
         List<String> cautions = new ArrayList<>(cautions(pod));
-        cautions.addAll(new Cautions(view, pod, now).ofDeleting(claims.old()));
+        cautions.addAll(new MoveCautions(view, pod, now).ofDeleting(claims.old()));
         for (String loss : Rebuild.of(view, pod, now).losses()) {
             cautions.add(loss + ". If its disk can come back, wait for it.");
         }
@@ -373,7 +373,7 @@ public final class MoveCheck {
             return Optional.empty();
         }
         String why =
-                "%s may not start on another node; not looked at: %s"
+                "%s may not start on another node; not checked: %s"
                         .formatted(pod.name(), String.join(", ", pod.needs().notModelled()));
         return Optional.of(new Refused(Cause.UNSTEERED, true, List.of(why), List.of()));
     }

@@ -1,7 +1,7 @@
 package dev.holdfast.move.check;
 
-import dev.holdfast.move.check.Decision.Cause;
-import dev.holdfast.move.check.Decision.Refused;
+import dev.holdfast.move.check.MoveDecision.Cause;
+import dev.holdfast.move.check.MoveDecision.Refused;
 import dev.holdfast.reason.ToDo;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.status.Wording;
@@ -19,7 +19,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member whose StatefulSet has made its claims anew. They go together, since a log without its
+ * A member whose StatefulSet has made its claims again. They go together, since a log without its
  * data is of no use. A claim that the pod template names is not the member's, and stays.
  *
  * @param old the claims that are deleted
@@ -71,7 +71,7 @@ record NewClaims(List<ClaimState> old, ClusterView view, PodState pod) {
             return Optional.of(
                     Refused.of(
                             Cause.OWNER,
-                            "no claim of %s comes from a volumeClaimTemplate, so nothing would make it anew"
+                            "no claim of %s comes from a volumeClaimTemplate, so nothing would recreate it"
                                     .formatted(pod.name())));
         }
         for (ClaimState claim : old) {

@@ -1,7 +1,8 @@
 package dev.holdfast.move.check;
 
-import dev.holdfast.move.check.Decision.Cause;
-import dev.holdfast.move.check.Decision.Refused;
+import dev.holdfast.fit.NodeFit;
+import dev.holdfast.move.check.MoveDecision.Cause;
+import dev.holdfast.move.check.MoveDecision.Refused;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.reason.PolicyRemedy;
 import dev.holdfast.reason.ToDo;
@@ -10,7 +11,6 @@ import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.Schedulers;
-import dev.holdfast.whatif.NodeRoom;
 import dev.holdfast.whatif.PodPlaces;
 import dev.holdfast.whatif.PodPlaces.OfNode;
 import dev.holdfast.whatif.WhatIf;
@@ -29,10 +29,10 @@ final class NextPod {
     private final boolean steered;
     private final List<OfNode> possible;
 
-    NextPod(ClusterView view, NodeRoom room, PodState pod, Instant now) {
+    NextPod(ClusterView view, NodeFit room, PodState pod, Instant now) {
         this.view = view;
         this.pod = pod;
-        NodeRoom left = room.in(view, pod.namespace());
+        NodeFit left = room.in(view, pod.namespace());
         PodState waiting = WhatIf.waiting(pod);
         this.places = PodPlaces.of(view, left, waiting, now);
         this.steered =

@@ -5,11 +5,11 @@ import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.Parking;
 import dev.holdfast.eviction.Rebuild;
-import dev.holdfast.move.check.Decision.Aim;
-import dev.holdfast.move.check.Decision.Cause;
-import dev.holdfast.move.check.Decision.Go;
-import dev.holdfast.move.check.Decision.Refused;
-import dev.holdfast.move.check.Decision.Way;
+import dev.holdfast.move.check.MoveDecision.Aim;
+import dev.holdfast.move.check.MoveDecision.Cause;
+import dev.holdfast.move.check.MoveDecision.Go;
+import dev.holdfast.move.check.MoveDecision.Refused;
+import dev.holdfast.move.check.MoveDecision.Way;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
@@ -25,19 +25,19 @@ public final class ParkCheck {
     private ParkCheck() {}
 
     /** The decision about one member. */
-    public static Decision of(
+    public static MoveDecision of(
             ClusterView view, DisruptionBudgets budgets, PodState pod, Instant now) {
-        @Nullable StatefulSetState owner = Owners.statefulSet(view, pod);
-        Optional<PolicyMembers> policy = Owners.policy(view, pod);
+        @Nullable StatefulSetState owner = OwnerChecks.statefulSet(view, pod);
+        Optional<PolicyMembers> policy = OwnerChecks.policy(view, pod);
         if (owner == null) {
-            return Owners.noStatefulSet(pod);
+            return OwnerChecks.noStatefulSet(pod);
         }
         if (policy.isEmpty()) {
-            return Owners.noPolicy(pod);
+            return OwnerChecks.noPolicy(pod);
         }
         Optional<Refused> against =
-                Owners.againstParking(owner, policy.get(), pod)
-                        .or(() -> Owners.againstNextPod(view, pod))
+                OwnerChecks.againstParking(owner, policy.get(), pod)
+                        .or(() -> OwnerChecks.againstNextPod(view, pod))
                         .or(() -> againstStop(view, budgets, pod, now));
         if (against.isPresent()) {
             return against.get();

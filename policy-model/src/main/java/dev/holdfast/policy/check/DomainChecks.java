@@ -14,14 +14,14 @@ import java.util.Set;
 final class DomainChecks {
     private DomainChecks() {}
 
-    static void check(PolicySpec spec, Finding.Collector found) {
+    static void check(PolicySpec spec, PolicyFinding.Collector found) {
         declarations(spec.domains(), found);
         for (int i = 0; i < spec.roles().size(); i++) {
             role(spec, spec.roles().get(i), "spec.roles[" + i + "]", found);
         }
     }
 
-    private static void declarations(List<Domain> domains, Finding.Collector found) {
+    private static void declarations(List<Domain> domains, PolicyFinding.Collector found) {
         Set<String> seen = new HashSet<>();
         for (int i = 0; i < domains.size(); i++) {
             String name = domains.get(i).name();
@@ -41,7 +41,7 @@ final class DomainChecks {
         }
     }
 
-    private static void values(Domain domain, int index, Finding.Collector found) {
+    private static void values(Domain domain, int index, PolicyFinding.Collector found) {
         String path = "spec.domains[" + index + "].values";
         if (!domain.values().isEmpty() && (index > 0 || domain.name().equals(Domain.NODE_NAME))) {
             found.add(
@@ -50,7 +50,7 @@ final class DomainChecks {
                     "only the first domain may list values, and node may not; remove them");
         }
         for (String value : domain.values()) {
-            if (value.isEmpty() || !Labels.isValue(value)) {
+            if (value.isEmpty() || !LabelSyntax.isValue(value)) {
                 found.add(
                         PolicyCode.LISTED_VALUES,
                         path,
@@ -60,7 +60,8 @@ final class DomainChecks {
         }
     }
 
-    private static void role(PolicySpec spec, Role role, String path, Finding.Collector found) {
+    private static void role(
+            PolicySpec spec, Role role, String path, PolicyFinding.Collector found) {
         for (int g = 0; g < role.survive().size(); g++) {
             losses(spec, role.survive().get(g), path + ".survive[" + g + "].lose", found);
         }
@@ -80,7 +81,8 @@ final class DomainChecks {
                 .ifPresent(domain -> declared(spec, domain, path + ".volume.within", found));
     }
 
-    private static void losses(PolicySpec spec, Goal goal, String path, Finding.Collector found) {
+    private static void losses(
+            PolicySpec spec, Goal goal, String path, PolicyFinding.Collector found) {
         if (goal.lose().isEmpty()) {
             found.add(
                     PolicyCode.LOSES_NOTHING,
@@ -99,7 +101,7 @@ final class DomainChecks {
     }
 
     private static void declared(
-            PolicySpec spec, String domain, String path, Finding.Collector found) {
+            PolicySpec spec, String domain, String path, PolicyFinding.Collector found) {
         if (spec.domainIndex(domain).isEmpty()) {
             List<String> names = spec.domains().stream().map(Domain::name).toList();
             found.add(

@@ -7,8 +7,8 @@ import dev.holdfast.policy.PolicySpec;
 import dev.holdfast.policy.Replication;
 import dev.holdfast.policy.Role;
 import dev.holdfast.quorum.Assume;
-import dev.holdfast.quorum.Choice;
 import dev.holdfast.quorum.QuorumNeeds;
+import dev.holdfast.quorum.ReplicaChoice;
 import dev.holdfast.quorum.ReplicaGroup;
 import dev.holdfast.quorum.Sites;
 import dev.holdfast.quorum.Unit;
@@ -64,15 +64,15 @@ record EvenSpread(PolicySpec spec, Map<String, Integer> values) {
             }
             units.add(Unit.local(perMember, perMember, i % racks, sites.add(site)));
         }
-        Choice choice =
+        ReplicaChoice choice =
                 replication.sharing() == Replication.By.Any
-                        ? Choice.of(
+                        ? ReplicaChoice.of(
                                 units,
                                 here,
                                 Math.min(racks, members),
                                 replication.rack(),
                                 Assume.BEST)
-                        : Choice.EVERYBODY;
+                        : ReplicaChoice.EVERYBODY;
         return new ReplicaGroup(
                 sites,
                 units,

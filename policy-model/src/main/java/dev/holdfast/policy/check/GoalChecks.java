@@ -23,7 +23,7 @@ final class GoalChecks {
         this.best = new EvenSpread(spec, facts.mostValues());
     }
 
-    static void check(PolicySpec spec, ClusterFacts facts, Finding.Collector found) {
+    static void check(PolicySpec spec, ClusterFacts facts, PolicyFinding.Collector found) {
         GoalChecks checks = new GoalChecks(spec, facts);
         for (int r = 0; r < spec.roles().size(); r++) {
             checks.doubt(r, found);
@@ -33,7 +33,7 @@ final class GoalChecks {
         }
     }
 
-    private void doubt(int r, Finding.Collector found) {
+    private void doubt(int r, PolicyFinding.Collector found) {
         if (spec.enforcement() == PolicySpec.Enforcement.Enforce) {
             spec.roles()
                     .get(r)
@@ -47,7 +47,7 @@ final class GoalChecks {
         }
     }
 
-    private void goal(int r, int g, Finding.Collector found) {
+    private void goal(int r, int g, PolicyFinding.Collector found) {
         Role role = spec.roles().get(r);
         Goal goal = role.survive().get(g);
         if (goal.mustBePossible() && best.fails(role, goal, 0)) {
@@ -64,7 +64,7 @@ final class GoalChecks {
         }
     }
 
-    private void cannotHold(Role role, Goal goal, String path, Finding.Collector found) {
+    private void cannotHold(Role role, Goal goal, String path, PolicyFinding.Collector found) {
         int factor = role.replication().factor();
         Amount need = hardest(role, goal);
         if (factor == 2 && need == Amount.Word.Majority) {

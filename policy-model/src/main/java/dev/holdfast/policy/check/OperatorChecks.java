@@ -7,7 +7,7 @@ import dev.holdfast.reason.PolicyCode;
 final class OperatorChecks {
     private OperatorChecks() {}
 
-    static void check(DataPlacementPolicy policy, Finding.Collector found) {
+    static void check(DataPlacementPolicy policy, PolicyFinding.Collector found) {
         for (int i = 0; i < policy.spec().operators().size(); i++) {
             if (policy.spec().operators().get(i).isOfTheSystem(policy)) {
                 found.add(

@@ -17,10 +17,10 @@ public final class PolicyValidator {
      * All findings: first what the policy alone shows, then what the cluster adds. Goals are judged
      * only when their domains and sizes make sense.
      */
-    public static List<Finding> validate(DataPlacementPolicy policy, ClusterFacts facts) {
-        List<Finding> findings = new ArrayList<>();
-        Finding.Collector found =
-                (code, path, message) -> findings.add(Finding.of(code, path, message));
+    public static List<PolicyFinding> validate(DataPlacementPolicy policy, ClusterFacts facts) {
+        List<PolicyFinding> findings = new ArrayList<>();
+        PolicyFinding.Collector found =
+                (code, path, message) -> findings.add(PolicyFinding.of(code, path, message));
         DomainChecks.check(policy.spec(), found);
         RoleChecks.check(policy.spec(), facts, found);
         boolean countable = findings.isEmpty();
@@ -29,7 +29,7 @@ public final class PolicyValidator {
         if (countable) {
             GoalChecks.check(policy.spec(), facts, found);
         }
-        Warnings.check(policy.spec(), facts, found);
+        PolicyWarnings.check(policy.spec(), facts, found);
         return List.copyOf(findings);
     }
 
@@ -37,10 +37,10 @@ public final class PolicyValidator {
      * The errors that leave open what a policy means, so that its goals would hold too easily. A
      * goal that no placement can hold is not among them: its answer is no.
      */
-    public static List<Finding> malformed(DataPlacementPolicy policy) {
-        List<Finding> findings = new ArrayList<>();
-        Finding.Collector found =
-                (code, path, message) -> findings.add(Finding.of(code, path, message));
+    public static List<PolicyFinding> malformed(DataPlacementPolicy policy) {
+        List<PolicyFinding> findings = new ArrayList<>();
+        PolicyFinding.Collector found =
+                (code, path, message) -> findings.add(PolicyFinding.of(code, path, message));
         DomainChecks.check(
                 policy.spec(),
                 (code, path, message) -> {
@@ -75,7 +75,7 @@ public final class PolicyValidator {
     }
 
     /** Whether any finding refuses the policy. */
-    public static boolean refused(List<Finding> findings) {
+    public static boolean refused(List<PolicyFinding> findings) {
         return findings.stream().anyMatch(finding -> finding.severity() == Severity.Refused);
     }
 }

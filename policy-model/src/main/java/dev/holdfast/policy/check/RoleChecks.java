@@ -16,7 +16,7 @@ import java.util.Set;
 final class RoleChecks {
     private RoleChecks() {}
 
-    static void check(PolicySpec spec, ClusterFacts facts, Finding.Collector found) {
+    static void check(PolicySpec spec, ClusterFacts facts, PolicyFinding.Collector found) {
         Set<String> names = new HashSet<>();
         for (int i = 0; i < spec.roles().size(); i++) {
             Role role = spec.roles().get(i);
@@ -41,7 +41,7 @@ final class RoleChecks {
             String ordinals,
             List<ClusterFacts.Owner> owners,
             String path,
-            Finding.Collector found) {
+            PolicyFinding.Collector found) {
         for (String part : ordinals.split(",", -1)) {
             String[] ends = part.split("-", 2);
             if (ends.length == 2 && Integer.parseInt(ends[1]) < Integer.parseInt(ends[0])) {
@@ -68,7 +68,7 @@ final class RoleChecks {
         }
     }
 
-    private static void key(Replication replication, String path, Finding.Collector found) {
+    private static void key(Replication replication, String path, PolicyFinding.Collector found) {
         Replication.By by = replication.sharing();
         if (by == Replication.By.Labels && replication.labels().isEmpty()) {
             found.add(PolicyCode.INCOMPLETE, path + ".labels", "by: Labels needs labels");
@@ -81,7 +81,7 @@ final class RoleChecks {
         replication.pattern().ifPresent(text -> pattern(text, path + ".pattern", found));
     }
 
-    private static void pattern(String text, String path, Finding.Collector found) {
+    private static void pattern(String text, String path, PolicyFinding.Collector found) {
         try {
             if (NamePattern.compile(text).groupCount() == 0) {
                 found.add(
@@ -97,7 +97,7 @@ final class RoleChecks {
         }
     }
 
-    private static void sizes(Replication replication, String path, Finding.Collector found) {
+    private static void sizes(Replication replication, String path, PolicyFinding.Collector found) {
         if (replication.sharing() == Replication.By.Any) {
             List<String> units = new ArrayList<>();
             if (replication.unitsPerMember() != 1) {
@@ -135,14 +135,15 @@ final class RoleChecks {
         }
     }
 
-    private static void quorum(Role role, String path, Finding.Collector found) {
+    private static void quorum(Role role, String path, PolicyFinding.Collector found) {
         int factor = role.replication().factor();
         role.quorum().read().ifPresent(read -> amount(read, factor, path + ".read", found));
         role.quorum().write().ifPresent(write -> amount(write, factor, path + ".write", found));
         amount(new Amount.Units(role.quorum().acks()), factor, path + ".acks", found);
     }
 
-    private static void amount(Amount amount, int factor, String path, Finding.Collector found) {
+    private static void amount(
+            Amount amount, int factor, String path, PolicyFinding.Collector found) {
         if (amount instanceof Amount.Units(int count) && (count > factor || count < 1)) {
             found.add(
                     PolicyCode.TOO_MANY_UNITS,

@@ -21,7 +21,8 @@ final class SelectorChecks {
 
     private SelectorChecks() {}
 
-    static void check(DataPlacementPolicy policy, ClusterFacts facts, Finding.Collector found) {
+    static void check(
+            DataPlacementPolicy policy, ClusterFacts facts, PolicyFinding.Collector found) {
         LabelSelector own = policy.spec().selector();
         selector(own, "spec.selector", found);
         if (own.matchLabels().isEmpty() && own.matchExpressions().isEmpty()) {
@@ -43,7 +44,7 @@ final class SelectorChecks {
         }
     }
 
-    private static void length(DataPlacementPolicy policy, Finding.Collector found) {
+    private static void length(DataPlacementPolicy policy, PolicyFinding.Collector found) {
         int length = length(policy.spec().selector());
         for (Role role : policy.spec().roles()) {
             length += role.initializers().map(SelectorChecks::length).orElse(0);
@@ -70,11 +71,11 @@ final class SelectorChecks {
     }
 
     private static void overlap(
-            LabelSelector own, ClusterFacts.OtherPolicy other, Finding.Collector found) {
+            LabelSelector own, ClusterFacts.OtherPolicy other, PolicyFinding.Collector found) {
         String cure =
                 "; add a label to one selector that tells their pods apart, or make them one policy"
                         + " with two roles";
-        if (!Overlap.possible(own, other.selector())) {
+        if (!SelectorOverlap.possible(own, other.selector())) {
             return;
         }
         if (other.pods() instanceof ClusterFacts.Shown.Both(String pod)) {
@@ -82,7 +83,7 @@ final class SelectorChecks {
                     PolicyCode.OVERLAP,
                     "spec.selector",
                     "pod %s matches this policy and %s%s".formatted(pod, other.key(), cure));
-        } else if (Overlap.certain(own, other.selector())) {
+        } else if (SelectorOverlap.certain(own, other.selector())) {
             found.add(
                     PolicyCode.OVERLAP,
                     "spec.selector",
@@ -97,7 +98,7 @@ final class SelectorChecks {
         }
     }
 
-    private static void role(Role role, String path, Finding.Collector found) {
+    private static void role(Role role, String path, PolicyFinding.Collector found) {
         role.selector().ifPresent(pods -> selector(pods, path + ".selector", found));
         role.initializers().ifPresent(pods -> selector(pods, path + ".initializers", found));
         Replication replication = role.replication();
@@ -114,7 +115,8 @@ final class SelectorChecks {
         }
     }
 
-    private static void selector(LabelSelector selector, String path, Finding.Collector found) {
+    private static void selector(
+            LabelSelector selector, String path, PolicyFinding.Collector found) {
         for (var label : new TreeMap<>(selector.matchLabels()).entrySet()) {
             String at = path + ".matchLabels[\"" + label.getKey() + "\"]";
             key(label.getKey(), at, found);
@@ -127,7 +129,7 @@ final class SelectorChecks {
     }
 
     private static void requirement(
-            LabelSelector.Requirement requirement, String path, Finding.Collector found) {
+            LabelSelector.Requirement requirement, String path, PolicyFinding.Collector found) {
         key(requirement.key(), path + ".key", found);
         requirement.values().forEach(value -> value(value, path + ".values", found));
         boolean takesValues = List.of(Operator.In, Operator.NotIn).contains(requirement.operator());
@@ -139,11 +141,11 @@ final class SelectorChecks {
         }
     }
 
-    private static void key(String label, String path, Finding.Collector found) {
-        if (!Labels.isKey(label)) {
+    private static void key(String label, String path, PolicyFinding.Collector found) {
+        if (!LabelSyntax.isKey(label)) {
             found.add(PolicyCode.SELECTOR, path, "\"" + label + "\" is no label's key");
         }
-        if (Labels.changes(label)) {
+        if (LabelSyntax.changes(label)) {
             found.add(
                     PolicyCode.CHANGING_LABEL,
                     path,
@@ -152,8 +154,8 @@ final class SelectorChecks {
         }
     }
 
-    private static void value(String value, String path, Finding.Collector found) {
-        if (!Labels.isValue(value)) {
+    private static void value(String value, String path, PolicyFinding.Collector found) {
+        if (!LabelSyntax.isValue(value)) {
             found.add(PolicyCode.SELECTOR, path, "\"" + value + "\" is no label's value");
         }
     }

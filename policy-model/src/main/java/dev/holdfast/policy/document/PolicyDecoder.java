@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
  * schema does not know is a problem, as the API server treats it under strict field validation.
  */
 public final class PolicyDecoder {
-    private static final Shape.Structure SPEC = Shapes.of(PolicySpec.class);
+    private static final ValueShape.Structure SPEC = ValueShapes.of(PolicySpec.class);
     static final RecordDocument<PolicyStatus> STATUS = RecordDocument.of(PolicyStatus.class);
-    private static final Shape.Structure METADATA = Shapes.of(Metadata.class);
+    private static final ValueShape.Structure METADATA = ValueShapes.of(Metadata.class);
     private static final Set<String> FIELDS =
             Set.of("apiVersion", "kind", "metadata", "spec", "status");
     private static final Set<String> FIELDS_OF_METADATA = Set.of("name", "namespace", "generation");
@@ -44,11 +44,11 @@ public final class PolicyDecoder {
     /**
      * Reads one object. Of {@code status} only {@code newMembers} is read. The fields of {@code
      * metadata} other than name, namespace (default {@code default}), generation and the {@link
-     * KeptMarks} are ignored.
+     * GeneratedMetadata} are ignored.
      *
      * @param document the object, for example as a YAML or JSON library gives it
      */
-    public static Decoded decode(Map<?, ?> document) {
+    public static DecodedPolicy decode(Map<?, ?> document) {
         List<Problem> problems = new ArrayList<>();
         TreeReader reader = new TreeReader(problems);
         reader.refuseUnknown(document, FIELDS, JsonPath.ROOT);
@@ -60,21 +60,21 @@ public final class PolicyDecoder {
                 reader.structure(METADATA, known, JsonPath.ROOT.field("metadata"));
         Map<?, ?> given = object(document, "spec", reader);
         if (!served || !document.containsKey("spec")) {
-            return new Decoded.Refused(problems);
+            return new DecodedPolicy.Refused(problems);
         }
         @Nullable Record spec = spec(given, reader);
         return problems.isEmpty()
                         && metadata instanceof Metadata(String name, String namespace, long edit)
                         && spec instanceof PolicySpec read
-                ? new Decoded.Ok(
+                ? new DecodedPolicy.Ok(
                         marked(new DataPlacementPolicy(namespace, name, edit, read), document)
                                 .withNewMembers(newMembers(document)))
-                : new Decoded.Refused(problems);
+                : new DecodedPolicy.Refused(problems);
     }
 
     private static DataPlacementPolicy marked(DataPlacementPolicy policy, Map<?, ?> document) {
         return document.get("metadata") instanceof Map<?, ?> metadata
-                ? KeptMarks.read(metadata, policy)
+                ? GeneratedMetadata.read(metadata, policy)
                 : policy;
     }
 

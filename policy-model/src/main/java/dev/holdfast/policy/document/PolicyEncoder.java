@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /** Writes a policy as the plain tree that {@link PolicyDecoder} reads, with all defaults. */
 public final class PolicyEncoder {
-    private static final Shape.Structure SPEC = Shapes.of(PolicySpec.class);
+    private static final ValueShape.Structure SPEC = ValueShapes.of(PolicySpec.class);
 
     private PolicyEncoder() {}
 
@@ -37,9 +37,9 @@ public final class PolicyEncoder {
     }
 
     /** A record as a tree; absent optional fields and empty collections are left out. */
-    public static Map<String, Object> structure(Shape.Structure shape, Record value) {
+    public static Map<String, Object> structure(ValueShape.Structure shape, Record value) {
         Map<String, Object> tree = new LinkedHashMap<>();
-        for (Shape.Field field : shape.fields()) {
+        for (ValueShape.Field field : shape.fields()) {
             Object held = component(field, value);
             Object given = held instanceof Optional<?> box ? box.orElse(null) : held;
             if (given != null && !isEmpty(given)) {
@@ -54,29 +54,30 @@ public final class PolicyEncoder {
                 || (value instanceof Map<?, ?> map && map.isEmpty());
     }
 
-    private static Object tree(Shape shape, Object value) {
+    private static Object tree(ValueShape shape, Object value) {
         return switch (shape) {
-            case Shape.Structure structure -> structure(structure, (Record) value);
-            case Shape.Sequence sequence ->
+            case ValueShape.Structure structure -> structure(structure, (Record) value);
+            case ValueShape.Sequence sequence ->
                     ((List<?>) value).stream().map(item -> tree(sequence.item(), item)).toList();
-            case Shape.Table table -> {
+            case ValueShape.Table table -> {
                 Map<String, Object> entries = new LinkedHashMap<>();
                 ((Map<?, ?>) value)
                         .forEach((key, entry) ->
                                 entries.put((String) key, tree(table.value(), entry)));
                 yield entries;
             }
-            case Shape.Word _, Shape.Parsed _ -> value.toString();
-            case Shape.Quantity _ ->
+            case ValueShape.Word _, ValueShape.Parsed _ -> value.toString();
+            case ValueShape.Quantity _ ->
                     switch ((Amount) value) {
                         case Amount.Units(int count) -> (Object) count;
                         case Amount.Word word -> word.name();
                     };
-            case Shape.Text _, Shape.Whole _, Shape.Flag _, Shape.Free _ -> value;
+            case ValueShape.Text _, ValueShape.Whole _, ValueShape.Flag _, ValueShape.Free _ ->
+                    value;
         };
     }
 
-    private static Object component(Shape.Field field, Record value) {
+    private static Object component(ValueShape.Field field, Record value) {
         try {
             return field.accessor().invoke(value);
         } catch (ReflectiveOperationException e) {

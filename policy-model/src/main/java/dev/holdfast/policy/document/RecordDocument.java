@@ -10,18 +10,18 @@ import org.jspecify.annotations.Nullable;
 /** Documents of any record that is annotated as the policy's are: read strictly, and written. */
 public final class RecordDocument<R extends Record> {
     private final Class<R> type;
-    private final Shape.Structure shape;
+    private final ValueShape.Structure shape;
 
     /** For reading types that are parsed from text. A parser throws IllegalArgumentException. */
     public RecordDocument(Class<R> type, Map<Class<?>, Function<String, ?>> parsers) {
         this.type = type;
-        this.shape = new Shapes(parsers).structure(type);
+        this.shape = new ValueShapes(parsers).structure(type);
     }
 
     /**
      * Documents of this type.
      *
-     * @throws IllegalStateException as {@link Shapes#of}
+     * @throws IllegalStateException as {@link ValueShapes#of}
      */
     public static <R extends Record> RecordDocument<R> of(Class<R> type) {
         return new RecordDocument<>(type, Map.of());

@@ -45,7 +45,7 @@ final class TreeReader {
             String name = String.valueOf(key);
             if (!lenient && !known.contains(name)) {
                 String rest =
-                        Nearest.to(name, known)
+                        NearestWord.to(name, known)
                                 .map(near -> "did you mean " + near + "?")
                                 .orElse("known are " + String.join(", ", new TreeSet<>(known)));
                 problem(path.field(name), "unknown field; " + rest);
@@ -53,19 +53,19 @@ final class TreeReader {
         }
     }
 
-    @Nullable Record structure(Shape.Structure shape, Object given, JsonPath path) {
+    @Nullable Record structure(ValueShape.Structure shape, Object given, JsonPath path) {
         if (!(given instanceof Map<?, ?> object)) {
             wrong(path, "an object", given);
             return null;
         }
         int before = problems.size();
-        refuseUnknown(object, shape.fields().stream().map(Shape.Field::name).toList(), path);
+        refuseUnknown(object, shape.fields().stream().map(ValueShape.Field::name).toList(), path);
         @Nullable Object[] arguments = new Object[shape.fields().size()];
         Arrays.setAll(arguments, i -> field(shape.fields().get(i), object, path));
         return problems.size() > before ? null : construct(shape, arguments, path);
     }
 
-    private @Nullable Object field(Shape.Field field, Map<?, ?> object, JsonPath parent) {
+    private @Nullable Object field(ValueShape.Field field, Map<?, ?> object, JsonPath parent) {
         @Nullable Object given = object.get(field.name());
         JsonPath path = parent.field(field.name());
         @Nullable Object value = given == null ? field.fallback().orElse(null) : given;
@@ -84,28 +84,28 @@ final class TreeReader {
     }
 
     /** What an absent field without a default is read from; null when it is needed. */
-    private static @Nullable Object empty(Shape shape) {
+    private static @Nullable Object empty(ValueShape shape) {
         return switch (shape) {
-            case Shape.Sequence _ -> List.of();
-            case Shape.Table _, Shape.Free _, Shape.Structure _ -> Map.of();
+            case ValueShape.Sequence _ -> List.of();
+            case ValueShape.Table _, ValueShape.Free _, ValueShape.Structure _ -> Map.of();
             default -> null;
         };
     }
 
     /** Reads a value, or adds a problem and returns null. */
-    @Nullable Object value(Shape shape, Object given, JsonPath path) {
+    @Nullable Object value(ValueShape shape, Object given, JsonPath path) {
         return switch (shape) {
-            case Shape.Structure structure -> structure(structure, given, path);
-            case Shape.Sequence sequence -> sequence(sequence, given, path);
-            case Shape.Table table -> table(table, given, path);
-            case Shape.Text text -> text(text, given, path);
-            case Shape.Parsed parsed -> parsed(parsed, given, path);
-            case Shape.Whole whole -> whole(whole, given, path);
-            case Shape.Flag _ ->
+            case ValueShape.Structure structure -> structure(structure, given, path);
+            case ValueShape.Sequence sequence -> sequence(sequence, given, path);
+            case ValueShape.Table table -> table(table, given, path);
+            case ValueShape.Text text -> text(text, given, path);
+            case ValueShape.Parsed parsed -> parsed(parsed, given, path);
+            case ValueShape.Whole whole -> whole(whole, given, path);
+            case ValueShape.Flag _ ->
                     given instanceof Boolean ? given : wrong(path, "true or false", given);
-            case Shape.Word word -> word(word, given, path);
-            case Shape.Quantity quantity -> quantity(quantity, given, path);
-            case Shape.Free _ ->
+            case ValueShape.Word word -> word(word, given, path);
+            case ValueShape.Quantity quantity -> quantity(quantity, given, path);
+            case ValueShape.Free _ ->
                     given instanceof Map<?, ?> free
                             ? frozen(free)
                             : wrong(path, "an object", given);
@@ -130,7 +130,7 @@ final class TreeReader {
         };
     }
 
-    private @Nullable Object sequence(Shape.Sequence shape, Object given, JsonPath path) {
+    private @Nullable Object sequence(ValueShape.Sequence shape, Object given, JsonPath path) {
         if (!(given instanceof List<?> items)) {
             return wrong(path, "a list", given);
         }
@@ -153,7 +153,7 @@ final class TreeReader {
         return read;
     }
 
-    private void repeated(Shape.Sequence shape, Object item, Set<Object> seen, JsonPath at) {
+    private void repeated(ValueShape.Sequence shape, Object item, Set<Object> seen, JsonPath at) {
         if (shape.distinct() && !seen.add(item)) {
             problem(at, item + " is there twice");
         }
@@ -167,9 +167,9 @@ final class TreeReader {
         }
     }
 
-    private static Object fallback(Shape item, String key) {
-        if (item instanceof Shape.Structure structure) {
-            for (Shape.Field field : structure.fields()) {
+    private static Object fallback(ValueShape item, String key) {
+        if (item instanceof ValueShape.Structure structure) {
+            for (ValueShape.Field field : structure.fields()) {
                 if (field.name().equals(key) && field.fallback().isPresent()) {
                     return field.fallback().get();
                 }
@@ -178,7 +178,7 @@ final class TreeReader {
         return new Object();
     }
 
-    private @Nullable Object table(Shape.Table shape, Object given, JsonPath path) {
+    private @Nullable Object table(ValueShape.Table shape, Object given, JsonPath path) {
         if (!(given instanceof Map<?, ?> entries)) {
             return wrong(path, "an object", given);
         }
@@ -198,7 +198,7 @@ final class TreeReader {
         return read;
     }
 
-    private @Nullable Object text(Shape.Text shape, Object given, JsonPath path) {
+    private @Nullable Object text(ValueShape.Text shape, Object given, JsonPath path) {
         if (!(given instanceof String text)) {
             return wrong(path, "a string", given);
         }
@@ -213,7 +213,7 @@ final class TreeReader {
         return text;
     }
 
-    private @Nullable Object parsed(Shape.Parsed shape, Object given, JsonPath path) {
+    private @Nullable Object parsed(ValueShape.Parsed shape, Object given, JsonPath path) {
         try {
             boolean plain =
                     given instanceof String || given instanceof Boolean || integral(given) != null;
@@ -224,7 +224,7 @@ final class TreeReader {
         }
     }
 
-    private @Nullable Object whole(Shape.Whole shape, Object given, JsonPath path) {
+    private @Nullable Object whole(ValueShape.Whole shape, Object given, JsonPath path) {
         @Nullable BigInteger number = integral(given);
         if (number == null) {
             return wrong(path, "a whole number", given);
@@ -238,7 +238,7 @@ final class TreeReader {
         return shape.wide() ? (Object) number.longValueExact() : (Object) number.intValueExact();
     }
 
-    private @Nullable Object word(Shape.Word shape, Object given, JsonPath path) {
+    private @Nullable Object word(ValueShape.Word shape, Object given, JsonPath path) {
         for (Object constant : shape.type().getEnumConstants()) {
             if (constant.toString().equals(given)) {
                 return constant;
@@ -247,13 +247,13 @@ final class TreeReader {
         return oneOf(shape.words(), "", given, path);
     }
 
-    private @Nullable Object quantity(Shape.Quantity shape, Object given, JsonPath path) {
+    private @Nullable Object quantity(ValueShape.Quantity shape, Object given, JsonPath path) {
         if (given instanceof String word && shape.words().contains(word)) {
             return Amount.Word.valueOf(word);
         }
         if (shape.numbers() && integral(given) != null) {
             @Nullable Object number =
-                    whole(new Shape.Whole(shape.min(), shape.max(), false), given, path);
+                    whole(new ValueShape.Whole(shape.min(), shape.max(), false), given, path);
             return number instanceof Integer count ? new Amount.Units(count) : null;
         }
         return oneOf(shape.words(), shape.numbers() ? " or a whole number" : "", given, path);
@@ -261,7 +261,7 @@ final class TreeReader {
 
     private @Nullable Object oneOf(List<String> words, String more, Object given, JsonPath path) {
         Optional<String> near =
-                given instanceof String word ? Nearest.to(word, words) : Optional.empty();
+                given instanceof String word ? NearestWord.to(word, words) : Optional.empty();
         String hint = near.map(word -> "; did you mean " + word + "?").orElse("");
         String all = String.join(", ", words) + more;
         problem(path, "must be one of " + all + ", not " + named(given) + hint);
@@ -300,7 +300,8 @@ final class TreeReader {
         };
     }
 
-    private @Nullable Record construct(Shape.Structure shape, @Nullable Object[] of, JsonPath at) {
+    private @Nullable Record construct(
+            ValueShape.Structure shape, @Nullable Object[] of, JsonPath at) {
         try {
             return shape.constructor().newInstance(of);
         } catch (ReflectiveOperationException e) {

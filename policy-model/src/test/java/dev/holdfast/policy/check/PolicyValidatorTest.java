@@ -29,7 +29,9 @@ class PolicyValidatorTest {
 
     private static List<String> findings(String spec, ClusterFacts facts) {
         DataPlacementPolicy policy = Documents.decoded(Documents.policy(spec));
-        return PolicyValidator.validate(policy, facts).stream().map(Finding::toString).toList();
+        return PolicyValidator.validate(policy, facts).stream()
+                .map(PolicyFinding::toString)
+                .toList();
     }
 
     private static String role(String role) {
@@ -406,7 +408,7 @@ class PolicyValidatorTest {
         ClusterFacts facts = domains(Map.of("zone", zones, "node", 3 * zones));
         Set<String> found =
                 PolicyValidator.validate(policy, facts).stream()
-                        .map(Finding::code)
+                        .map(PolicyFinding::code)
                         .collect(Collectors.toSet());
         assertThat(found)
                 .isEqualTo(codes == null ? Set.of() : new HashSet<>(List.of(codes.split(" "))));
@@ -420,7 +422,7 @@ class PolicyValidatorTest {
         assertThat(all)
                 .allSatisfy(policy ->
                         assertThat(
-                                        Overlap.possible(
+                                        SelectorOverlap.possible(
                                                 policy.spec().selector(), policy.spec().selector()))
                                 .isTrue());
     }

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 
 /**
  * Files of the repository that are made from the code. {@code -Dholdfast.regenerate=true} writes
- * them anew.
+ * them again.
  */
 public final class Committed {
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
@@ -31,7 +31,7 @@ public final class Committed {
                 .as("run the tests of policy-model with -Dholdfast.regenerate=true to write it")
                 .exists();
         assertThat(Files.readString(path))
-                .as("%s differs from the code; -Dholdfast.regenerate=true writes it anew", file)
+                .as("%s differs from the code; -Dholdfast.regenerate=true writes it again", file)
                 .isEqualTo(content);
     }
 }

@@ -13,29 +13,29 @@ final class Docs {
     private Docs() {}
 
     /** The sentence about a record. */
-    static String of(Shape.Structure shape) {
+    static String of(ValueShape.Structure shape) {
         return of(type(shape), type(shape).getName());
     }
 
     /** The rules of a record. */
-    static List<Schema.Rule> rules(Shape.Structure shape) {
+    static List<Schema.Rule> rules(ValueShape.Structure shape) {
         return List.of(type(shape).getAnnotationsByType(Schema.Rule.class));
     }
 
     /** The sentence about a field. */
-    static String of(Shape.Field field) {
+    static String of(ValueShape.Field field) {
         return of(component(field), where(field));
     }
 
     /** The sentence about an item of a list, or a value of a map, that a field holds. */
-    static String ofItem(Shape.Field field, Shape item) {
+    static String ofItem(ValueShape.Field field, ValueShape item) {
         Schema.@Nullable Each each = component(field).getAnnotation(Schema.Each.class);
         if (each != null) {
             return each.value();
         }
         return switch (item) {
-            case Shape.Structure structure -> of(structure);
-            case Shape.Word word -> of(word.type(), word.type().getName());
+            case ValueShape.Structure structure -> of(structure);
+            case ValueShape.Word word -> of(word.type(), word.type().getName());
             default ->
                     throw new IllegalStateException(
                             where(field) + " has no @Schema.Each that says what one value is");
@@ -50,15 +50,15 @@ final class Docs {
         return doc.value();
     }
 
-    private static Class<?> type(Shape.Structure shape) {
+    private static Class<?> type(ValueShape.Structure shape) {
         return shape.constructor().getDeclaringClass();
     }
 
-    private static String where(Shape.Field field) {
+    private static String where(ValueShape.Field field) {
         return field.accessor().getDeclaringClass().getName() + "." + field.name();
     }
 
-    private static RecordComponent component(Shape.Field field) {
+    private static RecordComponent component(ValueShape.Field field) {
         return Arrays.stream(field.accessor().getDeclaringClass().getRecordComponents())
                 .filter(component -> component.getAccessor().equals(field.accessor()))
                 .findFirst()

@@ -36,8 +36,8 @@ public final class Documents {
     /** The policy of a spec that must decode. */
     public static DataPlacementPolicy decoded(Map<String, Object> document) {
         return switch (PolicyDecoder.decode(document)) {
-            case Decoded.Ok(DataPlacementPolicy policy) -> policy;
-            case Decoded.Refused(List<Problem> problems) ->
+            case DecodedPolicy.Ok(DataPlacementPolicy policy) -> policy;
+            case DecodedPolicy.Refused(List<Problem> problems) ->
                     throw new AssertionError("refused: " + problems);
         };
     }

@@ -27,9 +27,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 class PolicyDecoderTest {
     private static List<String> problems(Map<String, Object> document) {
         return switch (PolicyDecoder.decode(document)) {
-            case Decoded.Ok(DataPlacementPolicy policy) ->
+            case DecodedPolicy.Ok(DataPlacementPolicy policy) ->
                     throw new AssertionError("decoded: " + policy);
-            case Decoded.Refused(List<Problem> problems) ->
+            case DecodedPolicy.Refused(List<Problem> problems) ->
                     problems.stream().map(Problem::toString).toList();
         };
     }

@@ -27,7 +27,7 @@ final class RandomPolicies {
                     "Unlimited|([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?",
                     List.of("Unlimited", "10m"));
 
-    private static final Shape.Structure SPEC = Shapes.of(PolicySpec.class);
+    private static final ValueShape.Structure SPEC = ValueShapes.of(PolicySpec.class);
 
     private RandomPolicies() {}
 
@@ -40,9 +40,9 @@ final class RandomPolicies {
         return document;
     }
 
-    private static Map<String, Object> object(Shape.Structure shape, RandomGenerator random) {
+    private static Map<String, Object> object(ValueShape.Structure shape, RandomGenerator random) {
         Map<String, Object> object = new LinkedHashMap<>();
-        for (Shape.Field field : shape.fields()) {
+        for (ValueShape.Field field : shape.fields()) {
             if (field.required() || random.nextInt(3) > 0) {
                 object.put(field.name(), value(field.shape(), random));
             }
@@ -50,21 +50,21 @@ final class RandomPolicies {
         return object;
     }
 
-    private static Object value(Shape shape, RandomGenerator random) {
+    private static Object value(ValueShape shape, RandomGenerator random) {
         return switch (shape) {
-            case Shape.Structure structure -> object(structure, random);
-            case Shape.Sequence sequence -> list(sequence, random);
-            case Shape.Table table -> map(table, random);
-            case Shape.Text text -> text(text, random);
-            case Shape.Whole whole -> number(whole.min(), whole.max(), random);
-            case Shape.Flag _ -> random.nextBoolean();
-            case Shape.Word word -> word.words().get(random.nextInt(word.words().size()));
-            case Shape.Quantity quantity ->
+            case ValueShape.Structure structure -> object(structure, random);
+            case ValueShape.Sequence sequence -> list(sequence, random);
+            case ValueShape.Table table -> map(table, random);
+            case ValueShape.Text text -> text(text, random);
+            case ValueShape.Whole whole -> number(whole.min(), whole.max(), random);
+            case ValueShape.Flag _ -> random.nextBoolean();
+            case ValueShape.Word word -> word.words().get(random.nextInt(word.words().size()));
+            case ValueShape.Quantity quantity ->
                     quantity.numbers() && random.nextBoolean()
                             ? number(quantity.min(), quantity.max(), random)
                             : quantity.words().get(random.nextInt(quantity.words().size()));
-            case Shape.Parsed _ -> throw new AssertionError("no policy has such a field");
-            case Shape.Free _ -> Map.of("a", List.of(random.nextInt(5), "b"));
+            case ValueShape.Parsed _ -> throw new AssertionError("no policy has such a field");
+            case ValueShape.Free _ -> Map.of("a", List.of(random.nextInt(5), "b"));
         };
     }
 
@@ -72,7 +72,7 @@ final class RandomPolicies {
         return (int) random.nextLong(min, Math.min(max, min + 20) + 1);
     }
 
-    private static String text(Shape.Text shape, RandomGenerator random) {
+    private static String text(ValueShape.Text shape, RandomGenerator random) {
         List<String> words =
                 shape.pattern()
                         .map(pattern -> WORDS.getOrDefault(pattern.pattern(), List.of()))
@@ -80,7 +80,7 @@ final class RandomPolicies {
         return words.get(random.nextInt(words.size()));
     }
 
-    private static List<Object> list(Shape.Sequence shape, RandomGenerator random) {
+    private static List<Object> list(ValueShape.Sequence shape, RandomGenerator random) {
         List<Object> items = new ArrayList<>();
         List<Object> seen = new ArrayList<>();
         int wanted = Math.max(shape.min(), random.nextInt(Math.min(shape.max(), 3) + 1));
@@ -95,7 +95,7 @@ final class RandomPolicies {
         return items;
     }
 
-    private static Object mark(Shape.Sequence shape, Object item) {
+    private static Object mark(ValueShape.Sequence shape, Object item) {
         return shape.key()
                 .<Object>map(key ->
                         ((Map<?, ?>) item).containsKey(key)
@@ -104,7 +104,7 @@ final class RandomPolicies {
                 .orElse(item);
     }
 
-    private static Map<String, Object> map(Shape.Table shape, RandomGenerator random) {
+    private static Map<String, Object> map(ValueShape.Table shape, RandomGenerator random) {
         Map<String, Object> entries = new LinkedHashMap<>();
         int wanted = Math.max(shape.min(), random.nextInt(Math.min(shape.max(), 3) + 1));
         while (entries.size() < wanted) {

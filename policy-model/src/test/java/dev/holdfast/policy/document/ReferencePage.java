@@ -39,8 +39,8 @@ public final class ReferencePage {
                         ```
                         """
                                 .formatted(DataPlacementPolicy.GROUP, DataPlacementPolicy.VERSION));
-        section("spec", Shapes.of(PolicySpec.class), page);
-        section("status", Shapes.of(PolicyStatus.class), page);
+        section("spec", ValueShapes.of(PolicySpec.class), page);
+        section("status", ValueShapes.of(PolicyStatus.class), page);
         return page.toString();
     }
 
@@ -56,17 +56,17 @@ public final class ReferencePage {
                         `%s`, namespaced. An unknown field is refused. [Write a report](../how-to/write-a-report.md) has the rules and examples.
                         """
                                 .formatted(ReportDocument.API_VERSION));
-        section("spec", Shapes.of(ReportSpec.class), page);
+        section("spec", ValueShapes.of(ReportSpec.class), page);
         return page.toString();
     }
 
-    private record Section(String path, Shape.Structure shape) {}
+    private record Section(String path, ValueShape.Structure shape) {}
 
-    private static void section(String path, Shape.Structure shape, StringBuilder page) {
+    private static void section(String path, ValueShape.Structure shape, StringBuilder page) {
         page.append("\n## `").append(path).append("`\n\n").append(Docs.of(shape)).append("\n\n");
         page.append("| field | type | default | bounds | |\n|---|---|---|---|---|\n");
         List<Section> inner = new ArrayList<>();
-        for (Shape.Field field : shape.fields()) {
+        for (ValueShape.Field field : shape.fields()) {
             row(field, page);
             inner(path + "." + field.name(), field.shape(), inner);
         }
@@ -76,22 +76,22 @@ public final class ReferencePage {
         inner.forEach(next -> section(next.path(), next.shape(), page));
     }
 
-    private static void inner(String path, Shape shape, List<Section> found) {
+    private static void inner(String path, ValueShape shape, List<Section> found) {
         switch (shape) {
-            case Shape.Structure structure -> found.add(new Section(path, structure));
-            case Shape.Sequence sequence -> inner(path + "[]", sequence.item(), found);
-            case Shape.Table table -> inner(path + "{}", table.value(), found);
-            case Shape.Text _,
-                    Shape.Whole _,
-                    Shape.Flag _,
-                    Shape.Word _,
-                    Shape.Quantity _,
-                    Shape.Parsed _,
-                    Shape.Free _ -> {}
+            case ValueShape.Structure structure -> found.add(new Section(path, structure));
+            case ValueShape.Sequence sequence -> inner(path + "[]", sequence.item(), found);
+            case ValueShape.Table table -> inner(path + "{}", table.value(), found);
+            case ValueShape.Text _,
+                    ValueShape.Whole _,
+                    ValueShape.Flag _,
+                    ValueShape.Word _,
+                    ValueShape.Quantity _,
+                    ValueShape.Parsed _,
+                    ValueShape.Free _ -> {}
         }
     }
 
-    private static void row(Shape.Field field, StringBuilder page) {
+    private static void row(ValueShape.Field field, StringBuilder page) {
         String fallback =
                 field.required()
                         ? "required"
@@ -110,16 +110,16 @@ public final class ReferencePage {
         return text.replace("|", "\\|");
     }
 
-    private static String type(Shape shape) {
+    private static String type(ValueShape shape) {
         return switch (shape) {
-            case Shape.Structure _, Shape.Free _ -> "object";
-            case Shape.Sequence sequence -> "list of " + type(sequence.item());
-            case Shape.Table table -> "map to " + type(table.value());
-            case Shape.Text _, Shape.Parsed _ -> "string";
-            case Shape.Whole _ -> "integer";
-            case Shape.Flag _ -> "boolean";
-            case Shape.Word word -> choice(word.words());
-            case Shape.Quantity quantity ->
+            case ValueShape.Structure _, ValueShape.Free _ -> "object";
+            case ValueShape.Sequence sequence -> "list of " + type(sequence.item());
+            case ValueShape.Table table -> "map to " + type(table.value());
+            case ValueShape.Text _, ValueShape.Parsed _ -> "string";
+            case ValueShape.Whole _ -> "integer";
+            case ValueShape.Flag _ -> "boolean";
+            case ValueShape.Word word -> choice(word.words());
+            case ValueShape.Quantity quantity ->
                     choice(quantity.words()) + (quantity.numbers() ? " or integer" : "");
         };
     }
@@ -128,30 +128,34 @@ public final class ReferencePage {
         return "`" + String.join("`, `", words) + "`";
     }
 
-    private static String bounds(Shape shape) {
+    private static String bounds(ValueShape shape) {
         return switch (shape) {
-            case Shape.Structure _, Shape.Flag _, Shape.Word _, Shape.Parsed _ -> "";
-            case Shape.Free _ -> "free form";
-            case Shape.Sequence sequence -> {
+            case ValueShape.Structure _,
+                    ValueShape.Flag _,
+                    ValueShape.Word _,
+                    ValueShape.Parsed _ ->
+                    "";
+            case ValueShape.Free _ -> "free form";
+            case ValueShape.Sequence sequence -> {
                 String unique =
                         sequence.key()
                                 .map(key -> "; `" + key + "` unique")
                                 .orElse(sequence.distinct() ? "; all different" : "");
                 yield range(sequence.min(), sequence.max()) + " items" + unique;
             }
-            case Shape.Table table ->
+            case ValueShape.Table table ->
                     range(table.min(), table.max())
                             + " entries"
-                            + (table.value() instanceof Shape.Whole whole
+                            + (table.value() instanceof ValueShape.Whole whole
                                     ? " of " + bounds(whole)
                                     : "");
-            case Shape.Text text ->
+            case ValueShape.Text text ->
                     text.pattern()
                             .map(pattern -> "`" + pattern.pattern() + "`")
                             .orElse(range(text.min(), text.max()) + " characters");
-            case Shape.Whole whole ->
+            case ValueShape.Whole whole ->
                     ShapeSchema.isBounded(whole) ? whole.min() + " to " + whole.max() : "";
-            case Shape.Quantity quantity ->
+            case ValueShape.Quantity quantity ->
                     quantity.numbers() ? quantity.min() + " to " + quantity.max() : "";
         };
     }

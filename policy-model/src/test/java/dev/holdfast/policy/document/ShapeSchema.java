@@ -19,30 +19,31 @@ public final class ShapeSchema {
      * @throws IllegalStateException naming a component that nobody described
      */
     public static Map<String, Object> of(Class<? extends Record> type) {
-        Shape.Structure shape = Shapes.of(type);
+        ValueShape.Structure shape = ValueShapes.of(type);
         Map<String, Object> schema = new LinkedHashMap<>();
         schema.put("description", Docs.of(shape));
         structure(shape, schema);
         return schema;
     }
 
-    private static Map<String, Object> of(Shape shape, String description, Shape.Field field) {
+    private static Map<String, Object> of(
+            ValueShape shape, String description, ValueShape.Field field) {
         Map<String, Object> schema = new LinkedHashMap<>();
         schema.put("description", description);
         switch (shape) {
-            case Shape.Structure structure -> structure(structure, schema);
-            case Shape.Sequence sequence -> sequence(sequence, field, schema);
-            case Shape.Table table -> table(table, field, schema);
-            case Shape.Text text -> text(text, schema);
-            case Shape.Whole whole -> whole(whole, schema);
-            case Shape.Parsed _ -> schema.put("type", "string");
-            case Shape.Flag _ -> schema.put("type", "boolean");
-            case Shape.Word word -> {
+            case ValueShape.Structure structure -> structure(structure, schema);
+            case ValueShape.Sequence sequence -> sequence(sequence, field, schema);
+            case ValueShape.Table table -> table(table, field, schema);
+            case ValueShape.Text text -> text(text, schema);
+            case ValueShape.Whole whole -> whole(whole, schema);
+            case ValueShape.Parsed _ -> schema.put("type", "string");
+            case ValueShape.Flag _ -> schema.put("type", "boolean");
+            case ValueShape.Word word -> {
                 schema.put("type", "string");
                 schema.put("enum", word.words());
             }
-            case Shape.Quantity quantity -> quantity(quantity, schema);
-            case Shape.Free _ -> {
+            case ValueShape.Quantity quantity -> quantity(quantity, schema);
+            case ValueShape.Free _ -> {
                 schema.put("type", "object");
                 schema.put("x-kubernetes-preserve-unknown-fields", true);
             }
@@ -50,12 +51,12 @@ public final class ShapeSchema {
         return schema;
     }
 
-    private static void structure(Shape.Structure shape, Map<String, Object> schema) {
+    private static void structure(ValueShape.Structure shape, Map<String, Object> schema) {
         schema.put("type", "object");
         List<String> required =
                 shape.fields().stream()
-                        .filter(Shape.Field::required)
-                        .map(Shape.Field::name)
+                        .filter(ValueShape.Field::required)
+                        .map(ValueShape.Field::name)
                         .toList();
         if (!required.isEmpty()) {
             schema.put("required", required);
@@ -69,7 +70,7 @@ public final class ShapeSchema {
         schema.put("properties", properties);
     }
 
-    private static Map<String, Object> property(Shape.Field field) {
+    private static Map<String, Object> property(ValueShape.Field field) {
         Map<String, Object> schema = of(field.shape(), Docs.of(field), field);
         field.fallback().ifPresent(value -> schema.put("default", value));
         return schema;
@@ -83,7 +84,7 @@ public final class ShapeSchema {
     }
 
     private static void sequence(
-            Shape.Sequence shape, Shape.Field field, Map<String, Object> schema) {
+            ValueShape.Sequence shape, ValueShape.Field field, Map<String, Object> schema) {
         schema.put("type", "array");
         bounds("Items", shape.min(), shape.max(), schema);
         if (shape.key().isPresent()) {
@@ -95,7 +96,8 @@ public final class ShapeSchema {
         schema.put("items", of(shape.item(), Docs.ofItem(field, shape.item()), field));
     }
 
-    private static void table(Shape.Table shape, Shape.Field field, Map<String, Object> schema) {
+    private static void table(
+            ValueShape.Table shape, ValueShape.Field field, Map<String, Object> schema) {
         schema.put("type", "object");
         bounds("Properties", shape.min(), shape.max(), schema);
         schema.put(
@@ -103,13 +105,13 @@ public final class ShapeSchema {
                 of(shape.value(), Docs.ofItem(field, shape.value()), field));
     }
 
-    private static void text(Shape.Text shape, Map<String, Object> schema) {
+    private static void text(ValueShape.Text shape, Map<String, Object> schema) {
         schema.put("type", "string");
         bounds("Length", shape.min(), shape.max(), schema);
         shape.pattern().ifPresent(pattern -> schema.put("pattern", whole(pattern.pattern())));
     }
 
-    private static void whole(Shape.Whole shape, Map<String, Object> schema) {
+    private static void whole(ValueShape.Whole shape, Map<String, Object> schema) {
         schema.put("type", "integer");
         schema.put("format", shape.wide() ? "int64" : "int32");
         if (isBounded(shape)) {
@@ -119,13 +121,13 @@ public final class ShapeSchema {
     }
 
     /** Whether the bounds say more than the Java type does. */
-    static boolean isBounded(Shape.Whole shape) {
+    static boolean isBounded(ValueShape.Whole shape) {
         return shape.wide()
                 ? shape.min() != Long.MIN_VALUE || shape.max() != Long.MAX_VALUE
                 : shape.min() != Integer.MIN_VALUE || shape.max() != Integer.MAX_VALUE;
     }
 
-    private static void quantity(Shape.Quantity shape, Map<String, Object> schema) {
+    private static void quantity(ValueShape.Quantity shape, Map<String, Object> schema) {
         if (!shape.numbers()) {
             schema.put("type", "string");
             schema.put("enum", shape.words());

@@ -1,11 +1,11 @@
 package dev.holdfast.presets.discovery;
 
 import dev.holdfast.eviction.StorageDrain;
-import dev.holdfast.policy.Kept;
+import dev.holdfast.policy.GeneratedState;
 import dev.holdfast.policy.Role;
 import dev.holdfast.policy.document.Printable;
 import dev.holdfast.presets.format.Preset;
-import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.presets.recognition.EmbeddedEtcd;
 import dev.holdfast.presets.recognition.Workload;
 import dev.holdfast.replica.FormerMembers;
@@ -13,7 +13,7 @@ import dev.holdfast.replica.RoleHealth;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.DatabaseFacts;
-import dev.holdfast.view.Need;
+import dev.holdfast.view.DatabaseNeed;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import java.util.ArrayList;
@@ -49,7 +49,7 @@ public record Databases(
         Set<String> presets,
         ReportedRoles reported,
         Set<String> askable,
-        Growth growth,
+        DatabaseGrowth growth,
         OperatorRules operators) {
 
     /** What a policy was made from. */
@@ -74,16 +74,16 @@ public record Databases(
             String database,
             Origin origin,
             Map<String, Object> document,
-            Map<String, Basis> roles,
+            Map<String, PresetBasis> roles,
             Set<String> unreplicated) {
         /** What a role rests on. */
-        public Basis basis(String role) {
-            return roles.getOrDefault(role, Basis.NONE);
+        public PresetBasis basis(String role) {
+            return roles.getOrDefault(role, PresetBasis.NONE);
         }
 
         /** What all of it rests on. */
-        public Basis basis() {
-            return Basis.of(roles.values());
+        public PresetBasis basis() {
+            return PresetBasis.of(roles.values());
         }
 
         /** Whether the general rules found one pod, which is down until it starts elsewhere. */
@@ -107,7 +107,7 @@ public record Databases(
 
     /** A cluster that is judged by its own policies only. */
     public static Databases without(ClusterView view) {
-        return of(view, List.of(), Resources.NONE, Judging.POLICIES_ONLY);
+        return of(view, List.of(), PresetResources.NONE, PresetMode.POLICIES_ONLY);
     }
 
     /**
@@ -115,13 +115,13 @@ public record Databases(
      *
      * @param resources say more about the databases than their pods do
      */
-    public static Databases of(ClusterView view, List<Preset> presets, Resources resources) {
-        return of(view, presets, resources, Judging.ALL);
+    public static Databases of(ClusterView view, List<Preset> presets, PresetResources resources) {
+        return of(view, presets, resources, PresetMode.ALL);
     }
 
     /** The same, as far as {@code judging} says. */
     public static Databases of(
-            ClusterView view, List<Preset> presets, Resources resources, Judging judging) {
+            ClusterView view, List<Preset> presets, PresetResources resources, PresetMode judging) {
         return new Discovery(
                         EmbeddedEtcd.added(view, judging.generates()),
                         resources,
@@ -138,8 +138,8 @@ public record Databases(
     }
 
     /** All that the database of a policy needs, also through others. */
-    public List<Need> needs(String policy) {
-        return Need.allOf(view, policy);
+    public List<DatabaseNeed> needs(String policy) {
+        return DatabaseNeed.allOf(view, policy);
     }
 
     private boolean lacksNeeded(String policy) {
@@ -152,7 +152,7 @@ public record Databases(
         if (lacksNeeded(policy)) {
             evidence = evidence.and(Evidence.ASSUMED);
         }
-        for (Need need : needs(policy)) {
+        for (DatabaseNeed need : needs(policy)) {
             if (!need.sure() || lacksNeeded(need.policy())) {
                 evidence = evidence.and(Evidence.ASSUMED);
             }
@@ -229,7 +229,7 @@ public record Databases(
         List<String> open = policies.stream().filter(this::hasUnreportedReplicas).toList();
         List<String> sentences = new ArrayList<>();
         if (open.stream().filter(known::containsKey).anyMatch(yes)) {
-            sentences.add("Ready members are taken as caught up.");
+            sentences.add("Ready members are assumed to be in sync.");
         }
         if (open.stream()
                 .filter(askable::contains)
@@ -268,7 +268,7 @@ public record Databases(
                 .orElse(List.of());
     }
 
-    private Optional<Kept> kept(String policy) {
+    private Optional<GeneratedState> kept(String policy) {
         return view.policy(policy).flatMap(members -> members.policy().kept());
     }
 
@@ -281,12 +281,12 @@ public record Databases(
         boolean assumes = roles(policy).anyMatch(role -> own(policy, role) == Evidence.ASSUMED);
         return kept(policy)
                 .map(kept ->
-                        Basis.joined(
+                        PresetBasis.joined(
                                 Stream.of(
                                         "Holdfast generated the policy %s for %s."
                                                 .formatted(
                                                         policy, Printable.escape(kept.database())),
-                                        new Basis(
+                                        new PresetBasis(
                                                         "",
                                                         assumes
                                                                 ? Printable.escape(kept.assumed())
@@ -302,7 +302,7 @@ public record Databases(
     }
 
     private String warningRoles(String policy) {
-        return Basis.joined(
+        return PresetBasis.joined(
                 written.policy(policy).stream()
                         .flatMap(members -> members.policy().spec().roles().stream())
                         .filter(Role::onlyWarns)
@@ -317,7 +317,7 @@ public record Databases(
         Wording.formerMembers(formerClaims(policy))
                 .ifPresent(clause -> all.addFirst("Assumed: " + clause + "."));
         generated(policy).ifPresent(all::addFirst);
-        for (Need need : needs(policy)) {
+        for (DatabaseNeed need : needs(policy)) {
             ownNotes(need.policy())
                     .forEach(note -> all.add(need.what() + " " + need.policy() + ": " + note));
         }
@@ -358,8 +358,8 @@ public record Databases(
                 .findFirst()
                 .map(policy -> {
                     Known database = Objects.requireNonNull(known.get(policy.policy().key()));
-                    Basis basis =
-                            Basis.of(
+                    PresetBasis basis =
+                            PresetBasis.of(
                                     policy.rolesOf(pod).stream()
                                             .map(role -> policy.roles().get(role).role().name())
                                             .map(database::basis)

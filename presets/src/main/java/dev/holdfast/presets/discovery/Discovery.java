@@ -3,20 +3,20 @@ package dev.holdfast.presets.discovery;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.Uncertainty;
 import dev.holdfast.presets.discovery.Databases.Known;
-import dev.holdfast.presets.facts.Offer;
+import dev.holdfast.presets.facts.InClusterStorage;
+import dev.holdfast.presets.facts.OfferedDatabases;
 import dev.holdfast.presets.facts.PresetFacts;
-import dev.holdfast.presets.facts.VolumeKeeper;
 import dev.holdfast.presets.format.InvalidPresetException;
 import dev.holdfast.presets.format.Preset;
-import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.presets.recognition.DataAnnotations;
+import dev.holdfast.presets.recognition.DatabaseSettings;
 import dev.holdfast.presets.recognition.EmptyStatefulSets;
 import dev.holdfast.presets.recognition.MemberDeployments;
 import dev.holdfast.presets.recognition.PolicyTree;
 import dev.holdfast.presets.recognition.PoolClaims;
-import dev.holdfast.presets.recognition.Recognised;
+import dev.holdfast.presets.recognition.RecognisedDatabase;
 import dev.holdfast.presets.recognition.Recognition;
-import dev.holdfast.presets.recognition.Settings;
 import dev.holdfast.presets.recognition.StoppedPods;
 import dev.holdfast.presets.recognition.Workload;
 import dev.holdfast.view.Change;
@@ -47,8 +47,8 @@ import org.jspecify.annotations.Nullable;
 final class Discovery {
     private final ClusterView given;
     private final ClusterView written;
-    private final Resources resources;
-    private final Judging judging;
+    private final PresetResources resources;
+    private final PresetMode judging;
     private final JudgedView judged;
 
     private final Map<String, Known> known = new TreeMap<>();
@@ -58,13 +58,14 @@ final class Discovery {
 
     private final Map<String, List<Workload>> unjudged = new HashMap<>();
 
-    private final Growth growth = new Growth();
-    private final List<VolumeKeeper> keepers = new ArrayList<>();
-    private final Function<String, Optional<Offer>> elsewhere;
-    private final Map<String, Offer> offers = new HashMap<>();
+    private final DatabaseGrowth growth = new DatabaseGrowth();
+    private final List<InClusterStorage> keepers = new ArrayList<>();
+    private final Function<String, Optional<OfferedDatabases>> elsewhere;
+    private final Map<String, OfferedDatabases> offers = new HashMap<>();
 
     /** Storage systems that no preset's policy judges, with the roles that would keep volumes. */
-    private final Map<Recognised, List<VolumeKeeper.Role>> foreignStorage = new LinkedHashMap<>();
+    private final Map<RecognisedDatabase, List<InClusterStorage.Role>> foreignStorage =
+            new LinkedHashMap<>();
 
     /** Whether a pod keeps data, by its key, where an annotation or a preset tells. */
     private final Map<String, Boolean> keepsData = new HashMap<>();
@@ -80,9 +81,9 @@ final class Discovery {
      */
     Discovery(
             ClusterView view,
-            Resources resources,
-            Judging judging,
-            Function<String, Optional<Offer>> elsewhere) {
+            PresetResources resources,
+            PresetMode judging,
+            Function<String, Optional<OfferedDatabases>> elsewhere) {
         this.given = view.withoutFacts();
         this.elsewhere = elsewhere;
         this.resources = resources;
@@ -106,7 +107,8 @@ final class Discovery {
                 .forEach(pod -> keepsData.putIfAbsent(pod.key(), true));
         List<PodState> possible =
                 pods.stream().filter(pod -> keepsData.getOrDefault(pod.key(), true)).toList();
-        List<Recognised> databases = Recognition.of(judged.view(), possible, presets, resources);
+        List<RecognisedDatabase> databases =
+                Recognition.of(judged.view(), possible, presets, resources);
         databases.forEach(this::noteData);
         List<PodState> open = pods.stream().filter(this::keepsData).filter(this::isOpen).toList();
         databases.forEach(this::addFormerClaims);
@@ -137,9 +139,9 @@ final class Discovery {
         return databases(databases, askable, reported);
     }
 
-    private void addFacts(List<Recognised> databases) {
+    private void addFacts(List<RecognisedDatabase> databases) {
         ClusterView view = judged.view();
-        Map<String, List<Recognised>> byNamespace = new HashMap<>();
+        Map<String, List<RecognisedDatabase>> byNamespace = new HashMap<>();
         view.forEachPolicy(
                 policy -> byNamespace.putIfAbsent(policy.policy().namespace(), new ArrayList<>()));
         databases.forEach(database ->
@@ -161,14 +163,14 @@ final class Discovery {
     }
 
     /** What others may need of a namespace, once its databases have their policies. */
-    Offer offer(String namespace) {
+    OfferedDatabases offer(String namespace) {
         return offers.computeIfAbsent(
                 namespace,
                 _ ->
                         elsewhere
                                 .apply(namespace)
                                 .orElseGet(() ->
-                                        Offer.of(
+                                        OfferedDatabases.of(
                                                 judged.view(),
                                                 namespace,
                                                 unjudged.getOrDefault(namespace, List.of()),
@@ -181,14 +183,17 @@ final class Discovery {
     }
 
     private void addKeeper(
-            Recognised storage, String policy, Set<String> roles, List<VolumeKeeper.Role> keeping) {
+            RecognisedDatabase storage,
+            String policy,
+            Set<String> roles,
+            List<InClusterStorage.Role> keeping) {
         if (!keeping.isEmpty()) {
-            keepers.add(new VolumeKeeper(storage.preset().database(), policy, roles, keeping));
+            keepers.add(new InClusterStorage(storage.preset().database(), policy, roles, keeping));
         }
     }
 
     private Databases databases(
-            List<Recognised> recognised, Set<String> askable, ReportedRoles reported) {
+            List<RecognisedDatabase> recognised, Set<String> askable, ReportedRoles reported) {
         List<String> names =
                 unknown.entrySet().stream()
                         .filter(each ->
@@ -226,11 +231,11 @@ final class Discovery {
         return Optional.ofNullable(given.pod(pod.namespace(), pod.name()));
     }
 
-    private void noteData(Recognised database) {
+    private void noteData(RecognisedDatabase database) {
         // Beside members with disks, a pod without one is a router or an exporter.
         boolean inMemory = database.pods().stream().noneMatch(Workload::hasDisk);
         Optional<Boolean> said = database.preset().keepsData();
-        Settings settings = new Settings(judged.view(), resources, database);
+        DatabaseSettings settings = new DatabaseSettings(judged.view(), resources, database);
         growth.add(database, settings);
         for (PodState pod : database.pods()) {
             boolean keeps = said.orElse(inMemory || Workload.hasDisk(pod));
@@ -251,7 +256,7 @@ final class Discovery {
     }
 
     /** The leader may be away, or may have no permission to read the operator's resource. */
-    private void addFormerClaims(Recognised database) {
+    private void addFormerClaims(RecognisedDatabase database) {
         for (PolicyMembers members : judged.policiesOf(database.pods().getFirst())) {
             DataPlacementPolicy policy = members.policy();
             if (policy.kept().isPresent()) {
@@ -263,7 +268,7 @@ final class Discovery {
         }
     }
 
-    private void byPreset(Recognised database, DataAnnotations annotations) {
+    private void byPreset(RecognisedDatabase database, DataAnnotations annotations) {
         Preset preset = database.preset();
         if (preset.roles().isEmpty()) {
             return;
@@ -275,7 +280,9 @@ final class Discovery {
                                 .allMatch(pod -> isOpen(pod) && !annotations.has(pod));
         unfit(
                 database,
-                open ? "has no role for it" : "does not apply beside a policy or an annotation");
+                open
+                        ? "has no role for it"
+                        : "is not used for pods that have a policy or the annotation holdfast.dev/data");
         try {
             if (!open && hasRoleOfOne(database)) {
                 growth.addUnreplicated(
@@ -302,14 +309,14 @@ final class Discovery {
         }
     }
 
-    private boolean hasRoleOfOne(Recognised database) {
+    private boolean hasRoleOfOne(RecognisedDatabase database) {
         return judged.policiesOf(database.pods().getFirst()).stream()
                 .flatMap(policy -> policy.roles().stream())
                 .anyMatch(role -> role.role().replication().factor() == 1);
     }
 
     /** Its volumes need all policies that judge it. While a daemon has none, they stay unknown. */
-    private void noteKeepers(Recognised storage, List<VolumeKeeper.Role> its) {
+    private void noteKeepers(RecognisedDatabase storage, List<InClusterStorage.Role> its) {
         if (storage.pods().stream().filter(this::keepsData).allMatch(this::hasRole)) {
             storage.policies(judged.view()).forEach(key -> addKeeper(storage, key, Set.of(), its));
         }
@@ -320,7 +327,7 @@ final class Discovery {
         return judged.policiesOf(pod).stream().anyMatch(policy -> !policy.rolesOf(now).isEmpty());
     }
 
-    private void unfit(Recognised database, @Nullable String cause) {
+    private void unfit(RecognisedDatabase database, @Nullable String cause) {
         String text =
                 "it is part of %s, and the preset %s"
                         .formatted(database.preset().database(), cause);

@@ -7,7 +7,7 @@ import dev.holdfast.presets.discovery.Databases.Known;
 import dev.holdfast.presets.discovery.Databases.Origin;
 import dev.holdfast.presets.recognition.DataAnnotations;
 import dev.holdfast.presets.recognition.PolicyTree;
-import dev.holdfast.presets.recognition.Recognised;
+import dev.holdfast.presets.recognition.RecognisedDatabase;
 import dev.holdfast.presets.recognition.Workload;
 import dev.holdfast.view.PodState;
 import java.util.LinkedHashMap;
@@ -162,18 +162,18 @@ public final class GeneralRules {
     private Known known(String what, Origin origin, Map<String, Object> role, String basis) {
         List<PodState> pods = workload.pods();
         Map<String, Object> selector =
-                judged.selector(new Selection(judged.view(), pods).common(), pods);
+                judged.selector(new SelectorSearch(judged.view(), pods).common(), pods);
         return new Known(
                 what,
                 origin,
                 PolicyTree.of(workload.namespace(), freeName(), selector, List.of(role)),
-                Map.of(ROLE, new Basis(basis, "")),
+                Map.of(ROLE, new PresetBasis(basis, "")),
                 Set.of());
     }
 
     private String freeName() {
         return judged.freeName(
                 workload.namespace(),
-                Recognised.plainName(Workload.name(workload.pods().getFirst())));
+                RecognisedDatabase.plainName(Workload.name(workload.pods().getFirst())));
     }
 }

@@ -2,7 +2,7 @@ package dev.holdfast.presets.discovery;
 
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.Role;
-import dev.holdfast.policy.check.Finding;
+import dev.holdfast.policy.check.PolicyFinding;
 import dev.holdfast.presets.recognition.WantedPods;
 import dev.holdfast.presets.recognition.Workload;
 import dev.holdfast.quorum.QuorumNeeds;
@@ -23,7 +23,7 @@ public final class Guesses {
 
     /** A clause for people; empty unless something keeps all roles from being enforced. */
     public static Optional<String> ofAllRoles(
-            List<Finding> findings, List<PodState> members, WantedPods wanted) {
+            List<PolicyFinding> findings, List<PodState> members, WantedPods wanted) {
         return isSized(members, wanted)
                 ? error(findings)
                 : Optional.of("no owner's spec tells its size, so its pods were counted");
@@ -76,7 +76,7 @@ public final class Guesses {
     }
 
     /** An overlap is none: the leader's policy gives way. */
-    private static Optional<String> error(List<Finding> findings) {
+    private static Optional<String> error(List<PolicyFinding> findings) {
         return findings.stream()
                 .filter(finding -> finding.severity() == Severity.Refused)
                 .filter(finding -> !finding.code().equals(PolicyCode.OVERLAP.id()))

@@ -5,7 +5,7 @@ import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.policy.Role;
 import dev.holdfast.policy.Uncertainty;
 import dev.holdfast.presets.recognition.PolicyTree;
-import dev.holdfast.presets.recognition.Recognised;
+import dev.holdfast.presets.recognition.RecognisedDatabase;
 import dev.holdfast.presets.recognition.Workload;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
@@ -98,7 +98,7 @@ public final class JudgedView {
 
     /** This name for a policy, or another if it is taken. */
     String freeName(String namespace, String wanted) {
-        return Recognised.freeName(wanted, name -> view.policy(namespace, name) != null);
+        return RecognisedDatabase.freeName(wanted, name -> view.policy(namespace, name) != null);
     }
 
     /** Lets some roles of a policy give no yes. */
@@ -134,7 +134,7 @@ public final class JudgedView {
             return exact;
         }
         // They are alone in their namespace now, but other pods may come.
-        Map<String, Object> common = new Selection(view, pods).common();
+        Map<String, Object> common = new SelectorSearch(view, pods).common();
         return selectsEverything(common) ? marked(exact, pods) : common;
     }
 
@@ -155,7 +155,7 @@ public final class JudgedView {
                         .toList();
         return others.isEmpty()
                 ? selector
-                : new Selection(view, pods)
+                : new SelectorSearch(view, pods)
                         .without(selector, others, pods)
                         .orElseGet(() -> marked(selector, pods));
     }

@@ -2,13 +2,13 @@ package dev.holdfast.presets.discovery;
 
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.LabelSelector;
-import dev.holdfast.presets.facts.Offer;
+import dev.holdfast.presets.facts.OfferedDatabases;
 import dev.holdfast.presets.format.Preset;
-import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.view.AssumedPolicy;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.DatabaseFacts;
-import dev.holdfast.view.Need;
+import dev.holdfast.view.DatabaseNeed;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
  * @param offer what the databases of other namespaces may need
  * @param lookedAt the other namespaces in which its databases may need one
  */
-public record NamespaceFacts(DatabaseFacts facts, Offer offer, Set<String> lookedAt) {
+public record NamespaceFacts(DatabaseFacts facts, OfferedDatabases offer, Set<String> lookedAt) {
 
     /**
      * Judges one namespace of a view.
@@ -37,11 +37,11 @@ public record NamespaceFacts(DatabaseFacts facts, Offer offer, Set<String> looke
             ClusterView view,
             String namespace,
             List<Preset> presets,
-            Resources resources,
-            Function<String, Offer> others,
+            PresetResources resources,
+            Function<String, OfferedDatabases> others,
             boolean offered) {
         Set<String> lookedAt = new TreeSet<>();
-        Function<String, Optional<Offer>> elsewhere =
+        Function<String, Optional<OfferedDatabases>> elsewhere =
                 name -> {
                     if (name.equals(namespace)) {
                         return Optional.empty();
@@ -50,14 +50,14 @@ public record NamespaceFacts(DatabaseFacts facts, Offer offer, Set<String> looke
                     return Optional.of(others.apply(name));
                 };
         Discovery discovery =
-                new Discovery(view.only(namespace), resources, Judging.ALL, elsewhere);
+                new Discovery(view.only(namespace), resources, PresetMode.ALL, elsewhere);
         Databases databases = discovery.with(presets);
         DatabaseFacts found = databases.view().facts(namespace);
         DatabaseFacts.Needs needs = found.needs();
         Set<String> needed =
                 needs.found().values().stream()
                         .flatMap(List::stream)
-                        .map(Need::policy)
+                        .map(DatabaseNeed::policy)
                         .collect(Collectors.toSet());
         Map<String, AssumedPolicy> assumed =
                 databases.known().keySet().stream()
@@ -73,7 +73,7 @@ public record NamespaceFacts(DatabaseFacts facts, Offer offer, Set<String> looke
                         found.unread(),
                         Set.of(),
                         found.accepted()),
-                offered ? discovery.offer(namespace) : Offer.NOTHING,
+                offered ? discovery.offer(namespace) : OfferedDatabases.NOTHING,
                 lookedAt);
     }
 
@@ -100,7 +100,8 @@ public record NamespaceFacts(DatabaseFacts facts, Offer offer, Set<String> looke
 
     /** The other namespaces in which the databases of this one may need one. */
     public static Set<String> lookedAt(
-            ClusterView view, String namespace, List<Preset> presets, Resources resources) {
-        return of(view, namespace, presets, resources, _ -> Offer.NOTHING, false).lookedAt();
+            ClusterView view, String namespace, List<Preset> presets, PresetResources resources) {
+        return of(view, namespace, presets, resources, _ -> OfferedDatabases.NOTHING, false)
+                .lookedAt();
     }
 }

@@ -2,9 +2,9 @@ package dev.holdfast.presets.discovery;
 
 import dev.holdfast.eviction.DisruptionBudget;
 import dev.holdfast.presets.format.Preset;
-import dev.holdfast.presets.format.Resources;
-import dev.holdfast.presets.recognition.Recognised;
-import dev.holdfast.presets.recognition.Settings;
+import dev.holdfast.presets.format.PresetResources;
+import dev.holdfast.presets.recognition.DatabaseSettings;
+import dev.holdfast.presets.recognition.RecognisedDatabase;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import java.util.HashMap;
@@ -15,10 +15,10 @@ import java.util.Optional;
 /** What presets say about the PodDisruptionBudgets of the databases that they know. */
 public final class OperatorRules {
     private final ClusterView view;
-    private final Resources resources;
-    private final Map<String, Recognised> byPod = new HashMap<>();
+    private final PresetResources resources;
+    private final Map<String, RecognisedDatabase> byPod = new HashMap<>();
 
-    OperatorRules(ClusterView view, Resources resources, List<Recognised> databases) {
+    OperatorRules(ClusterView view, PresetResources resources, List<RecognisedDatabase> databases) {
         this.view = view;
         this.resources = resources;
         databases.stream()
@@ -28,7 +28,7 @@ public final class OperatorRules {
     }
 
     /** The database of a pod, if its operator keeps budgets. */
-    public Optional<Recognised> databaseOf(PodState pod) {
+    public Optional<RecognisedDatabase> databaseOf(PodState pod) {
         return Optional.ofNullable(byPod.get(pod.key()));
     }
 
@@ -41,14 +41,14 @@ public final class OperatorRules {
                                 .findFirst());
     }
 
-    private boolean fits(Preset.Lift lift, DisruptionBudget budget, Recognised database) {
+    private boolean fits(Preset.Lift lift, DisruptionBudget budget, RecognisedDatabase database) {
         return lift.name().map(name -> name.matcher(budget.name()).matches()).orElse(true)
                 && lift.label()
                         .map(key ->
                                 budget.selector().keys().stream().anyMatch(key.asMatchPredicate()))
                         .orElse(true)
                 && lift.when()
-                        .map(when -> when.holds(new Settings(view, resources, database)))
+                        .map(when -> when.holds(new DatabaseSettings(view, resources, database)))
                         .orElse(true);
     }
 

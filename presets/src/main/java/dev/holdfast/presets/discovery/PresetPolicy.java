@@ -2,16 +2,16 @@ package dev.holdfast.presets.discovery;
 
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.LabelSelector;
-import dev.holdfast.presets.expression.Names;
-import dev.holdfast.presets.expression.Template;
-import dev.holdfast.presets.facts.VolumeKeeper;
+import dev.holdfast.presets.expression.ExpressionNames;
+import dev.holdfast.presets.expression.TextTemplate;
+import dev.holdfast.presets.facts.InClusterStorage;
 import dev.holdfast.presets.format.Preset;
 import dev.holdfast.presets.format.Preset.PresetRole;
-import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.format.PresetResources;
+import dev.holdfast.presets.recognition.DatabaseSettings;
 import dev.holdfast.presets.recognition.PolicyTree;
 import dev.holdfast.presets.recognition.PoolClaims;
-import dev.holdfast.presets.recognition.Recognised;
-import dev.holdfast.presets.recognition.Settings;
+import dev.holdfast.presets.recognition.RecognisedDatabase;
 import dev.holdfast.presets.recognition.Workload;
 import dev.holdfast.replica.ExpectedMembers;
 import dev.holdfast.view.PodState;
@@ -32,8 +32,8 @@ import java.util.stream.Stream;
 /** The policy that a preset makes for one database, with the sizes and settings that it has. */
 final class PresetPolicy {
     private final JudgedView judged;
-    private final Recognised database;
-    private final Settings settings;
+    private final RecognisedDatabase database;
+    private final DatabaseSettings settings;
     private final Map<String, Object> selector;
     private final List<String> formerClaims;
 
@@ -41,10 +41,10 @@ final class PresetPolicy {
     private final List<PodState> missing;
 
     private final List<Map<String, Object>> roles = new ArrayList<>();
-    private final Map<String, Basis> basis = new LinkedHashMap<>();
+    private final Map<String, PresetBasis> basis = new LinkedHashMap<>();
     private final Set<String> unreplicated = new HashSet<>();
     private final List<PodState> unreplicatedPods = new ArrayList<>();
-    private final List<VolumeKeeper.Role> keepers = new ArrayList<>();
+    private final List<InClusterStorage.Role> keepers = new ArrayList<>();
     private final Set<String> members = new HashSet<>();
     private final Map<Map<String, Object>, Group> groups = new HashMap<>();
 
@@ -66,10 +66,10 @@ final class PresetPolicy {
      *
      * @throws InvalidPresetException when the preset makes no role of what the cluster has
      */
-    PresetPolicy(JudgedView judged, Resources resources, Recognised database) {
+    PresetPolicy(JudgedView judged, PresetResources resources, RecognisedDatabase database) {
         this.judged = judged;
         this.database = database;
-        this.settings = new Settings(judged.view(), resources, database);
+        this.settings = new DatabaseSettings(judged.view(), resources, database);
         this.selector =
                 judged.selector(
                         PolicyTree.selector(database.preset(), database.labels()), database.pods());
@@ -87,7 +87,7 @@ final class PresetPolicy {
         database.preset().values().stream().filter(Preset.Value::mark).forEach(this::mark);
         Set<List<Object>> taken = new HashSet<>();
         for (PresetRole role : database.preset().roles()) {
-            for (Settings its : subjects(role)) {
+            for (DatabaseSettings its : subjects(role)) {
                 List<Object> name = List.of(role.name(), its.itemKey());
                 if (!taken.contains(name) && add(role, its)) {
                     taken.add(name);
@@ -106,19 +106,20 @@ final class PresetPolicy {
     }
 
     /** What the role is made for: the database, or objects. */
-    private Collection<Settings> subjects(PresetRole role) {
-        List<Settings> all =
+    private Collection<DatabaseSettings> subjects(PresetRole role) {
+        List<DatabaseSettings> all =
                 role.forEach()
                         .map(resource -> settings.forEach(resource, role.parts()))
                         .orElse(List.of(settings));
         return role.only().map(only -> chosen(only, all)).orElse(all);
     }
 
-    private static Collection<Settings> chosen(Preset.Only only, List<Settings> all) {
+    private static Collection<DatabaseSettings> chosen(
+            Preset.Only only, List<DatabaseSettings> all) {
         // An object without a number may be the worst.
-        record Ranked(Settings object, long rank) {}
+        record Ranked(DatabaseSettings object, long rank) {}
         Map<Optional<Object>, Ranked> least = new LinkedHashMap<>();
-        for (Settings object : all) {
+        for (DatabaseSettings object : all) {
             if (only.when().holds(object)) {
                 long rank =
                         only.least().value(object).orElse("") instanceof Long number
@@ -178,18 +179,18 @@ final class PresetPolicy {
         return formerClaims;
     }
 
-    List<VolumeKeeper.Role> keepers() {
+    List<InClusterStorage.Role> keepers() {
         return keepers;
     }
 
     /** Whether the role is for this database. */
-    private boolean add(PresetRole given, Settings names) {
+    private boolean add(PresetRole given, DatabaseSettings names) {
         Optional<Map<String, Object>> chosen = chosen(given, names);
         if (chosen.isEmpty()) {
             return false;
         }
         Map<String, Object> role =
-                PolicyTree.merged(Template.tree(given.role(), names), chosen.get());
+                PolicyTree.merged(TextTemplate.tree(given.role(), names), chosen.get());
         Group group = group(role);
         sizes.merge(given.name(), Math.max(1, group.size), Math::max);
         if (group.size == 0 || !given.when().map(when -> fits(when, group, names)).orElse(true)) {
@@ -215,7 +216,7 @@ final class PresetPolicy {
         given.serves()
                 .ifPresent(serves ->
                         keepers.add(
-                                new VolumeKeeper.Role(
+                                new InClusterStorage.Role(
                                         name, volume -> serves.holds(of(volume, names)))));
         return true;
     }
@@ -227,19 +228,19 @@ final class PresetPolicy {
                 && !"Any".equals(replication.get("by"));
     }
 
-    private static Names of(Map<String, String> volume, Names names) {
+    private static ExpressionNames of(Map<String, String> volume, ExpressionNames names) {
         return name ->
-                VolumeKeeper.NAMES.contains(name)
+                InClusterStorage.NAMES.contains(name)
                         ? Optional.ofNullable(volume.get(name))
                         : names.get(name);
     }
 
     /** Where all of a role's pods are missing, the others tell the settings. */
-    private static Settings sized(Settings names, List<PodState> pods, int size) {
+    private static DatabaseSettings sized(DatabaseSettings names, List<PodState> pods, int size) {
         return (pods.isEmpty() ? names : names.of(pods)).with("members", (long) size);
     }
 
-    private static boolean fits(Preset.When when, Group group, Settings names) {
+    private static boolean fits(Preset.When when, Group group, DatabaseSettings names) {
         int volumes = group.pods.stream().mapToInt(pod -> pod.claims().size()).max().orElse(0);
         return (when.members().isEmpty() || when.members().contains(group.size))
                 && (when.volumes().isEmpty() || when.volumes().contains(volumes))
@@ -249,13 +250,13 @@ final class PresetPolicy {
     }
 
     /** The selector that {@code members} gives the role; empty when it chooses no pod. */
-    private Optional<Map<String, Object>> chosen(PresetRole role, Settings names) {
+    private Optional<Map<String, Object>> chosen(PresetRole role, DatabaseSettings names) {
         if (role.members().isEmpty()) {
             return Optional.of(Map.of());
         }
         Map<String, Object> own =
                 role.role().get("selector") instanceof Map<?, ?> its
-                        ? Template.tree(its, names)
+                        ? TextTemplate.tree(its, names)
                         : Map.of();
         LabelSelector wide = PolicyTree.decodedSelector(own);
         List<PodState> pods =
@@ -314,7 +315,7 @@ final class PresetPolicy {
     }
 
     /** The same said of the same members would only be read twice: it keeps its first name. */
-    private String enter(Map<String, Object> role, Basis rests, Group group) {
+    private String enter(Map<String, Object> role, PresetBasis rests, Group group) {
         List<String> names = group.pods.stream().map(PodState::name).toList();
         Map<String, Object> rules = new HashMap<>(role);
         rules.keySet().removeAll(List.of("name", "selector"));
@@ -325,7 +326,7 @@ final class PresetPolicy {
                     String wanted = Objects.toString(role.get("name"), "members");
                     String name =
                             basis.containsKey(wanted)
-                                    ? Recognised.plainName(wanted + "-" + roles.size())
+                                    ? RecognisedDatabase.plainName(wanted + "-" + roles.size())
                                     : wanted;
                     roles.add(PolicyTree.merged(role, Map.of("name", name)));
                     basis.put(name, rests);

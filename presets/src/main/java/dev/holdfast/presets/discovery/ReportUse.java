@@ -24,9 +24,10 @@ public record ReportUse(
                 @Schema.Required
                 @Schema.Range(min = Integer.MIN_VALUE, max = Integer.MAX_VALUE)
                 int ageSeconds,
-        @Doc("Whether it is recent, and has neither a failure nor an error.") @Schema.Required
+        @Doc("Whether the report counts: it is recent and valid, and the database could be asked.")
+                @Schema.Required
                 boolean fresh,
-        @Doc("Why only its noes count. Absent where it replaces the groups of the policy.")
+        @Doc("Why it can refuse, but not allow. Absent where it replaces the groups of the policy.")
                 Optional<String> limit,
         @Doc("What the database does not reveal.") @Schema.Size(max = 8) @Schema.Each("A sentence.")
                 List<String> unseen) {
@@ -89,7 +90,7 @@ public record ReportUse(
     /** For people, in whole sentences. */
     public String text() {
         return "Report %s is %s.".formatted(name, age())
-                + limit.map(why -> " Only its noes count: " + ended(why)).orElse("")
+                + limit.map(why -> " It can refuse, but not allow: " + ended(why)).orElse("")
                 + (unseen.isEmpty()
                         ? ""
                         : unseen.stream()

@@ -153,7 +153,7 @@ public final class ReportedRoles {
 
     /** A generated policy without the assumptions that reports have replaced. */
     Known told(String policy, Known known) {
-        Map<String, Basis> roles = new LinkedHashMap<>(known.roles());
+        Map<String, PresetBasis> roles = new LinkedHashMap<>(known.roles());
         List<RoleGroups> reported =
                 known.roles().keySet().stream()
                         .flatMap(role -> of(policy, role).stream())
@@ -182,11 +182,11 @@ public final class ReportedRoles {
     }
 
     /** A database such as Cassandra leaves it to its clients how many copies they wait for. */
-    private static Basis basis(RoleGroups groups) {
+    private static PresetBasis basis(RoleGroups groups) {
         Quorum quorum = groups.role().quorum();
         return statesNeeds(groups)
-                ? Basis.NONE
-                : new Basis(
+                ? PresetBasis.NONE
+                : new PresetBasis(
                         "",
                         "A read waits for %s, and a write for %s."
                                 .formatted(copies(quorum.read()), copies(quorum.write())));

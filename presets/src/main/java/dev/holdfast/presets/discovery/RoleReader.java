@@ -1,15 +1,15 @@
 package dev.holdfast.presets.discovery;
 
 import dev.holdfast.policy.Uncertainty;
-import dev.holdfast.presets.expression.Names;
-import dev.holdfast.presets.expression.Template;
+import dev.holdfast.presets.expression.ExpressionNames;
+import dev.holdfast.presets.expression.TextTemplate;
 import dev.holdfast.presets.format.Preset.PresetRole;
-import dev.holdfast.presets.format.Reading;
-import dev.holdfast.presets.format.Source;
+import dev.holdfast.presets.format.RoleReading;
+import dev.holdfast.presets.format.SettingSource;
+import dev.holdfast.presets.recognition.DatabaseSettings;
+import dev.holdfast.presets.recognition.DatabaseSettings.Trace;
 import dev.holdfast.presets.recognition.PolicyTree;
-import dev.holdfast.presets.recognition.Recognised;
-import dev.holdfast.presets.recognition.Settings;
-import dev.holdfast.presets.recognition.Settings.Trace;
+import dev.holdfast.presets.recognition.RecognisedDatabase;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,7 +18,7 @@ import java.util.Optional;
 
 /** Puts what the cluster says about a database into one role of its preset. */
 final class RoleReader {
-    private final Settings settings;
+    private final DatabaseSettings settings;
     private final List<Layer> layers = new ArrayList<>();
     private final Map<String, List<String>> says = new LinkedHashMap<>();
     private final List<String> assumed = new ArrayList<>();
@@ -32,14 +32,14 @@ final class RoleReader {
      *
      * @param role as in a policy
      */
-    record Read(Map<String, Object> role, Basis basis) {}
+    record Read(Map<String, Object> role, PresetBasis basis) {}
 
     /**
      * Fields of the role, which replace those of earlier layers, with the names for their texts.
      */
-    private record Layer(Map<String, Object> fields, Names names) {}
+    private record Layer(Map<String, Object> fields, ExpressionNames names) {}
 
-    private RoleReader(Settings settings) {
+    private RoleReader(DatabaseSettings settings) {
         this.settings = settings.tracing(whole);
     }
 
@@ -48,10 +48,10 @@ final class RoleReader {
      *
      * @param settings of its members
      */
-    static Read read(PresetRole given, Settings settings) {
+    static Read read(PresetRole given, DatabaseSettings settings) {
         RoleReader reader = new RoleReader(settings);
         reader.layers.add(new Layer(given.role(), reader.settings));
-        reader.assumed.add(Template.text(given.assumed(), settings));
+        reader.assumed.add(TextTemplate.text(given.assumed(), settings));
         given.read().forEach(reader::read);
         Map<String, Object> role = reader.doubted(role(reader.layers));
         reader.assumed.addAll(reader.gaps);
@@ -65,7 +65,9 @@ final class RoleReader {
                                 + "."));
         return new Read(
                 role,
-                new Basis(Basis.joined(read.stream()), Basis.joined(reader.assumed.stream())));
+                new PresetBasis(
+                        PresetBasis.joined(read.stream()),
+                        PresetBasis.joined(reader.assumed.stream())));
     }
 
     /** Where members disagree, no default stands in for what they say. */
@@ -91,32 +93,32 @@ final class RoleReader {
         return PolicyTree.merged(role, Map.of("uncertain", fields));
     }
 
-    private void read(Reading reading) {
+    private void read(RoleReading reading) {
         List<String> missed = new ArrayList<>();
-        for (Source source : reading.from()) {
+        for (SettingSource source : reading.from()) {
             Trace trace = whole.part();
             Optional<Object> value = settings.tracing(trace).read(source, true);
             missed.addAll(trace.gaps());
             if (value.isPresent()) {
-                Settings names = settings.with("value", value.get()).tracing(trace);
+                DatabaseSettings names = settings.with("value", value.get()).tracing(trace);
                 layers.add(new Layer(source.role(), names));
                 // A preset may make nonsense of a value that nobody thought of.
                 if (PolicyTree.accepts(role(layers))) {
-                    String said = Template.text(source.says(), names);
+                    String said = TextTemplate.text(source.says(), names);
                     says.computeIfAbsent(
                                     String.join(" and ", trace.origins()), _ -> new ArrayList<>())
                             .add(said);
-                    assumed.add(Template.text(source.assumed(), names));
+                    assumed.add(TextTemplate.text(source.assumed(), names));
                     return;
                 }
                 layers.removeLast();
                 missed.add(
-                        "The preset can make nothing of %s."
-                                .formatted(Template.text(source.says(), names)));
+                        "The preset cannot interpret %s."
+                                .formatted(TextTemplate.text(source.says(), names)));
             }
         }
         layers.add(new Layer(reading.otherwise(), settings));
-        assumed.add(Template.text(reading.assumed(), settings));
+        assumed.add(TextTemplate.text(reading.assumed(), settings));
         gaps.addAll(missed);
     }
 
@@ -135,9 +137,10 @@ final class RoleReader {
         for (Layer layer : layers) {
             role =
                     PolicyTree.merged(
-                            role, Template.tree(layer.fields, layer.names.and("factor", factor)));
+                            role,
+                            TextTemplate.tree(layer.fields, layer.names.and("factor", factor)));
         }
-        role.computeIfPresent("name", (_, name) -> Recognised.plainName(name.toString()));
+        role.computeIfPresent("name", (_, name) -> RecognisedDatabase.plainName(name.toString()));
         return role;
     }
 }

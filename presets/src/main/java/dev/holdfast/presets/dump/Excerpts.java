@@ -1,6 +1,6 @@
 package dev.holdfast.presets.dump;
 
-import dev.holdfast.presets.format.Source;
+import dev.holdfast.presets.format.SettingSource;
 import dev.holdfast.presets.format.SourceValues;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,7 +26,7 @@ public final class Excerpts {
     private final Map<List<Object>, Optional<String>> done = new HashMap<>();
 
     /** The excerpt of a text for these sources; empty when it takes too long to find. */
-    public Optional<String> of(String text, Set<Source> sources) {
+    public Optional<String> of(String text, Set<SettingSource> sources) {
         if (sources.stream().anyMatch(Excerpts::readsAll)) {
             return Optional.of(text);
         }
@@ -34,17 +34,17 @@ public final class Excerpts {
     }
 
     /** Whether the whole text in its place is the value. */
-    private static boolean readsAll(Source source) {
+    private static boolean readsAll(SettingSource source) {
         return source.find().isEmpty() && source.argument().isEmpty();
     }
 
     private static final class Cut {
-        private final Set<Source> sources;
+        private final Set<SettingSource> sources;
         private final List<Object> values;
         private List<String> parts;
         private long work;
 
-        Cut(String text, Set<Source> sources) {
+        Cut(String text, Set<SettingSource> sources) {
             this.sources = sources;
             this.parts = List.of(text);
             this.values = values(text);
@@ -101,7 +101,7 @@ public final class Excerpts {
                     .toList();
         }
 
-        private static Optional<String> place(Source source, String text) {
+        private static Optional<String> place(SettingSource source, String text) {
             return source.argument().isEmpty()
                     ? Optional.of(text)
                     : source.argument()

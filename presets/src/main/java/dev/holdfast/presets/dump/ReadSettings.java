@@ -1,16 +1,16 @@
 package dev.holdfast.presets.dump;
 
 import dev.holdfast.policy.document.ValuePath;
-import dev.holdfast.presets.facts.Acceptance;
+import dev.holdfast.presets.facts.RiskAcceptance;
 import dev.holdfast.presets.format.Pool;
 import dev.holdfast.presets.format.Preset;
-import dev.holdfast.presets.format.Resources;
-import dev.holdfast.presets.format.Source;
+import dev.holdfast.presets.format.PresetResources;
+import dev.holdfast.presets.format.SettingSource;
 import dev.holdfast.presets.recognition.AutoscalerStatus;
+import dev.holdfast.presets.recognition.DatabaseSettings;
 import dev.holdfast.presets.recognition.EmptyStatefulSets;
-import dev.holdfast.presets.recognition.Recognised;
+import dev.holdfast.presets.recognition.RecognisedDatabase;
 import dev.holdfast.presets.recognition.Recognition;
-import dev.holdfast.presets.recognition.Settings;
 import dev.holdfast.presets.recognition.StoppedPods;
 import dev.holdfast.presets.recognition.WantedPods;
 import dev.holdfast.presets.recognition.Workload;
@@ -37,11 +37,11 @@ import java.util.stream.Stream;
  */
 public final class ReadSettings {
     private final ClusterView view;
-    private final Resources resources;
+    private final PresetResources resources;
     private final Map<String, List<PodState>> pods = new HashMap<>();
 
     /** By the pods of the view, and by the templates of its StatefulSets. */
-    private final IdentityHashMap<PodState, Set<Source>> ofPods = new IdentityHashMap<>();
+    private final IdentityHashMap<PodState, Set<SettingSource>> ofPods = new IdentityHashMap<>();
 
     private final IdentityHashMap<PodState, PodState> templates = new IdentityHashMap<>();
     private final IdentityHashMap<Map<?, ?>, Set<Place>> ofObjects = new IdentityHashMap<>();
@@ -54,14 +54,14 @@ public final class ReadSettings {
      * @param source what reads the value, if any does
      * @param whole whether all of the value counts, whatever a source needs
      */
-    public record Place(List<ValuePath> way, Optional<Source> source, boolean whole) {
+    public record Place(List<ValuePath> way, Optional<SettingSource> source, boolean whole) {
         static Place allOf(ValuePath path) {
             return new Place(List.of(path), Optional.empty(), true);
         }
     }
 
     /** Asks {@code resources} for all that these presets may need. */
-    public ReadSettings(ClusterView view, List<Preset> presets, Resources resources) {
+    public ReadSettings(ClusterView view, List<Preset> presets, PresetResources resources) {
         this.view = view;
         this.resources =
                 (kind, namespace) -> {
@@ -86,26 +86,28 @@ public final class ReadSettings {
             pods.computeIfAbsent(pod.namespace(), _ -> new ArrayList<>()).add(pod);
             Workload.deployment(this.resources, pod)
                     .filter(object ->
-                            !(Workload.ANNOTATION.text(object) + Acceptance.ANNOTATION.text(object))
+                            !(Workload.ANNOTATION.text(object)
+                                            + RiskAcceptance.ANNOTATION.text(object))
                                     .isEmpty())
                     .ifPresent(object ->
                             places(object)
                                     .addAll(
                                             List.of(
                                                     Place.allOf(Workload.ANNOTATION),
-                                                    Place.allOf(Acceptance.ANNOTATION),
+                                                    Place.allOf(RiskAcceptance.ANNOTATION),
                                                     Place.allOf(WantedPods.REPLICAS))));
         }
         if (view.hasPods("kube-system")) {
             AutoscalerStatus.in(resources).ifPresent(this::places);
         }
-        List<Recognised> refused = new ArrayList<>();
-        for (Recognised database :
+        List<RecognisedDatabase> refused = new ArrayList<>();
+        for (RecognisedDatabase database :
                 Recognition.of(view, all, presets, this.resources, refused::add)) {
             note(database, database.preset().sources());
             if (database.preset().resource().isPresent()) {
-                objects(new Settings(view, this.resources, database), Optional.empty())
-                        .forEach(object -> places(object).add(Place.allOf(Acceptance.ANNOTATION)));
+                objects(new DatabaseSettings(view, this.resources, database), Optional.empty())
+                        .forEach(object ->
+                                places(object).add(Place.allOf(RiskAcceptance.ANNOTATION)));
             }
             database.preset().pools().forEach(pool -> note(pool, database.namespace()));
         }
@@ -115,14 +117,14 @@ public final class ReadSettings {
 
     /** The presets that read settings of some pod in this view, by namespace. */
     public static Map<String, Set<String>> readers(
-            ClusterView view, List<Preset> presets, Resources resources) {
+            ClusterView view, List<Preset> presets, PresetResources resources) {
         List<PodState> all = new ArrayList<>();
         EmptyStatefulSets.filled(view).forEachPod(all::add);
         Map<String, Set<String>> readers = new HashMap<>();
-        List<Recognised> looked = new ArrayList<>();
-        List<Recognised> found = Recognition.of(view, all, presets, resources, looked::add);
+        List<RecognisedDatabase> looked = new ArrayList<>();
+        List<RecognisedDatabase> found = Recognition.of(view, all, presets, resources, looked::add);
         looked.addAll(found);
-        for (Recognised database : looked) {
+        for (RecognisedDatabase database : looked) {
             if (database.preset().sources().findAny().isPresent()) {
                 readers.computeIfAbsent(database.namespace(), _ -> new TreeSet<>())
                         .add(database.preset().name());
@@ -132,7 +134,7 @@ public final class ReadSettings {
     }
 
     /** The sources that read a pod of the view, or the template of one of its StatefulSets. */
-    public Set<Source> of(PodState pod) {
+    public Set<SettingSource> of(PodState pod) {
         return ofPods.getOrDefault(pod, Set.of());
     }
 
@@ -157,14 +159,14 @@ public final class ReadSettings {
         }
     }
 
-    private static Stream<Source> ofValues(Preset preset) {
+    private static Stream<SettingSource> ofValues(Preset preset) {
         return preset.values().stream().flatMap(value -> value.from().stream());
     }
 
-    private void note(Recognised database, Stream<Source> sources) {
-        Settings whole = new Settings(view, resources, database);
+    private void note(RecognisedDatabase database, Stream<SettingSource> sources) {
+        DatabaseSettings whole = new DatabaseSettings(view, resources, database);
         // Paths and labels may have expressions, whose values depend on the pod or the item.
-        List<Settings> all = new ArrayList<>(List.of(whole));
+        List<DatabaseSettings> all = new ArrayList<>(List.of(whole));
         database.pods().forEach(pod -> all.add(whole.of(List.of(pod))));
         for (Preset.PresetRole role : database.preset().roles()) {
             role.forEach().ifPresent(name -> all.addAll(whole.forEach(name, role.parts())));
@@ -178,7 +180,7 @@ public final class ReadSettings {
                 ofValues(database.preset())
                         .filter(named -> named.isOfPods() && named.of().isEmpty())
                         .forEach(named -> others.forEach(pod -> note(pod, named)));
-            } else if (source.resource().equals(Optional.of(Source.ITEM))) {
+            } else if (source.resource().equals(Optional.of(SettingSource.ITEM))) {
                 inItems(database, whole, part -> places(source, part, all));
             } else if (source.path().isPresent()) {
                 List<Place> read = places(source, List.of(), all);
@@ -187,7 +189,8 @@ public final class ReadSettings {
         });
     }
 
-    private static List<Place> places(Source source, List<ValuePath> part, List<Settings> all) {
+    private static List<Place> places(
+            SettingSource source, List<ValuePath> part, List<DatabaseSettings> all) {
         String text = source.path().orElseThrow();
         return all.stream()
                 .limit(text.contains("<") ? all.size() : 1)
@@ -200,7 +203,9 @@ public final class ReadSettings {
 
     /** Notes places in all that roles of {@code forEach} are made for, by the way to each. */
     private void inItems(
-            Recognised database, Settings whole, Function<List<ValuePath>, List<Place>> read) {
+            RecognisedDatabase database,
+            DatabaseSettings whole,
+            Function<List<ValuePath>, List<Place>> read) {
         for (Preset.PresetRole role : database.preset().roles()) {
             if (role.forEach().isPresent()) {
                 List<Place> all =
@@ -216,7 +221,7 @@ public final class ReadSettings {
     }
 
     /** The objects of a database, with the field by which it finds them. */
-    private List<Map<?, ?>> objects(Settings settings, Optional<String> name) {
+    private List<Map<?, ?>> objects(DatabaseSettings settings, Optional<String> name) {
         Preset.Resource kind = settings.resource(name);
         List<Map<?, ?>> objects = List.copyOf(settings.objects(kind).orElse(Map.of()).values());
         for (Map<?, ?> object : objects) {
@@ -226,7 +231,8 @@ public final class ReadSettings {
         return objects;
     }
 
-    private List<PodState> readPods(Recognised database, List<Settings> all, Source source) {
+    private List<PodState> readPods(
+            RecognisedDatabase database, List<DatabaseSettings> all, SettingSource source) {
         if (source.of().isEmpty()) {
             return database.pods();
         }
@@ -240,7 +246,7 @@ public final class ReadSettings {
                 .toList();
     }
 
-    private void note(PodState pod, Source source) {
+    private void note(PodState pod, SettingSource source) {
         ofPods.computeIfAbsent(templates.getOrDefault(pod, pod), _ -> new HashSet<>()).add(source);
         source.file()
                 .ifPresent(file ->
@@ -255,7 +261,8 @@ public final class ReadSettings {
                                 .forEach(each -> variable(pod, each, name, source)));
     }
 
-    private void variable(PodState pod, Software.Container container, String name, Source source) {
+    private void variable(
+            PodState pod, Software.Container container, String name, SettingSource source) {
         if (container.env().get(name) instanceof Software.Value.InConfigMap(var from, var key)) {
             entries(pod, from, key::equals, source);
         } else if (!container.env().containsKey(name)) {
@@ -268,9 +275,10 @@ public final class ReadSettings {
     }
 
     /** A ConfigMap without such an entry counts, too: it tells that the setting is not there. */
-    private void entries(PodState pod, String name, Predicate<String> wanted, Source source) {
+    private void entries(
+            PodState pod, String name, Predicate<String> wanted, SettingSource source) {
         resources
-                .in(Resources.Kind.CONFIG_MAP, pod.namespace())
+                .in(PresetResources.Kind.CONFIG_MAP, pod.namespace())
                 .map(all -> all.get(name))
                 .ifPresent(configMap -> {
                     Set<Place> places = places(configMap);

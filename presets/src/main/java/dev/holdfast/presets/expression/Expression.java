@@ -24,16 +24,16 @@ public final class Expression {
      * @throws IllegalArgumentException when the text is no expression
      */
     public static Expression of(String text) {
-        return new Parser(text).whole();
+        return new ExpressionParser(text).whole();
     }
 
-    /** Its value, as {@link Names#get} has them. */
-    public Optional<Object> value(Names known) {
+    /** Its value, as {@link ExpressionNames#get} has them. */
+    public Optional<Object> value(ExpressionNames known) {
         return term.value(known);
     }
 
     /** Whether it is known to be true. */
-    public boolean holds(Names known) {
+    public boolean holds(ExpressionNames known) {
         return value(known).flatMap(Term::truth).orElse(false);
     }
 

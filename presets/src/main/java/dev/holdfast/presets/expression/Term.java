@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 interface Term {
     Pattern NUMBER = Pattern.compile("-?[0-9]{1,18}");
 
-    Optional<Object> value(Names names);
+    Optional<Object> value(ExpressionNames names);
 
     static Term constant(Object value) {
         return _ -> Optional.of(value);

@@ -1,14 +1,14 @@
 package dev.holdfast.presets.facts;
 
 import dev.holdfast.policy.Uncertainty;
-import dev.holdfast.presets.expression.Template;
+import dev.holdfast.presets.expression.TextTemplate;
 import dev.holdfast.presets.format.Preset;
-import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.presets.recognition.DataAnnotations;
+import dev.holdfast.presets.recognition.DatabaseSettings;
 import dev.holdfast.presets.recognition.EmptyStatefulSets;
-import dev.holdfast.presets.recognition.Recognised;
+import dev.holdfast.presets.recognition.RecognisedDatabase;
 import dev.holdfast.presets.recognition.Recognition;
-import dev.holdfast.presets.recognition.Settings;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.DatabaseFacts;
 import dev.holdfast.view.PodState;
@@ -38,7 +38,10 @@ public final class HealthSigns {
      * for a view whose pods are newer than its facts.
      */
     public static DatabaseFacts refreshed(
-            ClusterView view, PolicyMembers policy, List<Preset> presets, Resources resources) {
+            ClusterView view,
+            PolicyMembers policy,
+            List<Preset> presets,
+            PresetResources resources) {
         String namespace = policy.policy().namespace();
         DatabaseFacts before = view.facts(namespace);
         Predicate<PodState> mayHaveSigns =
@@ -60,10 +63,10 @@ public final class HealthSigns {
                 pods.stream().filter(pod -> annotations.keepsData(pod).orElse(true)).toList();
         HealthSigns signs = new HealthSigns(whole);
         signs.down.putAll(before.signs().down());
-        for (Recognised database : Recognition.of(whole, possible, presets, resources)) {
+        for (RecognisedDatabase database : Recognition.of(whole, possible, presets, resources)) {
             if (database.pods().stream().anyMatch(policy::selects)) {
                 database.pods().forEach(pod -> signs.down.remove(pod.name()));
-                signs.add(database, new Settings(whole, resources, database));
+                signs.add(database, new DatabaseSettings(whole, resources, database));
             }
         }
         String key = policy.policy().key();
@@ -76,10 +79,10 @@ public final class HealthSigns {
         return new DatabaseFacts.Signs(down, doubts);
     }
 
-    void add(Recognised database, Settings settings) {
+    void add(RecognisedDatabase database, DatabaseSettings settings) {
         Preset preset = database.preset();
         for (PodState pod : database.pods()) {
-            Settings its = settings.of(List.of(pod));
+            DatabaseSettings its = settings.of(List.of(pod));
             preset.down().stream()
                     .filter(sign -> pod.ready() && sign.when().holds(its))
                     .max(Comparator.comparing(Preset.Down::despiteReport))
@@ -88,7 +91,7 @@ public final class HealthSigns {
                                     pod.name(),
                                     new DatabaseFacts.Down(
                                             pod.uid(),
-                                            Template.text(sign.because(), its),
+                                            TextTemplate.text(sign.because(), its),
                                             sign.despiteReport())));
         }
         preset.doubts().stream()
@@ -96,9 +99,10 @@ public final class HealthSigns {
                 .forEach(doubt -> add(database, doubt, settings));
     }
 
-    private void add(Recognised database, Preset.Doubt doubt, Settings settings) {
+    private void add(RecognisedDatabase database, Preset.Doubt doubt, DatabaseSettings settings) {
         Uncertainty because =
-                new Uncertainty(Uncertainty.As.BestCase, Template.text(doubt.because(), settings));
+                new Uncertainty(
+                        Uncertainty.As.BestCase, TextTemplate.text(doubt.because(), settings));
         for (PodState pod : database.pods()) {
             if (doubt.members()
                     .map(members -> members.holds(settings.of(List.of(pod))))

@@ -1,13 +1,13 @@
 package dev.holdfast.presets.facts;
 
 import dev.holdfast.presets.format.Preset;
-import dev.holdfast.presets.format.Resources;
-import dev.holdfast.presets.recognition.Recognised;
-import dev.holdfast.presets.recognition.Settings;
+import dev.holdfast.presets.format.PresetResources;
+import dev.holdfast.presets.recognition.DatabaseSettings;
+import dev.holdfast.presets.recognition.RecognisedDatabase;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.DatabaseFacts;
-import dev.holdfast.view.Need;
+import dev.holdfast.view.DatabaseNeed;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.RoleMembers;
@@ -29,10 +29,10 @@ import java.util.stream.Collectors;
 public final class PresetFacts {
     private final ClusterView view;
     private final String namespace;
-    private final Resources resources;
+    private final PresetResources resources;
     private final Others others;
     private final HealthSigns signs;
-    private final Map<String, Set<Need>> found = new HashMap<>();
+    private final Map<String, Set<DatabaseNeed>> found = new HashMap<>();
     private final Map<String, List<String>> notFound = new HashMap<>();
     private final Map<String, String> keepers = new HashMap<>();
     private final Map<String, Set<String>> unread = new HashMap<>();
@@ -44,9 +44,11 @@ public final class PresetFacts {
      * @param storage all storage systems; empty where only those of the namespace that a volume
      *     names are looked at
      */
-    public record Others(Function<String, Offer> offers, List<VolumeKeeper> storage) {}
+    public record Others(
+            Function<String, OfferedDatabases> offers, List<InClusterStorage> storage) {}
 
-    private PresetFacts(ClusterView view, String namespace, Resources resources, Others others) {
+    private PresetFacts(
+            ClusterView view, String namespace, PresetResources resources, Others others) {
         this.view = view;
         this.namespace = namespace;
         this.resources = resources;
@@ -63,10 +65,10 @@ public final class PresetFacts {
     public static DatabaseFacts of(
             ClusterView view,
             String namespace,
-            List<Recognised> databases,
-            Resources resources,
+            List<RecognisedDatabase> databases,
+            PresetResources resources,
             Others others,
-            Consent consent) {
+            DrainConsent consent) {
         PresetFacts facts = new PresetFacts(view, namespace, resources, others);
         databases.forEach(facts::add);
         facts.addStorage();
@@ -76,7 +78,7 @@ public final class PresetFacts {
                         listed(facts.found), facts.notFound, facts.keepers, Map.of()),
                 listed(facts.unread),
                 Set.of(),
-                Acceptance.of(view, namespace, databases, resources, consent));
+                RiskAcceptance.of(view, namespace, databases, resources, consent));
     }
 
     private static <T> Map<String, List<T>> listed(Map<String, Set<T>> sets) {
@@ -84,18 +86,19 @@ public final class PresetFacts {
                 .collect(Collectors.toMap(Map.Entry::getKey, each -> List.copyOf(each.getValue())));
     }
 
-    private void add(Recognised database) {
+    private void add(RecognisedDatabase database) {
         Preset preset = database.preset();
         if (!preset.readsHealth() && preset.needs().isEmpty()) {
             return;
         }
         Set<String> policies = database.policies(view);
-        Settings settings = new Settings(view, noting(policies), database);
+        DatabaseSettings settings = new DatabaseSettings(view, noting(policies), database);
         signs.add(database, settings);
         for (Preset.Need need : preset.needs()) {
             if (!policies.isEmpty() && need.when().map(when -> when.holds(settings)).orElse(true)) {
-                List<Need> its =
-                        new NeededDatabases(others.offers, database, policies, need).find(settings);
+                List<DatabaseNeed> its =
+                        new DependencyFinder(others.offers, database, policies, need)
+                                .find(settings);
                 for (String policy : policies) {
                     need(policy, its);
                     if (its.isEmpty()) {
@@ -107,7 +110,7 @@ public final class PresetFacts {
     }
 
     /** The resources, which note for these policies what could not be listed. */
-    private Resources noting(Set<String> policies) {
+    private PresetResources noting(Set<String> policies) {
         return (kind, in) -> {
             var objects = resources.in(kind, in);
             if (objects.isEmpty()) {
@@ -119,7 +122,7 @@ public final class PresetFacts {
         };
     }
 
-    private void need(String policy, List<Need> needs) {
+    private void need(String policy, List<DatabaseNeed> needs) {
         if (!needs.isEmpty()) {
             found.computeIfAbsent(policy, _ -> new LinkedHashSet<>()).addAll(needs);
         }
@@ -127,7 +130,7 @@ public final class PresetFacts {
 
     private void addStorage() {
         // Volumes of one StorageClass say the same.
-        Map<Map<String, String>, List<Need>> known = new HashMap<>();
+        Map<Map<String, String>, List<DatabaseNeed>> known = new HashMap<>();
         for (PolicyMembers policy : view.policies(namespace)) {
             for (RoleMembers role : policy.roles()) {
                 role.all()
@@ -148,12 +151,12 @@ public final class PresetFacts {
     }
 
     private void addVolume(
-            String policy, VolumeState volume, Map<Map<String, String>, List<Need>> known) {
-        List<VolumeKeeper> storage =
+            String policy, VolumeState volume, Map<Map<String, String>, List<DatabaseNeed>> known) {
+        List<InClusterStorage> storage =
                 others.storage.isEmpty()
-                        ? VolumeKeeper.namespaceOf(volume)
+                        ? InClusterStorage.namespaceOf(volume)
                                 .map(others.offers)
-                                .map(Offer::storage)
+                                .map(OfferedDatabases::storage)
                                 .orElse(List.of())
                         : others.storage;
         if (storage.isEmpty()) {
@@ -161,7 +164,7 @@ public final class PresetFacts {
         }
         Map<String, String> names = new HashMap<>(volume.attributes());
         names.put("driver", volume.driver());
-        List<Need> needs =
+        List<DatabaseNeed> needs =
                 known.computeIfAbsent(
                         names,
                         _ ->

@@ -1,7 +1,6 @@
 package dev.holdfast.presets.format;
 
 import java.util.List;
-import java.util.Set;
 
 /** The presets that Holdfast comes with. */
 public final class BuiltIn {
@@ -101,43 +100,10 @@ public final class BuiltIn {
                     "rabbitmq-image",
                     "images");
 
-    /** A release has printed the names of their policies, with all words that they repeat. */
-    private static final Set<String> LONG_NAMES =
-            Set.of(
-                    "cassandra",
-                    "ceph",
-                    "clickhouse-keeper",
-                    "clickhouse",
-                    "cockroachdb-operator",
-                    "cockroachdb",
-                    "couchbase",
-                    "elasticsearch",
-                    "etcd-kubernetes",
-                    "etcd-operator",
-                    "etcd",
-                    "hdfs",
-                    "kafka",
-                    "minio",
-                    "mongodb-community",
-                    "mongodb",
-                    "mysql",
-                    "opensearch-opster",
-                    "opensearch",
-                    "postgres-crunchy",
-                    "postgres-percona",
-                    "postgres-zalando",
-                    "postgres",
-                    "redis-cluster",
-                    "redpanda",
-                    "scylla",
-                    "tidb-v1",
-                    "tidb",
-                    "vitess");
-
     private BuiltIn() {}
 
-    /** Whether the names of a preset's policies leave out a value that they have already. */
-    public static boolean hasShortNames(Preset preset) {
-        return NAMES.contains(preset.name()) && !LONG_NAMES.contains(preset.name());
+    /** Whether a preset has the name of a built-in one. */
+    public static boolean isOne(Preset preset) {
+        return NAMES.contains(preset.name());
     }
 }

@@ -3,8 +3,8 @@ package dev.holdfast.presets.format;
 import dev.holdfast.policy.Schema;
 import dev.holdfast.policy.document.ValuePath;
 import dev.holdfast.presets.expression.Expression;
-import dev.holdfast.presets.expression.Names;
-import dev.holdfast.presets.expression.Template;
+import dev.holdfast.presets.expression.ExpressionNames;
+import dev.holdfast.presets.expression.TextTemplate;
 import dev.holdfast.view.PodState;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -54,7 +54,7 @@ public record Pool(
         }
 
         /** A pod of it, as far as the resource tells. */
-        public PodState pod(Resources.Kind kind, String namespace) {
+        public PodState pod(PresetResources.Kind kind, String namespace) {
             return PodState.pending(namespace, object)
                     .with(pod -> {
                         pod.labels = allLabels();
@@ -75,7 +75,7 @@ public record Pool(
         List<Sized> pools = new ArrayList<>();
         for (Object part :
                 parts.map(path -> ValuePath.of(path).readAll(object)).orElse(List.of(object))) {
-            Names names = key -> value(key, part).or(() -> value(key, object));
+            ExpressionNames names = key -> value(key, part).or(() -> value(key, object));
             Map<String, String> known = filled(selector, names);
             if (replicas.value(names).orElse("") instanceof Long count
                     && count >= 0
@@ -106,9 +106,9 @@ public record Pool(
                 .map(SourceValues::typed);
     }
 
-    private static Map<String, String> filled(Map<String, String> labels, Names names) {
+    private static Map<String, String> filled(Map<String, String> labels, ExpressionNames names) {
         Map<String, String> filled = new HashMap<>(labels);
-        filled.replaceAll((_, value) -> Template.text(value, names));
+        filled.replaceAll((_, value) -> TextTemplate.text(value, names));
         return filled;
     }
 }

@@ -89,8 +89,8 @@ public record Preset(
             String plural,
             @Schema.Default("\"\"") String name,
             Optional<String> key) {
-        public Resources.Kind type() {
-            return new Resources.Kind(group, kind, plural);
+        public PresetResources.Kind type() {
+            return new PresetResources.Kind(group, kind, plural);
         }
     }
 
@@ -102,7 +102,7 @@ public record Preset(
      */
     public record Value(
             String name,
-            @Schema.Required List<Source> from,
+            @Schema.Required List<SettingSource> from,
             @Schema.Default("false") boolean mark) {
         public Value {
             from = List.copyOf(from);
@@ -133,7 +133,7 @@ public record Preset(
             Optional<String> sizeOf,
             Optional<Expression> serves,
             @Schema.Required @Schema.Free Map<String, Object> role,
-            List<Reading> read) {
+            List<RoleReading> read) {
 
         public PresetRole {
             parts = List.copyOf(parts);
@@ -270,7 +270,7 @@ public record Preset(
     }
 
     /** The kinds of objects that it may read, besides ConfigMaps. */
-    public Stream<Resources.Kind> kinds() {
+    public Stream<PresetResources.Kind> kinds() {
         return Stream.of(
                         resource.stream(),
                         resources.values().stream(),
@@ -281,7 +281,7 @@ public record Preset(
     }
 
     /** All places that it reads settings from. */
-    public Stream<Source> sources() {
+    public Stream<SettingSource> sources() {
         return Stream.concat(
                 values.stream().flatMap(value -> value.from().stream()),
                 roles.stream()

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Makes the value of a {@link Source} from the texts that stand in its place. */
+/** Makes the value of a {@link SettingSource} from the texts that stand in its place. */
 public final class SourceValues {
     private static final Pattern NUMBER = Pattern.compile("0|-?[1-9][0-9]{0,17}");
     private static final Pattern UNPRINTABLE = Pattern.compile("[^\\p{Graph}]+");
@@ -16,15 +16,15 @@ public final class SourceValues {
     private SourceValues() {}
 
     /** The different values; several where pods or objects disagree. */
-    public static List<String> taken(Source source, List<Seen.Read> read) {
+    public static List<String> taken(SettingSource source, List<SourceValue.Read> read) {
         List<String> all = new ArrayList<>();
-        for (Seen.Read one : read) {
+        for (SourceValue.Read one : read) {
             List<String> found = one.texts().stream().flatMap(text -> found(source, text)).toList();
             all.addAll(found.isEmpty() ? source.unset().stream().toList() : found);
         }
         List<String> different = all.stream().distinct().toList();
         if (source.take().isEmpty()
-                || (all.isEmpty() && source.take().get() != Source.Take.Count)) {
+                || (all.isEmpty() && source.take().get() != SettingSource.Take.Count)) {
             return different;
         }
         boolean numbers = all.stream().allMatch(NUMBER.asMatchPredicate());
@@ -43,7 +43,7 @@ public final class SourceValues {
     }
 
     /** With {@code take} every match counts, else the first. */
-    public static Stream<String> found(Source source, String text) {
+    public static Stream<String> found(SettingSource source, String text) {
         Stream<String> found = Stream.of(text);
         if (source.find().isPresent()) {
             Matcher matcher = source.find().get().matcher(text);

@@ -1,9 +1,9 @@
 package dev.holdfast.presets.generate;
 
 import dev.holdfast.policy.LabelSelector;
-import dev.holdfast.policy.check.Overlap;
+import dev.holdfast.policy.check.SelectorOverlap;
 import dev.holdfast.presets.discovery.JudgedView;
-import dev.holdfast.presets.discovery.Selection;
+import dev.holdfast.presets.discovery.SelectorSearch;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -24,12 +24,13 @@ final class DisjointSelectors {
     private DisjointSelectors() {}
 
     /** Of two drafts the later one is narrowed, where that is possible. */
-    static void narrow(List<Draft> drafts) {
-        Map<String, List<Draft>> earlier = new HashMap<>();
-        for (Draft draft : drafts) {
-            List<Draft> others = earlier.computeIfAbsent(draft.namespace(), _ -> new ArrayList<>());
-            for (Draft other : others) {
-                if (Overlap.possible(draft.selector(), other.selector())) {
+    static void narrow(List<PolicyDraft> drafts) {
+        Map<String, List<PolicyDraft>> earlier = new HashMap<>();
+        for (PolicyDraft draft : drafts) {
+            List<PolicyDraft> others =
+                    earlier.computeIfAbsent(draft.namespace(), _ -> new ArrayList<>());
+            for (PolicyDraft other : others) {
+                if (SelectorOverlap.possible(draft.selector(), other.selector())) {
                     against(draft, other)
                             .ifPresentOrElse(
                                     draft::require,
@@ -41,7 +42,7 @@ final class DisjointSelectors {
     }
 
     /** What all pods of a draft meet, and no pod that the other can select. */
-    private static Optional<Map<String, Object>> against(Draft draft, Draft other) {
+    private static Optional<Map<String, Object>> against(PolicyDraft draft, PolicyDraft other) {
         if (draft.selector().matchExpressions().size() >= MOST) {
             return Optional.empty();
         }
@@ -49,7 +50,7 @@ final class DisjointSelectors {
         // The lack of a key also tells it from the other databases of that operator.
         return asked.keySet().stream()
                 .filter(key -> draft.valuesOf(key).isEmpty())
-                .map(key -> Selection.requirement(key, "DoesNotExist", Set.of()))
+                .map(key -> SelectorSearch.requirement(key, "DoesNotExist", Set.of()))
                 .findFirst()
                 .or(() ->
                         asked.entrySet().stream()
@@ -58,7 +59,8 @@ final class DisjointSelectors {
                                         draft.valuesOf(it.getKey()).stream()
                                                 .noneMatch(it.getValue()::contains))
                                 .map(it ->
-                                        Selection.requirement(it.getKey(), "NotIn", it.getValue()))
+                                        SelectorSearch.requirement(
+                                                it.getKey(), "NotIn", it.getValue()))
                                 .findFirst());
     }
 

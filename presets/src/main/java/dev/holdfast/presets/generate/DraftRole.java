@@ -7,8 +7,8 @@ import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.policy.PolicySpec.Enforcement;
 import dev.holdfast.policy.Quorum;
 import dev.holdfast.policy.Uncertainty;
-import dev.holdfast.policy.check.Finding;
-import dev.holdfast.policy.check.Labels;
+import dev.holdfast.policy.check.LabelSyntax;
+import dev.holdfast.policy.check.PolicyFinding;
 import dev.holdfast.reason.PolicyCode;
 import dev.holdfast.reason.Severity;
 import dev.holdfast.view.RoleMembers;
@@ -71,7 +71,7 @@ final class DraftRole {
     /** What holds for any so many members also holds for those that have such a label now. */
     void withoutChangingLabels(RoleMembers members) {
         if (members.role().selector().orElse(LabelSelector.EVERYTHING).keys().stream()
-                .noneMatch(Labels::changes)) {
+                .noneMatch(LabelSyntax::changes)) {
             return;
         }
         int factor = smallestGroup(members);
@@ -119,13 +119,13 @@ final class DraftRole {
         }
     }
 
-    /** Mends what the findings of its policy say about its goals. */
-    void mend(List<Finding> findings) {
+    /** Fixes what the findings of its policy say about its goals. */
+    void fix(List<PolicyFinding> findings) {
         List<Goal> goals = goals();
         for (int i = 0; i < goals.size(); i++) {
             Goal goal = goals.get(i);
             String at = "survive[" + i + "]";
-            Optional<Finding> hopeless =
+            Optional<PolicyFinding> hopeless =
                     find(findings, PolicyCode.CANNOT_HOLD, at)
                             .or(() -> find(findings, PolicyCode.MAJORITY_OF_TWO, at))
                             .or(() ->
@@ -137,7 +137,7 @@ final class DraftRole {
             if (hopeless.isPresent()) {
                 goals.set(i, new Goal(goal.lose(), goal.keep(), goal.after(), Optional.of(true)));
                 comments.add(
-                        "No placement holds a goal with mayFail, so its answer is no. Mend the database, or remove the goal.");
+                        "No placement holds a goal with mayFail, so its answer is no. Fix the database, or remove the goal.");
                 comments.add("Cause: " + hopeless.get().message() + ".");
             }
         }
@@ -153,18 +153,19 @@ final class DraftRole {
         return new ArrayList<>(role.goals().orElse(List.of(NODE)));
     }
 
-    private Optional<Finding> find(List<Finding> findings, PolicyCode code, String field) {
+    private Optional<PolicyFinding> find(
+            List<PolicyFinding> findings, PolicyCode code, String field) {
         return findings.stream()
                 .filter(it -> it.code().equals(code.id()) && it.path().equals(path + field))
                 .findFirst();
     }
 
-    boolean has(Finding finding) {
+    boolean has(PolicyFinding finding) {
         return finding.path().startsWith(path);
     }
 
     /** Writes it, with the findings of its policy that are left. */
-    void write(YamlText text, List<Finding> findings) {
+    void write(YamlText text, List<PolicyFinding> findings) {
         comments.forEach(comment -> text.comment("  ", comment));
         findings.stream()
                 .filter(this::has)
@@ -172,8 +173,8 @@ final class DraftRole {
         text.item("  ", role.tree());
     }
 
-    /** For a finding that only the reader can mend. */
-    static String advice(Finding finding, String field) {
+    /** For a finding that only the reader can fix. */
+    static String advice(PolicyFinding finding, String field) {
         return finding.severity() == Severity.Refused
                 ? "Change this first: %s %s".formatted(field, finding.message())
                 : "lint warns (%s): %s.".formatted(finding.code(), finding.message());

@@ -1,9 +1,9 @@
 package dev.holdfast.presets.generate;
 
 import dev.holdfast.policy.DataPlacementPolicy;
-import dev.holdfast.policy.Kept;
+import dev.holdfast.policy.GeneratedState;
 import dev.holdfast.policy.PolicySpec.Enforcement;
-import dev.holdfast.policy.document.KeptMarks;
+import dev.holdfast.policy.document.GeneratedMetadata;
 import dev.holdfast.policy.document.PolicyEncoder;
 import dev.holdfast.presets.discovery.Guesses;
 import dev.holdfast.presets.recognition.PolicyTree;
@@ -18,7 +18,7 @@ import java.util.Optional;
 public record GeneratedPolicy(DataPlacementPolicy policy, Optional<Map<String, Object>> spec) {
     /** A stored policy as it is, which only follows the namespace's enforcement. */
     static GeneratedPolicy held(DataPlacementPolicy stored, Enforcement wanted) {
-        Kept kept = stored.kept().orElseThrow();
+        GeneratedState kept = stored.kept().orElseThrow();
         // One that was made under Warn does not say yet which of its roles must only warn.
         boolean guesses =
                 kept.guess().isPresent()
@@ -36,7 +36,7 @@ public record GeneratedPolicy(DataPlacementPolicy policy, Optional<Map<String, O
     }
 
     /** What the leader notes on it. */
-    public Kept kept() {
+    public GeneratedState kept() {
         return policy.kept().orElseThrow();
     }
 
@@ -52,7 +52,7 @@ public record GeneratedPolicy(DataPlacementPolicy policy, Optional<Map<String, O
 
     /** Its annotations. */
     public Map<String, String> annotations() {
-        return KeptMarks.annotations(policy, kept());
+        return GeneratedMetadata.annotations(policy, kept());
     }
 
     /** Whether a stored policy says the same. */

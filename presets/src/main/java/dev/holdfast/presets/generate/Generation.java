@@ -3,7 +3,7 @@ package dev.holdfast.presets.generate;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.PolicySpec.Enforcement;
 import dev.holdfast.presets.format.Preset;
-import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import java.util.List;
@@ -45,12 +45,12 @@ public record Generation(List<Outcome> policies, List<LeftOut> leftOut) {
 
     /** For a namespace that is not {@linkplain ClusterView#isHalfRead half read}. */
     public static Generation of(
-            ClusterView view, String namespace, List<Preset> presets, Resources resources) {
+            ClusterView view, String namespace, List<Preset> presets, PresetResources resources) {
         Optional<Enforcement> wanted = view.protection(namespace);
         if (wanted.isEmpty()) {
             return new Generation(
-                    view.kept(namespace).stream().map(Generator::gone).toList(), List.of());
+                    view.kept(namespace).stream().map(PolicyGenerator::gone).toList(), List.of());
         }
-        return new Generator(view, namespace, wanted.get(), presets, resources).generation();
+        return new PolicyGenerator(view, namespace, wanted.get(), presets, resources).generation();
     }
 }

@@ -4,9 +4,9 @@ import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.PolicySpec.Enforcement;
 import dev.holdfast.policy.document.PolicyEncoder;
 import dev.holdfast.presets.discovery.Databases;
-import dev.holdfast.presets.discovery.Judging;
+import dev.holdfast.presets.discovery.PresetMode;
 import dev.holdfast.presets.format.Preset;
-import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.presets.recognition.WantedPods;
 import dev.holdfast.presets.recognition.Workload;
 import dev.holdfast.view.Change;
@@ -47,8 +47,8 @@ public record Init(
 
     /** For the databases whose keys are shown, as they are now. */
     public static Init of(Databases databases, Predicate<String> shown) {
-        List<Draft> drafts = Drafts.of(databases, shown);
-        mend(drafts, databases.view());
+        List<PolicyDraft> drafts = PolicyDrafts.of(databases, shown);
+        fix(drafts, databases.view());
         return of(drafts, List.of());
     }
 
@@ -59,8 +59,8 @@ public record Init(
     public static Init of(
             ClusterView given,
             List<Preset> presets,
-            Resources resources,
-            Judging judging,
+            PresetResources resources,
+            PresetMode judging,
             Predicate<String> shown,
             Enforcement enforcement) {
         Set<String> namespaces = new TreeSet<>();
@@ -71,7 +71,7 @@ public record Init(
         Map<String, WantedPods> wanted = new HashMap<>();
         ClusterView view = given;
         for (String namespace : namespaces) {
-            Lasting lasting = new Lasting(given, namespace, presets, resources);
+            SteadyState lasting = new SteadyState(given, namespace, presets, resources);
             wanted.put(namespace, lasting.wanted());
             if (given.kept(namespace).isEmpty()) {
                 for (PodState pod : lasting.wanted().ofPools()) {
@@ -85,19 +85,19 @@ public record Init(
             }
         }
         Databases databases = Databases.of(view, presets, resources, judging);
-        List<Draft> drafts = Drafts.of(databases, shown);
-        mend(drafts, databases.view());
+        List<PolicyDraft> drafts = PolicyDrafts.of(databases, shown);
+        fix(drafts, databases.view());
         List<DataPlacementPolicy> stopped = new ArrayList<>();
         for (String namespace : namespaces) {
-            List<Draft> ready =
+            List<PolicyDraft> ready =
                     drafts.stream()
                             .filter(draft -> draft.isReady() && draft.namespace().equals(namespace))
                             .toList();
-            Drafts.name(ready, given, namespace).stream()
+            PolicyDrafts.name(ready, given, namespace).stream()
                     .filter(stored -> given.policy(namespace, stored.name()) != null)
                     .filter(stored -> ready.stream().noneMatch(draft -> draft.hasPodsOf(stored)))
                     .forEach(stopped::add);
-            for (Draft draft : ready) {
+            for (PolicyDraft draft : ready) {
                 draft.enforce(
                         enforcement == Enforcement.Enforce
                                 ? enforcement
@@ -138,32 +138,32 @@ public record Init(
         return without;
     }
 
-    private static void mend(List<Draft> drafts, ClusterView judged) {
+    private static void fix(List<PolicyDraft> drafts, ClusterView judged) {
         // The judged policies have the doubts of the moment, which would hide findings.
         ClusterView view = judged;
-        for (Draft draft : drafts) {
+        for (PolicyDraft draft : drafts) {
             view = view.apply(new Change.PolicyPut(draft.policy()));
         }
-        for (Draft draft : drafts) {
-            draft.mend(view);
+        for (PolicyDraft draft : drafts) {
+            draft.fix(view);
         }
     }
 
     /**
      * @param stopped the leader's policies for databases that have no pods now
      */
-    private static Init of(List<Draft> drafts, List<DataPlacementPolicy> stopped) {
+    private static Init of(List<PolicyDraft> drafts, List<DataPlacementPolicy> stopped) {
         List<String> documents = new ArrayList<>(stopped.stream().map(Init::text).toList());
         drafts.forEach(draft -> documents.add(draft.text()));
         List<String> ready =
                 new ArrayList<>(stopped.stream().map(DataPlacementPolicy::key).toList());
-        ready.addAll(keys(drafts, Draft::isReady));
+        ready.addAll(keys(drafts, PolicyDraft::isReady));
         return new Init(
                 String.join("---\n", documents),
                 ready,
-                keys(drafts, Draft::isSkeleton),
+                keys(drafts, PolicyDraft::isSkeleton),
                 keys(drafts, draft -> !draft.isReady() && !draft.isSkeleton()),
-                keys(drafts, Draft::isHeldBack));
+                keys(drafts, PolicyDraft::isHeldBack));
     }
 
     private static String text(DataPlacementPolicy stored) {
@@ -175,7 +175,7 @@ public record Init(
         return text.text();
     }
 
-    private static List<String> keys(List<Draft> drafts, Predicate<Draft> chosen) {
-        return drafts.stream().filter(chosen).map(Draft::key).toList();
+    private static List<String> keys(List<PolicyDraft> drafts, Predicate<PolicyDraft> chosen) {
+        return drafts.stream().filter(chosen).map(PolicyDraft::key).toList();
     }
 }

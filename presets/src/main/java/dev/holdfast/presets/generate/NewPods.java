@@ -4,9 +4,9 @@ import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.policy.LabelSelector.Operator;
 import dev.holdfast.policy.LabelSelector.Requirement;
 import dev.holdfast.presets.discovery.GeneralRules;
-import dev.holdfast.presets.expression.Template;
+import dev.holdfast.presets.expression.TextTemplate;
 import dev.holdfast.presets.format.Preset;
-import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.presets.recognition.PolicyTree;
 import dev.holdfast.presets.recognition.Recognition;
 import dev.holdfast.presets.recognition.Workload;
@@ -71,14 +71,14 @@ public final class NewPods {
         }
         ClusterView view =
                 ClusterView.of(owner.<Change>map(Change.StatefulSetPut::new).stream().toList());
-        Optional<String> said = Workload.annotation(view, Resources.NONE, pod);
+        Optional<String> said = Workload.annotation(view, PresetResources.NONE, pod);
         if (said.isPresent()) {
             return WITH_POLICY.contains(said.get().strip().toLowerCase(Locale.ROOT));
         }
         boolean stateless =
                 pod.owner().map(its -> STATELESS_OWNERS.contains(its.kind())).orElse(true);
         return (!stateless || Workload.hasDisk(pod))
-                && Recognition.of(view, List.of(pod), presets, Resources.NONE).stream()
+                && Recognition.of(view, List.of(pod), presets, PresetResources.NONE).stream()
                         .anyMatch(database -> !database.preset().roles().isEmpty());
     }
 
@@ -105,7 +105,8 @@ public final class NewPods {
         return preset.roles().stream()
                 .flatMap(role ->
                         role.role().get("initializers") instanceof Map<?, ?> selector
-                                ? Stream.of(widened(Template.tree(selector, _ -> Optional.of(ANY))))
+                                ? Stream.of(
+                                        widened(TextTemplate.tree(selector, _ -> Optional.of(ANY))))
                                 : Stream.empty());
     }
 

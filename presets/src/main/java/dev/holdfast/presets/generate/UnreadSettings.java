@@ -1,12 +1,12 @@
 package dev.holdfast.presets.generate;
 
 import dev.holdfast.policy.DataPlacementPolicy;
-import dev.holdfast.policy.Kept;
+import dev.holdfast.policy.GeneratedState;
 import dev.holdfast.policy.PolicySpec.Enforcement;
 import dev.holdfast.policy.Role;
-import dev.holdfast.presets.discovery.Basis;
+import dev.holdfast.presets.discovery.PresetBasis;
 import dev.holdfast.presets.format.Preset;
-import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import java.util.HashMap;
@@ -25,7 +25,8 @@ public final class UnreadSettings {
     private UnreadSettings() {}
 
     /** The view in which such a policy has the roles that the settings give. */
-    public static ClusterView applied(ClusterView view, List<Preset> presets, Resources resources) {
+    public static ClusterView applied(
+            ClusterView view, List<Preset> presets, PresetResources resources) {
         Map<String, Set<String>> unread = new HashMap<>();
         view.forEachPolicy(members ->
                 members.policy().kept().stream()
@@ -50,7 +51,7 @@ public final class UnreadSettings {
             String namespace,
             Set<String> unread,
             List<Preset> presets,
-            Resources resources) {
+            PresetResources resources) {
         Map<String, DataPlacementPolicy> with = generated(view, namespace, presets, resources);
         List<DataPlacementPolicy> different =
                 view.kept(namespace).stream()
@@ -59,7 +60,7 @@ public final class UnreadSettings {
         if (different.isEmpty()) {
             return List.of();
         }
-        Resources leaders =
+        PresetResources leaders =
                 (kind, in) ->
                         unread.contains(kind.resource())
                                 ? Optional.empty()
@@ -77,9 +78,9 @@ public final class UnreadSettings {
     }
 
     private static Map<String, DataPlacementPolicy> generated(
-            ClusterView view, String namespace, List<Preset> presets, Resources resources) {
+            ClusterView view, String namespace, List<Preset> presets, PresetResources resources) {
         Map<String, DataPlacementPolicy> byName = new HashMap<>();
-        new Generator(view, namespace, Enforcement.Warn, presets, resources)
+        new PolicyGenerator(view, namespace, Enforcement.Warn, presets, resources)
                 .generation()
                 .policies()
                 .forEach(outcome ->
@@ -89,15 +90,15 @@ public final class UnreadSettings {
 
     private static DataPlacementPolicy corrected(
             DataPlacementPolicy stored, DataPlacementPolicy read) {
-        Kept was = stored.kept().orElseThrow();
-        Kept now = read.kept().orElseThrow();
+        GeneratedState was = stored.kept().orElseThrow();
+        GeneratedState now = read.kept().orElseThrow();
         String differs =
                 "This answer uses settings in %s, which Holdfast may not list, so its status and its guard may differ."
                         .formatted(String.join(" and ", was.unread()));
-        Kept notes =
-                new Kept(
+        GeneratedState notes =
+                new GeneratedState(
                         was.database(),
-                        Basis.joined(Stream.of(now.assumed(), differs)),
+                        PresetBasis.joined(Stream.of(now.assumed(), differs)),
                         // The sentence is shown with what is assumed.
                         read.spec().roles().stream().map(Role::name).toList(),
                         was.guess(),

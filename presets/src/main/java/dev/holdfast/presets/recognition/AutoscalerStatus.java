@@ -1,6 +1,6 @@
 package dev.holdfast.presets.recognition;
 
-import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.format.PresetResources;
 import java.util.Map;
 import java.util.Optional;
 
@@ -11,9 +11,9 @@ public final class AutoscalerStatus {
     private AutoscalerStatus() {}
 
     /** Empty if there is none, or it cannot be read. */
-    public static Optional<Map<?, ?>> in(Resources resources) {
+    public static Optional<Map<?, ?>> in(PresetResources resources) {
         return resources
-                .in(Resources.Kind.CONFIG_MAP, "kube-system")
+                .in(PresetResources.Kind.CONFIG_MAP, "kube-system")
                 .map(all -> all.get("cluster-autoscaler-status"));
     }
 }

@@ -1,7 +1,7 @@
 package dev.holdfast.presets.recognition;
 
 import dev.holdfast.policy.WellKnown;
-import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import java.util.HashMap;
@@ -27,7 +27,7 @@ public final class DataAnnotations {
     /** The StatefulSets with a pod that may keep data, {@code namespace/name}. */
     private final Set<String> keeping = new HashSet<>();
 
-    public DataAnnotations(ClusterView view, Resources resources, List<PodState> pods) {
+    public DataAnnotations(ClusterView view, PresetResources resources, List<PodState> pods) {
         for (PodState pod : pods) {
             Workload.annotation(view, resources, pod)
                     .ifPresent(text -> words.put(pod.key(), text.strip().toLowerCase(Locale.ROOT)));

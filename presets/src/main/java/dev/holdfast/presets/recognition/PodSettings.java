@@ -1,8 +1,8 @@
 package dev.holdfast.presets.recognition;
 
-import dev.holdfast.presets.format.Resources;
-import dev.holdfast.presets.format.Seen;
-import dev.holdfast.presets.format.Source;
+import dev.holdfast.presets.format.PresetResources;
+import dev.holdfast.presets.format.SettingSource;
+import dev.holdfast.presets.format.SourceValue;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.Software;
 import dev.holdfast.view.Software.Container;
@@ -18,15 +18,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a setting of one pod. A Secret is never read: what may stand in one is not known. */
-record PodSettings(PodState pod, Resources resources) {
+record PodSettings(PodState pod, PresetResources resources) {
     static final String PODS = "the pods";
 
-    Seen read(Source source) {
+    SourceValue read(SettingSource source) {
         if (source.label().isPresent()) {
             return ofPod(Stream.ofNullable(pod.labels().get(source.label().get())));
         }
         if (pod.software().containers().isEmpty()) {
-            return new Seen.Unread("The settings of the pods were not read.");
+            return new SourceValue.Unread("The settings of the pods were not read.");
         }
         if (source.annotation().isPresent()) {
             return ofPod(
@@ -44,11 +44,11 @@ record PodSettings(PodState pod, Resources resources) {
                 : found(source.argument().orElseThrow(), it -> String.join(" ", it.arguments()));
     }
 
-    private static Seen ofPod(Stream<String> texts) {
-        return new Seen.Read(PODS, texts.toList());
+    private static SourceValue ofPod(Stream<String> texts) {
+        return new SourceValue.Read(PODS, texts.toList());
     }
 
-    private Seen found(Pattern pattern, Function<Container, String> text) {
+    private SourceValue found(Pattern pattern, Function<Container, String> text) {
         return ofPod(
                 pod.software().containers().stream()
                         .map(text.andThen(pattern::matcher))
@@ -58,17 +58,17 @@ record PodSettings(PodState pod, Resources resources) {
     }
 
     /** The first container that has it speaks. */
-    private Seen variable(String name) {
-        List<Seen> all =
+    private SourceValue variable(String name) {
+        List<SourceValue> all =
                 pod.software().containers().stream().map(it -> variable(it, name)).toList();
         return all.stream()
-                .filter(seen -> seen instanceof Seen.Read read && !read.texts().isEmpty())
+                .filter(seen -> seen instanceof SourceValue.Read read && !read.texts().isEmpty())
                 .findFirst()
-                .or(() -> all.stream().filter(Seen.Unread.class::isInstance).findFirst())
+                .or(() -> all.stream().filter(SourceValue.Unread.class::isInstance).findFirst())
                 .orElse(all.getFirst());
     }
 
-    private Seen variable(Container container, String name) {
+    private SourceValue variable(Container container, String name) {
         return switch (container.env().get(name)) {
             case Value.Text(String text) -> ofPod(Stream.of(text));
             case Value.InConfigMap(String configMap, String key) -> entries(configMap, key::equals);
@@ -77,13 +77,13 @@ record PodSettings(PodState pod, Resources resources) {
         };
     }
 
-    private Seen inherited(Container container, String name) {
+    private SourceValue inherited(Container container, String name) {
         for (Software.EnvFrom from : container.envFrom().reversed()) {
             if (name.startsWith(from.prefix())) {
                 String key = name.substring(from.prefix().length());
-                Seen seen =
+                SourceValue seen =
                         from.configMap().map(it -> entries(it, key::equals)).orElse(hidden(name));
-                if (!(seen instanceof Seen.Read read && read.texts().isEmpty())) {
+                if (!(seen instanceof SourceValue.Read read && read.texts().isEmpty())) {
                     return seen;
                 }
             }
@@ -91,43 +91,46 @@ record PodSettings(PodState pod, Resources resources) {
         return ofPod(Stream.of());
     }
 
-    private static Seen hidden(String name) {
-        return new Seen.Unread(name + " may come from a Secret, which Holdfast never reads.", true);
+    private static SourceValue hidden(String name) {
+        return new SourceValue.Unread(
+                name + " may come from a Secret, which Holdfast never reads.", true);
     }
 
     /** Without such a file the settings stand elsewhere, for example in a Secret. */
-    private Seen file(Pattern key) {
-        List<Seen> all =
+    private SourceValue file(Pattern key) {
+        List<SourceValue> all =
                 pod.software().configMaps().stream()
                         .map(name -> entries(name, key.asMatchPredicate()))
-                        .filter(seen -> !(seen instanceof Seen.Read read && read.texts().isEmpty()))
+                        .filter(seen ->
+                                !(seen instanceof SourceValue.Read read && read.texts().isEmpty()))
                         .toList();
         return all.stream()
-                .filter(Seen.Unread.class::isInstance)
+                .filter(SourceValue.Unread.class::isInstance)
                 .findFirst()
                 .or(() -> all.size() == 1 ? Optional.of(all.getFirst()) : together(all))
-                .orElse(new Seen.Unread("The pods mount no ConfigMap with their settings."));
+                .orElse(new SourceValue.Unread("The pods mount no ConfigMap with their settings."));
     }
 
-    private static Optional<Seen> together(List<Seen> all) {
-        List<Seen.Read> read = all.stream().map(Seen.Read.class::cast).toList();
+    private static Optional<SourceValue> together(List<SourceValue> all) {
+        List<SourceValue.Read> read = all.stream().map(SourceValue.Read.class::cast).toList();
         List<String> texts = read.stream().flatMap(one -> one.texts().stream()).toList();
-        return read.stream().findFirst().map(first -> new Seen.Read(first.origin(), texts));
+        return read.stream().findFirst().map(first -> new SourceValue.Read(first.origin(), texts));
     }
 
-    private Seen entries(String name, Predicate<String> wanted) {
+    private SourceValue entries(String name, Predicate<String> wanted) {
         String origin = "ConfigMap " + pod.namespace() + "/" + name;
         Optional<Map<String, Map<?, ?>>> all =
-                resources.including(Resources.Kind.CONFIG_MAP, pod.namespace(), name);
+                resources.including(PresetResources.Kind.CONFIG_MAP, pod.namespace(), name);
         if (all.isEmpty()) {
-            return Seen.unlisted(resources, Resources.Kind.CONFIG_MAP, pod.namespace());
+            return SourceValue.unlisted(
+                    resources, PresetResources.Kind.CONFIG_MAP, pod.namespace());
         }
         @Nullable Map<?, ?> configMap = all.get().get(name);
         if (configMap == null) {
-            return Seen.missing(origin);
+            return SourceValue.missing(origin);
         }
         Map<?, ?> data = configMap.get("data") instanceof Map<?, ?> its ? its : Map.of();
-        return new Seen.Read(
+        return new SourceValue.Read(
                 origin,
                 data.entrySet().stream()
                         .filter(entry -> wanted.test(String.valueOf(entry.getKey())))

@@ -2,11 +2,11 @@ package dev.holdfast.presets.recognition;
 
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.LabelSelector;
-import dev.holdfast.policy.document.Decoded;
+import dev.holdfast.policy.document.DecodedPolicy;
 import dev.holdfast.policy.document.PolicyDecoder;
 import dev.holdfast.policy.document.Problem;
 import dev.holdfast.policy.document.RecordDocument;
-import dev.holdfast.presets.expression.Template;
+import dev.holdfast.presets.expression.TextTemplate;
 import dev.holdfast.presets.format.InvalidPresetException;
 import dev.holdfast.presets.format.Preset;
 import java.util.LinkedHashMap;
@@ -44,7 +44,7 @@ public final class PolicyTree {
     /** The selector of a preset for one database, with the values of {@link Preset#each}. */
     public static Map<String, Object> selector(Preset preset, Map<String, String> labels) {
         Map<String, Object> own =
-                Template.tree(preset.selector(), name -> Optional.ofNullable(labels.get(name)));
+                TextTemplate.tree(preset.selector(), name -> Optional.ofNullable(labels.get(name)));
         return PolicyTree.merged(Map.of("matchLabels", new LinkedHashMap<>(labels)), own);
     }
 
@@ -72,8 +72,8 @@ public final class PolicyTree {
      */
     public static DataPlacementPolicy decoded(Map<String, Object> document) {
         return switch (PolicyDecoder.decode(document)) {
-            case Decoded.Ok(DataPlacementPolicy policy) -> policy.asGenerated();
-            case Decoded.Refused refused ->
+            case DecodedPolicy.Ok(DataPlacementPolicy policy) -> policy.asGenerated();
+            case DecodedPolicy.Refused refused ->
                     throw new InvalidPresetException(
                             "makes no policy: "
                                     + refused.problems().stream()
@@ -89,7 +89,7 @@ public final class PolicyTree {
 
     /** Whether a policy may have this role. */
     public static boolean accepts(Map<String, Object> role) {
-        return PolicyDecoder.decode(around(role)) instanceof Decoded.Ok;
+        return PolicyDecoder.decode(around(role)) instanceof DecodedPolicy.Ok;
     }
 
     /** A tree with further fields; where both have one, the further one counts. */

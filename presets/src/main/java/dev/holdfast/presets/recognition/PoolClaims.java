@@ -2,7 +2,7 @@ package dev.holdfast.presets.recognition;
 
 import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.presets.format.Pool;
-import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
@@ -28,7 +28,10 @@ public final class PoolClaims {
 
     /** Their names, sorted; empty for a database that is stopped, or whose size is not known. */
     public static Optional<List<String>> left(
-            ClusterView view, Resources resources, Recognised database, LabelSelector selector) {
+            ClusterView view,
+            PresetResources resources,
+            RecognisedDatabase database,
+            LabelSelector selector) {
         String namespace = database.namespace();
         if (database.preset().pools().isEmpty()) {
             return Optional.empty();

@@ -3,7 +3,7 @@ package dev.holdfast.presets.recognition;
 import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.presets.expression.Expression;
 import dev.holdfast.presets.format.Preset;
-import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.Software;
@@ -25,18 +25,18 @@ public final class Recognition {
     private static final int MOST_REMEMBERED = 128;
 
     private final ClusterView view;
-    private final Resources resources;
+    private final PresetResources resources;
     private final List<Matcher> matchers;
-    private final Consumer<Recognised> refused;
-    private final Map<List<Object>, Recognised> found = new LinkedHashMap<>();
+    private final Consumer<RecognisedDatabase> refused;
+    private final Map<List<Object>, RecognisedDatabase> found = new LinkedHashMap<>();
     private List<Object> lastLooks = List.of();
     private List<Matcher> lastCandidates = List.of();
 
     private Recognition(
             ClusterView view,
             List<Preset> presets,
-            Resources resources,
-            Consumer<Recognised> refused) {
+            PresetResources resources,
+            Consumer<RecognisedDatabase> refused) {
         this.refused = refused;
         this.view = view;
         this.resources = resources;
@@ -44,8 +44,11 @@ public final class Recognition {
     }
 
     /** The databases of these pods, in the order of their first pods. */
-    public static List<Recognised> of(
-            ClusterView view, List<PodState> pods, List<Preset> presets, Resources resources) {
+    public static List<RecognisedDatabase> of(
+            ClusterView view,
+            List<PodState> pods,
+            List<Preset> presets,
+            PresetResources resources) {
         return of(view, pods, presets, resources, _ -> {});
     }
 
@@ -54,12 +57,12 @@ public final class Recognition {
      *
      * @param refused gets each pod that only the condition of {@link Preset#match} keeps out
      */
-    public static List<Recognised> of(
+    public static List<RecognisedDatabase> of(
             ClusterView view,
             List<PodState> pods,
             List<Preset> presets,
-            Resources resources,
-            Consumer<Recognised> refused) {
+            PresetResources resources,
+            Consumer<RecognisedDatabase> refused) {
         Recognition recognition = new Recognition(view, presets, resources, refused);
         pods.forEach(recognition::add);
         return List.copyOf(recognition.found.values());
@@ -68,7 +71,7 @@ public final class Recognition {
     /** Whether some preset knows the labels and images of a pod. For one thread. */
     public static Predicate<PodState> candidates(List<Preset> presets) {
         Recognition recognition =
-                new Recognition(ClusterView.EMPTY, presets, Resources.NONE, _ -> {});
+                new Recognition(ClusterView.EMPTY, presets, PresetResources.NONE, _ -> {});
         return pod -> {
             recognition.matchers.forEach(Matcher::trim);
             return !recognition.candidates(pod).isEmpty();
@@ -103,7 +106,7 @@ public final class Recognition {
                 found.computeIfAbsent(
                                 List.of(matcher.preset.name(), pod.namespace(), labels, apart),
                                 _ ->
-                                        new Recognised(
+                                        new RecognisedDatabase(
                                                 matcher.preset,
                                                 pod.namespace(),
                                                 labels,
@@ -204,17 +207,18 @@ public final class Recognition {
                     .orElse("");
         }
 
-        private Settings settings(PodState pod, Map<String, String> labels) {
-            return new Settings(
+        private DatabaseSettings settings(PodState pod, Map<String, String> labels) {
+            return new DatabaseSettings(
                     view,
                     resources,
-                    new Recognised(preset, pod.namespace(), labels, "", List.of(pod)));
+                    new RecognisedDatabase(preset, pod.namespace(), labels, "", List.of(pod)));
         }
 
         private boolean holds(Expression when, PodState pod, Map<String, String> labels) {
             boolean holds = when.holds(settings(pod, labels));
             if (!holds) {
-                refused.accept(new Recognised(preset, pod.namespace(), labels, "", List.of(pod)));
+                refused.accept(
+                        new RecognisedDatabase(preset, pod.namespace(), labels, "", List.of(pod)));
             }
             return holds;
         }

@@ -2,7 +2,7 @@ package dev.holdfast.presets.recognition;
 
 import dev.holdfast.presets.format.Pool;
 import dev.holdfast.presets.format.Preset;
-import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
@@ -28,7 +28,8 @@ public final class StoppedPods {
     private StoppedPods() {}
 
     /** Pods that are not in the view, of the databases that have none there. */
-    public static List<PodState> of(ClusterView view, List<Preset> presets, Resources resources) {
+    public static List<PodState> of(
+            ClusterView view, List<Preset> presets, PresetResources resources) {
         Set<String> namespaces = new TreeSet<>();
         view.forEachIdleClaim(claim -> namespaces.add(claim.namespace()));
         view.forEachPod(pod -> {
@@ -42,7 +43,7 @@ public final class StoppedPods {
     }
 
     private static List<PodState> in(
-            ClusterView view, String namespace, List<Preset> presets, Resources resources) {
+            ClusterView view, String namespace, List<Preset> presets, PresetResources resources) {
         List<PodState> absent = new ArrayList<>();
         view.statefulSets(namespace).stream()
                 .filter(set -> set.replicas() == 0)
@@ -60,7 +61,7 @@ public final class StoppedPods {
                         .toList();
         Set<PodState> rest = new LinkedHashSet<>(all);
         List<List<PodState>> databases = new ArrayList<>();
-        for (Recognised database : Recognition.of(view, all, presets, resources)) {
+        for (RecognisedDatabase database : Recognition.of(view, all, presets, resources)) {
             databases.add(database.pods());
             database.pods().forEach(rest::remove);
         }
@@ -87,7 +88,7 @@ public final class StoppedPods {
 
     /** An operator's resources are asked for only where a claim or an ended pod has its labels. */
     private static List<PodState> ofPools(
-            ClusterView view, String namespace, Preset preset, Resources resources) {
+            ClusterView view, String namespace, Preset preset, PresetResources resources) {
         List<PodState> pods = view.pods(namespace);
         List<ClaimState> idle = view.idleClaims(namespace);
         List<Map<String, String>> traces =

@@ -3,7 +3,7 @@ package dev.holdfast.presets.recognition;
 import dev.holdfast.policy.document.ValuePath;
 import dev.holdfast.presets.format.Pool;
 import dev.holdfast.presets.format.Preset;
-import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.replica.FormerMembers;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The pods of one namespace as the specs of their owners want them, whichever exist now. */
 public final class WantedPods {
-    static final Resources.Kind STATEFUL_SET =
-            new Resources.Kind("apps", "StatefulSet", "statefulsets");
+    static final PresetResources.Kind STATEFUL_SET =
+            new PresetResources.Kind("apps", "StatefulSet", "statefulsets");
 
     public static final ValuePath REPLICAS = ValuePath.of("spec.replicas");
 
@@ -38,7 +38,7 @@ public final class WantedPods {
 
     private final ClusterView view;
     private final String namespace;
-    private final Resources resources;
+    private final PresetResources resources;
     private final Map<String, PodState> pods = new TreeMap<>();
 
     /** Whose spec counts a pod, by the pod's name. */
@@ -54,7 +54,7 @@ public final class WantedPods {
     private int added;
 
     /** An object whose spec says how many pods there are. */
-    public record Owner(Resources.Kind kind, String name) {
+    public record Owner(PresetResources.Kind kind, String name) {
         /** As kubectl names it. */
         @Override
         public String toString() {
@@ -63,7 +63,7 @@ public final class WantedPods {
     }
 
     public WantedPods(
-            ClusterView view, String namespace, List<Preset> presets, Resources resources) {
+            ClusterView view, String namespace, List<Preset> presets, PresetResources resources) {
         this.view = view;
         this.namespace = namespace;
         this.resources = resources;
@@ -145,7 +145,7 @@ public final class WantedPods {
             if (Workload.deployment(resources, its.getFirst()).map(REPLICAS::read).orElse("")
                     instanceof Number count) {
                 resize(
-                        new Owner(Resources.Kind.DEPLOYMENT, name),
+                        new Owner(PresetResources.Kind.DEPLOYMENT, name),
                         its,
                         its.getFirst(),
                         count.longValue());
@@ -162,7 +162,7 @@ public final class WantedPods {
     }
 
     private void add(Preset preset, Pool pool) {
-        Resources.Kind kind = pool.resource().type();
+        PresetResources.Kind kind = pool.resource().type();
         Optional<Map<String, Map<?, ?>>> objects = resources.in(kind, namespace);
         objects.orElse(Map.of())
                 .forEach((name, object) -> pool.of(name, object).forEach(it -> add(kind, it)));
@@ -175,7 +175,7 @@ public final class WantedPods {
                                         && !all.containsKey(Workload.name(pod))));
     }
 
-    private void add(Resources.Kind kind, Pool.Sized pool) {
+    private void add(PresetResources.Kind kind, Pool.Sized pool) {
 
         List<PodState> its = pods.values().stream().filter(pod -> pool.has(pod.labels())).toList();
         if (its.stream().map(PodState::name).anyMatch(pooled::contains)

@@ -2,7 +2,7 @@ package dev.holdfast.presets.recognition;
 
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.policy.document.ValuePath;
-import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodNeeds;
 import dev.holdfast.view.PodState;
@@ -187,7 +187,8 @@ public record Workload(List<PodState> pods) {
     }
 
     /** The value of {@link WellKnown#DATA} on the pod's StatefulSet or Deployment, or on itself. */
-    public static Optional<String> annotation(ClusterView view, Resources resources, PodState pod) {
+    public static Optional<String> annotation(
+            ClusterView view, PresetResources resources, PodState pod) {
         return statefulSet(view, pod)
                 .map(owner -> owner.template().annotations().get(WellKnown.DATA))
                 .or(() ->
@@ -207,10 +208,10 @@ public record Workload(List<PodState> pods) {
         return "true".equals(annotated.annotations().get(WellKnown.MOVE_BACK));
     }
 
-    public static Optional<Map<?, ?>> deployment(Resources resources, PodState pod) {
+    public static Optional<Map<?, ?>> deployment(PresetResources resources, PodState pod) {
         return isOfDeployment(pod)
                 ? resources
-                        .in(Resources.Kind.DEPLOYMENT, pod.namespace())
+                        .in(PresetResources.Kind.DEPLOYMENT, pod.namespace())
                         .map(all -> all.get(name(pod)))
                 : Optional.empty();
     }

@@ -1,10 +1,10 @@
 package dev.holdfast.presets.report;
 
 import dev.holdfast.policy.WellKnown;
-import dev.holdfast.policy.document.Nearest;
-import dev.holdfast.presets.report.Askable.InSecret;
-import dev.holdfast.presets.report.Askable.Text;
-import dev.holdfast.presets.report.Askable.Tls;
+import dev.holdfast.policy.document.NearestWord;
+import dev.holdfast.presets.report.AskableDatabase.InSecret;
+import dev.holdfast.presets.report.AskableDatabase.Text;
+import dev.holdfast.presets.report.AskableDatabase.Tls;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -53,7 +53,8 @@ public final class ReportAnnotations {
         }
         for (String key : all.keySet()) {
             if (!KEYS.contains(key)) {
-                String hint = Nearest.to(key, KEYS).map("; did you mean %s?"::formatted).orElse("");
+                String hint =
+                        NearestWord.to(key, KEYS).map("; did you mean %s?"::formatted).orElse("");
                 mistakes.add("the annotation " + key + " is unknown" + hint);
             }
         }
@@ -74,7 +75,7 @@ public final class ReportAnnotations {
     }
 
     /** The database with what the annotations change. */
-    Askable over(Askable given) {
+    AskableDatabase over(AskableDatabase given) {
         Optional<String> port = value(WellKnown.REPORT_PORT);
         if (port.filter(PORT.asMatchPredicate().negate()).isPresent()) {
             wrong(WellKnown.REPORT_PORT, "a number or the name of a port");
@@ -82,10 +83,10 @@ public final class ReportAnnotations {
         Optional<Tls> tls = tls(given.tls());
         Optional<Text> user =
                 inSecret(WellKnown.REPORT_USER_SECRET)
-                        .or(() -> value(WellKnown.REPORT_USER).map(Askable.Literal::new));
+                        .or(() -> value(WellKnown.REPORT_USER).map(AskableDatabase.Literal::new));
         Optional<Text> password = inSecret(WellKnown.REPORT_PASSWORD);
         Map<String, String> options = options(given.options());
-        return new Askable(
+        return new AskableDatabase(
                 given.name(),
                 given.database(),
                 given.reporter(),

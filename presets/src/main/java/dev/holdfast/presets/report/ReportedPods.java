@@ -1,12 +1,12 @@
 package dev.holdfast.presets.report;
 
-import dev.holdfast.presets.expression.Names;
+import dev.holdfast.presets.expression.ExpressionNames;
 import dev.holdfast.presets.format.Preset;
+import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.presets.format.ReportSection;
-import dev.holdfast.presets.format.Resources;
-import dev.holdfast.presets.recognition.Recognised;
+import dev.holdfast.presets.recognition.DatabaseSettings;
+import dev.holdfast.presets.recognition.RecognisedDatabase;
 import dev.holdfast.presets.recognition.Recognition;
-import dev.holdfast.presets.recognition.Settings;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import java.util.ArrayList;
@@ -29,11 +29,14 @@ public record ReportedPods(
         String database,
         ReportSection section,
         List<PodState> pods,
-        Names names) {
+        ExpressionNames names) {
 
     /** All among these pods, whether or not a policy covers them. */
     public static List<ReportedPods> among(
-            ClusterView view, List<PodState> pods, List<Preset> presets, Resources resources) {
+            ClusterView view,
+            List<PodState> pods,
+            List<Preset> presets,
+            PresetResources resources) {
         return Recognition.of(view, pods, presets, resources).stream()
                 .flatMap(database ->
                         database.preset().report().stream()
@@ -48,16 +51,19 @@ public record ReportedPods(
 
     /** A name that Kubernetes takes, made of these words. */
     public static String name(List<String> words) {
-        return Recognised.plainName(String.join("-", words));
+        return RecognisedDatabase.plainName(String.join("-", words));
     }
 
     private static Stream<ReportedPods> parts(
-            ClusterView view, Resources resources, Recognised database, ReportSection section) {
-        Settings whole =
-                new Settings(
+            ClusterView view,
+            PresetResources resources,
+            RecognisedDatabase database,
+            ReportSection section) {
+        DatabaseSettings whole =
+                new DatabaseSettings(
                         view,
                         resources,
-                        new Recognised(
+                        new RecognisedDatabase(
                                 database.preset().withValues(section.values()),
                                 database.namespace(),
                                 database.labels(),
@@ -65,7 +71,7 @@ public record ReportedPods(
                                 database.pods()));
         Map<String, List<PodState>> parts = new LinkedHashMap<>();
         for (PodState pod : database.pods()) {
-            Settings its = whole.of(List.of(pod));
+            DatabaseSettings its = whole.of(List.of(pod));
             if (section.members().map(members -> members.holds(its)).orElse(true)) {
                 String apart =
                         section.apart()

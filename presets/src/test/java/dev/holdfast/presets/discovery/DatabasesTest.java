@@ -6,7 +6,7 @@ import static dev.holdfast.presets.testkit.PresetExamples.results;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.presets.Presets;
-import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
@@ -32,7 +32,7 @@ final class DatabasesTest {
                             "europe-west1-production-" + datacenter));
         }
 
-        Databases databases = Databases.of(cluster.view(), Presets.builtIn(), Resources.NONE);
+        Databases databases = Databases.of(cluster.view(), Presets.builtIn(), PresetResources.NONE);
 
         assertThat(databases.known()).hasSize(2);
     }
@@ -49,7 +49,7 @@ final class DatabasesTest {
                                         .replace("yes", "\"yes\""))
                         .view();
 
-        Databases databases = Databases.of(view, Presets.builtIn(), Resources.NONE);
+        Databases databases = Databases.of(view, Presets.builtIn(), PresetResources.NONE);
 
         assertThat(databases.unknown()).containsExactly("db/c-0");
         assertThat(results(databases.view(), databases.view().policy("db/c-0").orElseThrow()))
@@ -71,7 +71,7 @@ final class DatabasesTest {
                         "web-0",
                         pod -> pod.owner = Optional.of(new PodState.Owner("StatefulSet", "web")));
 
-        Databases databases = Databases.of(cluster.view(), Presets.builtIn(), Resources.NONE);
+        Databases databases = Databases.of(cluster.view(), Presets.builtIn(), PresetResources.NONE);
 
         assertThat(databases.unknown()).containsExactly("db/db", "db/web");
     }

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.presets.Presets;
-import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Change;
-import dev.holdfast.view.Need;
+import dev.holdfast.view.DatabaseNeed;
 import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.Software;
@@ -198,7 +198,7 @@ final class DiscoveryTest {
                         "strimzi.io/broker-role",
                         "true"),
                 "a1");
-        Resources noTopics =
+        PresetResources noTopics =
                 (kind, _) ->
                         Optional.<Map<String, Map<?, ?>>>of(Map.of())
                                 .filter(_ -> !kind.kind().equals("KafkaTopic"));
@@ -261,7 +261,7 @@ final class DiscoveryTest {
                         "roles: [{assumed: x, serves: driver is 'kept', role: {replication: {factor: 3}}}]");
 
         assertThat(databases.needs("db/user"))
-                .extracting(Need::policy)
+                .extracting(DatabaseNeed::policy)
                 .containsExactlyInAnyOrder("db/mons", "db/disk");
     }
 
@@ -301,11 +301,11 @@ final class DiscoveryTest {
                 Files.writeString(
                         folder.resolve("own.yaml"),
                         "name: own\ndatabase: Own\neach: [app]\n" + fields);
-        return Databases.of(cluster.view(), Presets.with(List.of(file)), Resources.NONE);
+        return Databases.of(cluster.view(), Presets.with(List.of(file)), PresetResources.NONE);
     }
 
     private Databases databases() {
-        return Databases.of(cluster.view(), Presets.builtIn(), Resources.NONE);
+        return Databases.of(cluster.view(), Presets.builtIn(), PresetResources.NONE);
     }
 
     private Map<String, List<String>> answers(String policy) {

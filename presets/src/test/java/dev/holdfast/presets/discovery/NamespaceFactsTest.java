@@ -3,8 +3,8 @@ package dev.holdfast.presets.discovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.presets.Presets;
-import dev.holdfast.presets.facts.Offer;
-import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.facts.OfferedDatabases;
+import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
@@ -53,15 +53,20 @@ final class NamespaceFactsTest {
     void onlyTheNamespaceThatIsAskedAboutIsRead() {
         ClusterView view = patroni(patroni(ClusterView.EMPTY, "mine", 3), "other", 3);
         Set<String> read = new HashSet<>();
-        Resources resources =
+        PresetResources resources =
                 (kind, namespace) -> {
                     read.add(namespace);
-                    return Resources.NONE.in(kind, namespace);
+                    return PresetResources.NONE.in(kind, namespace);
                 };
 
         NamespaceFacts found =
                 NamespaceFacts.of(
-                        view, "mine", Presets.builtIn(), resources, _ -> Offer.NOTHING, false);
+                        view,
+                        "mine",
+                        Presets.builtIn(),
+                        resources,
+                        _ -> OfferedDatabases.NOTHING,
+                        false);
 
         assertThat(found.facts().signs().down()).containsOnlyKeys("db-1");
         assertThat(found.lookedAt()).isEmpty();

@@ -10,7 +10,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.presets.Presets;
-import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.presets.generate.Init;
 import dev.holdfast.presets.testkit.PresetExamples.Example;
 import dev.holdfast.testkit.SmallCluster;
@@ -47,7 +47,7 @@ final class OperatorResourceTest {
         for (String node : dataOn.split(" ", -1)) {
             cluster.pod("d-" + node, node, Map.of(name, "lg", pool, "d"));
         }
-        Resources resources =
+        PresetResources resources =
                 having(List.of("lg"), Map.of("spec.nodePools[roles=" + role + "].component", "m"));
 
         ClusterView view = Databases.of(cluster.view(), Presets.builtIn(), resources).view();
@@ -57,7 +57,7 @@ final class OperatorResourceTest {
         assertThat(policy.roles().get(1).role().replication().factor()).isEqualTo(factor);
     }
 
-    private static Databases kafka(Resources resources) throws IOException {
+    private static Databases kafka(PresetResources resources) throws IOException {
         return Databases.of(cluster(example("kafka")), Presets.builtIn(), resources);
     }
 
@@ -66,7 +66,7 @@ final class OperatorResourceTest {
                 results(databases.view(), policies(databases.view()).getFirst()).get("brokers"));
     }
 
-    private static Basis basis(Databases databases) {
+    private static PresetBasis basis(Databases databases) {
         return requireNonNull(databases.known().get("db/kafka-bus")).basis("brokers");
     }
 
@@ -81,7 +81,7 @@ final class OperatorResourceTest {
                                         "spec.kafka.rack.topologyKey",
                                                 "topology.kubernetes.io/zone")));
 
-        assertThat(brokers(kafka(Resources.NONE))).containsExactly("UNKNOWN", "UNKNOWN");
+        assertThat(brokers(kafka(PresetResources.NONE))).containsExactly("UNKNOWN", "UNKNOWN");
         assertThat(brokers(databases)).containsExactly("HOLD", "HOLD");
         assertThat(basis(databases).text())
                 .isEqualTo(
@@ -118,7 +118,7 @@ final class OperatorResourceTest {
 
     @Test
     void aValueCannotWriteIntoThePrintedPolicy() throws IOException {
-        Resources resources =
+        PresetResources resources =
                 having(
                         List.of("bus"),
                         Map.of(
@@ -139,14 +139,14 @@ final class OperatorResourceTest {
                         "You could not list kafkas.kafka.strimzi.io, which have the real settings.");
         assertThat(requireNonNull(databases.known().get("db/kafka-bus")).basis("controllers"))
                 .isEqualTo(
-                        new Basis(
+                        new PresetBasis(
                                 "",
                                 "A majority of the controllers elects the leader. A node whose pod is gone is known by its claim."));
     }
 
     @Test
     void aResourceThatNobodyReadIsNamed() throws IOException {
-        assertThat(basis(kafka(Resources.NONE)).assumed())
+        assertThat(basis(kafka(PresetResources.NONE)).assumed())
                 .contains("At best 3 copies of each partition")
                 .endsWith("Kafka db/bus has the real settings, and was not read.");
     }
@@ -170,7 +170,8 @@ final class OperatorResourceTest {
     @Test
     void settingsThatContradictEachOtherHoldNothingAndAreNamedInThePolicy() throws IOException {
         Example example = example("mongodb");
-        Resources resources = having(example, Map.of("spec.defaultRWConcern.writeConcern", "4"));
+        PresetResources resources =
+                having(example, Map.of("spec.defaultRWConcern.writeConcern", "4"));
 
         Databases databases = Databases.of(cluster(example), Presets.builtIn(), resources);
 
@@ -194,7 +195,7 @@ final class OperatorResourceTest {
                             Map.of("replicas", 1 + i % 40, "config", config)));
         }
 
-        Databases databases = kafka(Resources.of(objects));
+        Databases databases = kafka(PresetResources.of(objects));
 
         assertThat(results(databases.view(), policies(databases.view()).getFirst()))
                 .hasSizeLessThanOrEqualTo(16)

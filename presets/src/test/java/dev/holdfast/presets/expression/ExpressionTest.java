@@ -26,7 +26,7 @@ final class ExpressionTest {
                     "x",
                     "sly",
                     "<members>");
-    private static final Names NAMES = name -> Optional.ofNullable(KNOWN.get(name));
+    private static final ExpressionNames NAMES = name -> Optional.ofNullable(KNOWN.get(name));
 
     @ParameterizedTest
     @CsvSource(
@@ -86,20 +86,20 @@ final class ExpressionTest {
 
     @Test
     void aTextKeepsWhatIsNoExpressionOrUnknown() {
-        assertThat(Template.text("(?P<name>.+) < <factor> <absent + 1>", NAMES))
+        assertThat(TextTemplate.text("(?P<name>.+) < <factor> <absent + 1>", NAMES))
                 .isEqualTo("(?P<name>.+) < 3 <absent + 1>");
     }
 
     @Test
     void aValueIsNeverReadAsAnExpression() {
-        assertThat(Template.text("<sly>", NAMES)).isEqualTo("<members>");
+        assertThat(TextTemplate.text("<sly>", NAMES)).isEqualTo("<members>");
     }
 
     @Test
     void numbersStayTextsInSelectors() {
         Map<String, Object> tree = Map.of("factor", "<factor>", "values", List.of("<factor>"));
 
-        assertThat(Template.tree(tree, NAMES))
+        assertThat(TextTemplate.tree(tree, NAMES))
                 .isEqualTo(Map.of("factor", 3, "values", List.of("3")));
     }
 }

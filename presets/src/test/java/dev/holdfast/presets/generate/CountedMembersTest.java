@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.presets.Presets;
 import dev.holdfast.presets.discovery.Databases;
-import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.presets.testkit.PresetExamples;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Change;
@@ -30,13 +30,16 @@ final class CountedMembersTest {
         SmallCluster three =
                 nodes().pod("e-0", "a1", labels).pod("e-1", "b1", labels).pod("e-2", "c1", labels);
 
-        ClusterView small = Databases.of(three.view(), Presets.builtIn(), Resources.NONE).view();
+        ClusterView small =
+                Databases.of(three.view(), Presets.builtIn(), PresetResources.NONE).view();
         three.owner("e", 5, labels);
-        ClusterView growing = Databases.of(three.view(), Presets.builtIn(), Resources.NONE).view();
+        ClusterView growing =
+                Databases.of(three.view(), Presets.builtIn(), PresetResources.NONE).view();
         // A bound claim shows that the member has served.
         three.claim("data-e-3", Map.of(), Optional.of("pv-3"));
         three.claim("data-e-4", Map.of(), Optional.of("pv-4"));
-        ClusterView large = Databases.of(three.view(), Presets.builtIn(), Resources.NONE).view();
+        ClusterView large =
+                Databases.of(three.view(), Presets.builtIn(), PresetResources.NONE).view();
 
         assertThat(results(small, policies(small).getFirst()).get("etcd"))
                 .containsExactly("HOLD", "HOLD");
@@ -51,8 +54,8 @@ final class CountedMembersTest {
         ClusterView down = nodes().owner("dc1", 3, CASSANDRA).view();
         ClusterView off = nodes().owner("dc1", 0, CASSANDRA).view();
 
-        assertThat(Databases.of(down, Presets.builtIn(), Resources.NONE).known()).hasSize(1);
-        assertThat(Databases.of(off, Presets.builtIn(), Resources.NONE).known()).isEmpty();
+        assertThat(Databases.of(down, Presets.builtIn(), PresetResources.NONE).known()).hasSize(1);
+        assertThat(Databases.of(off, Presets.builtIn(), PresetResources.NONE).known()).isEmpty();
     }
 
     /** Strimzi makes its pods itself, and its claims do not have the labels of roles. */
@@ -82,7 +85,7 @@ final class CountedMembersTest {
         "data-1-k-broker-0, HOLD, HOLD"
     })
     void aKafkaNodeWhosePodIsGoneCountsAsDown(String claims, String controllers, String brokers) {
-        Resources threeCopies =
+        PresetResources threeCopies =
                 PresetExamples.having(
                         List.of("k"),
                         Map.of(
@@ -111,7 +114,8 @@ final class CountedMembersTest {
         List.of("0", "1", "2")
                 .forEach(i -> cluster.claim("data-k-controller-" + i, labels, Optional.empty()));
 
-        ClusterView view = Databases.of(cluster.view(), Presets.builtIn(), Resources.NONE).view();
+        ClusterView view =
+                Databases.of(cluster.view(), Presets.builtIn(), PresetResources.NONE).view();
 
         assertThat(results(view, policies(view).getFirst()))
                 .containsEntry("controllers", List.of("FAIL", "FAIL"));

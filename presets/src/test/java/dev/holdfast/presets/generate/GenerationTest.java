@@ -380,7 +380,7 @@ final class GenerationTest {
     }
 
     @Test
-    void aNameRepeatsNoWordUnlessAReleasePrintedIt() {
+    void aNameRepeatsNoWord() {
         db.set(
                 "vault",
                 3,
@@ -398,7 +398,7 @@ final class GenerationTest {
 
         assertThat(db.generation().policies())
                 .extracting(Generation.Outcome::name)
-                .containsExactly("etcd-etcd", "vault");
+                .containsExactly("etcd", "vault");
     }
 
     @Test

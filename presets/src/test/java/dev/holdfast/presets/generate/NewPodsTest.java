@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.presets.Presets;
 import dev.holdfast.presets.discovery.Databases;
-import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.presets.testkit.PresetExamples;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.PodState;
@@ -101,7 +101,8 @@ final class NewPodsTest {
     @MethodSource("dev.holdfast.presets.testkit.PresetExamples#examples")
     void theMembersOfEachPresetWaitAndTheApiServerCanTellThem(PresetExamples.Example example) {
         Databases databases =
-                Databases.of(PresetExamples.cluster(example), Presets.builtIn(), Resources.NONE);
+                Databases.of(
+                        PresetExamples.cluster(example), Presets.builtIn(), PresetResources.NONE);
         List<PodState> members =
                 databases.view().pods("db").stream()
                         .filter(pod ->

@@ -3,8 +3,8 @@ package dev.holdfast.presets.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.presets.Presets;
-import dev.holdfast.presets.format.Resources;
-import dev.holdfast.presets.report.Askable.InSecret;
+import dev.holdfast.presets.format.PresetResources;
+import dev.holdfast.presets.report.AskableDatabase.InSecret;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.Software;
@@ -42,7 +42,7 @@ final class EtcdAndRedisAccessTest {
                         });
     }
 
-    private List<Askable> found() {
+    private List<AskableDatabase> found() {
         List<Object> variables = new ArrayList<>();
         env.forEach((key, value) -> variables.add(Map.of("name", key, "value", value)));
         Map<String, ?> container =
@@ -71,21 +71,21 @@ final class EtcdAndRedisAccessTest {
                         Map.of("name", "config", "namespace", "db"),
                         "data",
                         config);
-        return new Askables(
+        return new AskableDatabases(
                         cluster.view(),
                         Presets.with(List.of()),
-                        Resources.of(List.of(configMap)),
+                        PresetResources.of(List.of(configMap)),
                         _ -> setup,
                         _ -> Map.of())
                 .in("db");
     }
 
-    private static Optional<Askable.Text> file(String key) {
+    private static Optional<AskableDatabase.Text> file(String key) {
         return Optional.of(new InSecret("files", key, Optional.empty()));
     }
 
-    private static Askable.Tls mutual() {
-        return new Askable.Tls(file("ca"), Optional.empty(), file("crt"), file("key"));
+    private static AskableDatabase.Tls mutual() {
+        return new AskableDatabase.Tls(file("ca"), Optional.empty(), file("crt"), file("key"));
     }
 
     @Test
@@ -99,7 +99,7 @@ final class EtcdAndRedisAccessTest {
                         "--cert-file=/files/crt",
                         "--key-file=/files/key"));
         pod("store-0", Map.of("app", "store", "controller", "store"));
-        Askable etcd = found().getFirst();
+        AskableDatabase etcd = found().getFirst();
 
         assertThat(etcd.reporter()).isEqualTo("etcd");
         assertThat(etcd.port()).contains("2479");
@@ -140,7 +140,7 @@ final class EtcdAndRedisAccessTest {
                 "port 0\ntls-port 6385\ntls-cert-file /files/crt\ntls-key-file /files/key\ntls-ca-cert-file /files/ca\n");
         config.put("sentinel.conf", "port 0\ntls-port 26385\n");
         pod("ha-server-0", Map.of("app", "redis-ha", "release", "ha"));
-        Askable redis = found().getFirst();
+        AskableDatabase redis = found().getFirst();
 
         assertThat(redis.port()).contains("6385");
         assertThat(redis.options()).containsEntry("sentinelPort", "26385");

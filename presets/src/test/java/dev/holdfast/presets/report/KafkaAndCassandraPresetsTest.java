@@ -3,9 +3,9 @@ package dev.holdfast.presets.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.presets.Presets;
-import dev.holdfast.presets.format.Resources;
-import dev.holdfast.presets.report.Askable.InSecret;
-import dev.holdfast.presets.report.Askable.Literal;
+import dev.holdfast.presets.format.PresetResources;
+import dev.holdfast.presets.report.AskableDatabase.InSecret;
+import dev.holdfast.presets.report.AskableDatabase.Literal;
 import dev.holdfast.testkit.SmallCluster;
 import java.util.List;
 import java.util.Map;
@@ -22,21 +22,22 @@ final class KafkaAndCassandraPresetsTest {
         return new YAMLMapper().readValue(yaml, Map.class);
     }
 
-    private static Askable found(Map<String, String> labels, String pod, String... objects) {
+    private static AskableDatabase found(
+            Map<String, String> labels, String pod, String... objects) {
         SmallCluster cluster = new SmallCluster("db").nodes("a1");
         cluster.pod("bus-0", "a1", labels);
         List<Map<?, ?>> trees = Stream.of(objects).<Map<?, ?>>map(it -> tree(it)).toList();
-        return new Askables(
+        return new AskableDatabases(
                         cluster.view(),
                         Presets.with(List.of()),
-                        Resources.of(trees),
+                        PresetResources.of(trees),
                         _ -> PodSetup.of(tree(pod)),
                         _ -> Map.of())
                 .in("db")
                 .getFirst();
     }
 
-    private static Askable strimzi(String kafka) {
+    private static AskableDatabase strimzi(String kafka) {
         return found(
                 Map.of("strimzi.io/cluster", "bus", "strimzi.io/name", "bus-kafka"),
                 "{}",
@@ -46,7 +47,7 @@ final class KafkaAndCassandraPresetsTest {
 
     @Test
     void strimzisOpenListenerNeedsNoSecret() {
-        Askable kafka =
+        AskableDatabase kafka =
                 strimzi("listeners: [{name: plain, port: 9192, type: internal, tls: false}]");
 
         assertThat(kafka.port()).contains("9192");
@@ -62,7 +63,7 @@ final class KafkaAndCassandraPresetsTest {
                 "listeners: [{name: plain, port: 9092, type: internal, tls: false}], authorization: {type: simple}"
             })
     void anyOtherStrimziIsAskedOnTheBrokersOwnListener(String spec) {
-        Askable kafka = strimzi(spec);
+        AskableDatabase kafka = strimzi(spec);
 
         assertThat(kafka.port()).contains("9091");
         assertThat(kafka.tls().orElseThrow().key())
@@ -75,7 +76,7 @@ final class KafkaAndCassandraPresetsTest {
 
     @Test
     void bitnamisKafkaHasItsUsersInAnInitContainer() {
-        Askable kafka =
+        AskableDatabase kafka =
                 found(
                         Map.of(
                                 "app.kubernetes.io/name", "kafka",
@@ -100,7 +101,7 @@ final class KafkaAndCassandraPresetsTest {
 
     @Test
     void cassOperatorNamesItsSecretAfterTheCluster() {
-        Askable cassandra =
+        AskableDatabase cassandra =
                 found(
                         Map.of(
                                 "cassandra.datastax.com/cluster", "shop",

@@ -3,7 +3,7 @@ package dev.holdfast.presets.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.presets.Presets;
-import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.Software;
@@ -24,11 +24,11 @@ final class OperatorsAccessTest {
     private static final String SEARCH =
             "{apiVersion: opensearch.opster.io/v1, kind: OpenSearchCluster, metadata: {name: x, namespace: db}, spec: %s}";
 
-    private static Askable found(String labels, String... objects) {
+    private static AskableDatabase found(String labels, String... objects) {
         return found(labels, List.of(), objects);
     }
 
-    private static Askable found(String labels, List<String> arguments, String... objects) {
+    private static AskableDatabase found(String labels, List<String> arguments, String... objects) {
         Map<String, String> all =
                 Stream.of(labels.split(",", -1))
                         .map(it -> it.split("=", 2))
@@ -49,12 +49,12 @@ final class OperatorsAccessTest {
                     "x-0",
                     pod -> pod.software = new Software(List.of(container), List.of(), Map.of()));
         }
-        Resources resources =
-                Resources.of(
+        PresetResources resources =
+                PresetResources.of(
                         Stream.of(objects)
                                 .<Map<?, ?>>map(it -> new YAMLMapper().readValue(it, Map.class))
                                 .toList());
-        return new Askables(
+        return new AskableDatabases(
                         cluster.view(),
                         Presets.builtIn(),
                         resources,
@@ -66,22 +66,23 @@ final class OperatorsAccessTest {
 
     @Test
     void cloudNativePgsAuthorityComesAfterItsServerCertificateAndIsNoLogin() {
-        Askable found =
+        AskableDatabase found =
                 found("cnpg.io/cluster=x,cnpg.io/podRole=instance", List.of("--status-port-tls"));
 
         assertThat(found.tls().orElseThrow().authority())
                 .contains(
-                        new Askable.FirstOf(
+                        new AskableDatabase.FirstOf(
                                 List.of(
-                                        new Askable.InSecret(
+                                        new AskableDatabase.InSecret(
                                                 "x-server", "tls.crt", Optional.empty()),
-                                        new Askable.InSecret("x-ca", "ca.crt", Optional.empty()))));
+                                        new AskableDatabase.InSecret(
+                                                "x-ca", "ca.crt", Optional.empty()))));
         assertThat(found.presetSecrets()).isEmpty();
     }
 
     @Test
     void crunchyIsVerifiedByANameWithoutADotAtItsEnd() {
-        Askable database =
+        AskableDatabase database =
                 found(
                         "postgres-operator.crunchydata.com/cluster=x,postgres-operator.crunchydata.com/data=postgres");
 
@@ -123,7 +124,7 @@ final class OperatorsAccessTest {
                 "app.kubernetes.io/name=percona-xtradb-cluster,app.kubernetes.io/instance=x,app.kubernetes.io/component=pxc | mysql | internal-x"
             })
     void zooKeeperAndMySqlAreAsked(String labels, String reporter, String secret) {
-        Askable database = found(labels);
+        AskableDatabase database = found(labels);
 
         assertThat(database.reporter()).isEqualTo(reporter);
         assertThat(database.presetSecrets())

@@ -3,7 +3,7 @@ package dev.holdfast.presets.testkit;
 import static java.util.Objects.requireNonNull;
 
 import dev.holdfast.policy.document.ValuePath;
-import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.presets.recognition.PolicyTree;
 import dev.holdfast.status.Survival;
 import dev.holdfast.status.Survival.RoleReport;
@@ -101,12 +101,12 @@ public final class PresetExamples {
     }
 
     /** The resource of an example's database has these values at these paths. */
-    public static Resources having(Example example, Map<String, String> values) {
+    public static PresetResources having(Example example, Map<String, String> values) {
         return having(example.pods().getFirst().labels().values(), values);
     }
 
     /** The same for the resources with some names. */
-    public static Resources having(Collection<String> names, Map<String, String> values) {
+    public static PresetResources having(Collection<String> names, Map<String, String> values) {
         Map<String, Object> object = Map.of();
         for (Map.Entry<String, String> field : values.entrySet()) {
             Object tree = field.getValue();

@@ -4,7 +4,7 @@ import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.PolicySpec.Enforcement;
 import dev.holdfast.policy.document.Documents;
 import dev.holdfast.presets.Presets;
-import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.presets.generate.Generation;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Change;
@@ -22,7 +22,7 @@ public final class ProtectedNamespace {
             Map.of("app.kubernetes.io/name", "etcd", "app.kubernetes.io/instance", "kv");
 
     public final SmallCluster cluster;
-    public Resources resources = Resources.NONE;
+    public PresetResources resources = PresetResources.NONE;
 
     public ProtectedNamespace() {
         this(PresetExamples.nodes());
@@ -38,7 +38,7 @@ public final class ProtectedNamespace {
     }
 
     public void having(String... yaml) {
-        resources = Resources.of(Stream.of(yaml).map(Documents::yaml).toList());
+        resources = PresetResources.of(Stream.of(yaml).map(Documents::yaml).toList());
     }
 
     /** A StatefulSet with a claim for each pod, whose first pods run on these nodes. */

@@ -20,15 +20,15 @@ public final class Observation {
     /** Nor does their number: each may repeat a long name, or all nodes. */
     private static final long MOST_BYTES = 48 << 20;
 
-    final Map<String, SeenMember> members = new HashMap<>();
+    final Map<String, MemberObservation> members = new HashMap<>();
     final Map<String, String> racks = new HashMap<>();
-    final List<SeenGroup> groups = new ArrayList<>();
+    final List<GroupObservation> groups = new ArrayList<>();
     final Set<String> unseen = new LinkedHashSet<>();
     private long bytes;
 
     /** What is known of a member. It is not current until the reporter says so. */
-    public SeenMember member(Pod pod) {
-        return members.computeIfAbsent(pod.name(), _ -> new SeenMember());
+    public MemberObservation member(Pod pod) {
+        return members.computeIfAbsent(pod.name(), _ -> new MemberObservation());
     }
 
     /**
@@ -36,7 +36,7 @@ public final class Observation {
      *
      * @param name in the database's words, such as {@code topic orders}
      */
-    public SeenGroup group(String name) {
+    public GroupObservation group(String name) {
         if (groups.size() == MOST_GROUPS) {
             throw tooLarge("the database has more than " + MOST_GROUPS + " replica groups");
         }
@@ -44,7 +44,7 @@ public final class Observation {
         if (bytes > MOST_BYTES) {
             throw tooLarge("the replica groups take more than " + (MOST_BYTES >> 20) + " MiB");
         }
-        SeenGroup group = new SeenGroup(name);
+        GroupObservation group = new GroupObservation(name);
         groups.add(group);
         return group;
     }

@@ -11,5 +11,5 @@ public interface Reporter {
      * @throws IOException when the database as a whole cannot be judged. Only the message of an
      *     {@link Unanswered} goes into the report
      */
-    void ask(Database database, Observation seen) throws IOException;
+    void ask(DatabaseConnection database, Observation seen) throws IOException;
 }

@@ -10,9 +10,9 @@ final class CountedSocket extends Socket {
     /** A driver makes objects of what it reads: about so many more bytes for each one. */
     private static final long INFLATION = 7;
 
-    private final Allowance allowance;
+    private final RoundAllowance allowance;
 
-    CountedSocket(Allowance allowance) {
+    CountedSocket(RoundAllowance allowance) {
         super(Proxy.NO_PROXY);
         this.allowance = allowance;
     }

@@ -3,7 +3,7 @@ package dev.holdfast.reporters.link;
 import dev.holdfast.reporters.ask.Unanswered;
 import dev.holdfast.reporters.ask.Unanswered.Kind;
 import dev.holdfast.reporters.target.Pod;
-import dev.holdfast.reporters.target.Routes;
+import dev.holdfast.reporters.target.PodRoutes;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The way to a pod from inside the cluster: its own first address. */
-public final class DirectRoutes implements Routes {
+public final class DirectRoutes implements PodRoutes {
     private static final InetAddress BROADCAST = InetAddress.ofLiteral("255.255.255.255");
 
     private final boolean hostNetwork;

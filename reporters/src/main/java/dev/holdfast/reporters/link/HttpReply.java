@@ -2,7 +2,7 @@ package dev.holdfast.reporters.link;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.holdfast.reporters.ask.Database;
+import dev.holdfast.reporters.ask.DatabaseConnection;
 import dev.holdfast.reporters.ask.Unanswered;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -25,7 +25,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** A reply of HTTP that has been received in full. */
-public final class HttpReply implements Database.Reply {
+public final class HttpReply implements DatabaseConnection.Reply {
     /** What a tree takes for one token, about. Three bytes of a reply can be an object. */
     private static final int TOKEN_BYTES = 48;
 
@@ -40,7 +40,7 @@ public final class HttpReply implements Database.Reply {
                             JsonFactory.builder()
                                     .streamReadConstraints(
                                             StreamReadConstraints.builder()
-                                                    .maxNestingDepth(Limits.JSON_DEPTH)
+                                                    .maxNestingDepth(RoundLimits.JSON_DEPTH)
                                                     .build())
                                     .build())
                     .disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
@@ -50,14 +50,14 @@ public final class HttpReply implements Database.Reply {
     private final int status;
     private final Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final List<byte[]> body;
-    private final Allowance allowance;
+    private final RoundAllowance allowance;
 
     HttpReply(
             String pod,
             int status,
             Iterable<Map.Entry<String, String>> headers,
             List<byte[]> body,
-            Allowance allowance) {
+            RoundAllowance allowance) {
         this.pod = pod;
         this.status = status;
         headers.forEach(header -> this.headers.putIfAbsent(header.getKey(), header.getValue()));
@@ -72,13 +72,14 @@ public final class HttpReply implements Database.Reply {
                 status,
                 headers.entrySet(),
                 List.of(body.getBytes(UTF_8)),
-                new Allowance(Long.MAX_VALUE, new Semaphore(Integer.MAX_VALUE)));
+                new RoundAllowance(Long.MAX_VALUE, new Semaphore(Integer.MAX_VALUE)));
     }
 
     /** This reply, unless it refuses the login. */
     public HttpReply ifAccepted() throws Unanswered {
         if (status == 401 || status == 403) {
-            String what = status == 401 ? "refuses the login" : "says that the login lacks a right";
+            String what =
+                    status == 401 ? "refuses the login" : "says that the login lacks a permission";
             throw new Unanswered(
                     Unanswered.Kind.LOGIN, "%s %s (HTTP %d)".formatted(pod, what, status));
         }

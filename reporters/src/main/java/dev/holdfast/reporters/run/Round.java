@@ -3,16 +3,16 @@ package dev.holdfast.reporters.run;
 import dev.holdfast.report.DataReport;
 import dev.holdfast.report.ReportSpec;
 import dev.holdfast.reporters.ask.Observation;
+import dev.holdfast.reporters.ask.ReportBuilder;
 import dev.holdfast.reporters.ask.Reporter;
-import dev.holdfast.reporters.ask.Reporting;
 import dev.holdfast.reporters.ask.Unanswered;
 import dev.holdfast.reporters.ask.Unanswered.Kind;
-import dev.holdfast.reporters.link.Contact;
-import dev.holdfast.reporters.link.Failures;
-import dev.holdfast.reporters.link.Keyring;
-import dev.holdfast.reporters.link.Limits;
-import dev.holdfast.reporters.link.Link;
-import dev.holdfast.reporters.target.Routes;
+import dev.holdfast.reporters.link.FailureText;
+import dev.holdfast.reporters.link.MemberContact;
+import dev.holdfast.reporters.link.NetworkConnection;
+import dev.holdfast.reporters.link.RoundLimits;
+import dev.holdfast.reporters.link.SecretCache;
+import dev.holdfast.reporters.target.PodRoutes;
 import dev.holdfast.reporters.target.Secrets;
 import dev.holdfast.reporters.target.Target;
 import java.io.IOException;
@@ -27,27 +27,27 @@ import java.util.concurrent.TimeoutException;
 
 /**
  * Asks a database once. Whatever the database or its driver does, the result is a report, within
- * the {@link Limits}. One object serves all databases, and keeps their Secrets for a minute. Safe
- * for concurrent use.
+ * the {@link RoundLimits}. One object serves all databases, and keeps their Secrets for a minute.
+ * Safe for concurrent use.
  */
 public final class Round {
     private static final String WHO = "the database";
 
-    private final Routes routes;
-    private final Keyring keyring;
+    private final PodRoutes routes;
+    private final SecretCache keyring;
     private final InstantSource clock;
-    private final Limits limits;
+    private final RoundLimits limits;
 
     /** A report, and the kind of its failure if it has one. */
     record Outcome(DataReport report, Optional<Kind> failure) {}
 
-    public Round(Routes routes, Secrets secrets, InstantSource clock) {
-        this(routes, secrets, clock, Limits.DEFAULT);
+    public Round(PodRoutes routes, Secrets secrets, InstantSource clock) {
+        this(routes, secrets, clock, RoundLimits.DEFAULT);
     }
 
-    public Round(Routes routes, Secrets secrets, InstantSource clock, Limits limits) {
+    public Round(PodRoutes routes, Secrets secrets, InstantSource clock, RoundLimits limits) {
         this.routes = routes;
-        this.keyring = new Keyring(secrets, clock);
+        this.keyring = new SecretCache(secrets, clock);
         this.clock = clock;
         this.limits = limits;
     }
@@ -84,7 +84,7 @@ public final class Round {
 
     Outcome run(Target target, Reporter reporter, Optional<DataReport> earlier) {
         Instant began = clock.instant();
-        try (Link link = new Link(target, routes, keyring, limits)) {
+        try (NetworkConnection link = new NetworkConnection(target, routes, keyring, limits)) {
             FutureTask<ReportSpec> asking =
                     new FutureTask<>(() -> observe(target, reporter, link, began));
             Thread.startVirtualThread(asking);
@@ -95,7 +95,7 @@ public final class Round {
                 if (why.kind() == Kind.LOGIN || why.kind() == Kind.TLS) {
                     link.forgetSecrets();
                 }
-                Reporting reporting = new Reporting(target, link.hidden());
+                ReportBuilder reporting = new ReportBuilder(target, link.hidden());
                 Optional<ReportSpec> before = earlier.map(DataReport::spec);
                 ReportSpec failed =
                         isOfDatabase(why, target, link.contact(), before)
@@ -111,7 +111,7 @@ public final class Round {
 
     /** A database that was never reached may only have another port, or a NetworkPolicy. */
     private static boolean isOfDatabase(
-            Unanswered why, Target target, Contact contact, Optional<ReportSpec> earlier) {
+            Unanswered why, Target target, MemberContact contact, Optional<ReportSpec> earlier) {
         boolean answeredBefore =
                 earlier.filter(it -> !it.groups().isEmpty() || it.databaseFailedAt().isPresent())
                         .isPresent();
@@ -127,7 +127,8 @@ public final class Round {
         };
     }
 
-    private static ReportSpec observe(Target target, Reporter reporter, Link link, Instant began)
+    private static ReportSpec observe(
+            Target target, Reporter reporter, NetworkConnection link, Instant began)
             throws IOException {
         if (target.mistake().isPresent()) {
             throw new Unanswered(Kind.SETTINGS, target.mistake().get());
@@ -135,20 +136,21 @@ public final class Round {
         Observation seen = new Observation();
         reporter.ask(link, seen);
         link.checkSize();
-        return new Reporting(target, link.hidden()).of(seen, began);
+        return new ReportBuilder(target, link.hidden()).of(seen, began);
     }
 
-    private ReportSpec await(FutureTask<ReportSpec> asking, Link link) throws Unanswered {
+    private ReportSpec await(FutureTask<ReportSpec> asking, NetworkConnection link)
+            throws Unanswered {
         try {
             return asking.get(limits.round().toNanos(), TimeUnit.NANOSECONDS);
         } catch (ExecutionException e) {
             link.checkSize();
-            throw Failures.of(Objects.requireNonNullElse(e.getCause(), e), WHO);
+            throw FailureText.of(Objects.requireNonNullElse(e.getCause(), e), WHO);
         } catch (TimeoutException _) {
-            throw Failures.late(WHO, limits.round());
+            throw FailureText.late(WHO, limits.round());
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            throw Failures.roundEnded();
+            throw FailureText.roundEnded();
         }
     }
 

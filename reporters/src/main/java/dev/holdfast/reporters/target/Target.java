@@ -22,7 +22,7 @@ public record Target(
         String database,
         String reporter,
         List<Pod> pods,
-        Access access,
+        DatabaseAccess access,
         Optional<String> mistake,
         Optional<String> hint,
         Optional<Set<String>> onlySecrets) {
@@ -38,7 +38,7 @@ public record Target(
             String database,
             String reporter,
             List<Pod> pods,
-            Access access) {
+            DatabaseAccess access) {
         this(
                 namespace,
                 name,

@@ -12,7 +12,7 @@ import dev.holdfast.report.ReportDocument;
 import dev.holdfast.report.ReportSpec;
 import dev.holdfast.reporters.link.DirectRoutes;
 import dev.holdfast.reporters.run.Round;
-import dev.holdfast.reporters.target.Access;
+import dev.holdfast.reporters.target.DatabaseAccess;
 import dev.holdfast.reporters.target.Secrets;
 import dev.holdfast.reporters.target.Target;
 import dev.holdfast.status.RoleGroups;
@@ -40,16 +40,16 @@ public record Asked(Layout layout, ReportSpec report) {
 
     /** Asks the servers of a layout, which need no TLS and no login. */
     public static Asked by(String reporter, Layout layout) {
-        return by(reporter, layout, Access.PLAIN);
+        return by(reporter, layout, DatabaseAccess.PLAIN);
     }
 
     /** The same with settings. They have their passwords and certificates as literals. */
-    public static Asked by(String reporter, Layout layout, Access access) {
+    public static Asked by(String reporter, Layout layout, DatabaseAccess access) {
         return by(reporter, layout, access, (_, _) -> Map.of());
     }
 
     /** The same with Secrets. */
-    public static Asked by(String reporter, Layout layout, Access access, Secrets secrets) {
+    public static Asked by(String reporter, Layout layout, DatabaseAccess access, Secrets secrets) {
         Round round = new Round(new DirectRoutes(false), secrets, InstantSource.system());
         Target target = layout.target(reporter, reporter, access);
         return new Asked(layout, round.ask(target, Optional.empty()).spec());

@@ -2,7 +2,7 @@ package dev.holdfast.reporters.real;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.holdfast.reporters.target.Access;
+import dev.holdfast.reporters.target.DatabaseAccess;
 import dev.holdfast.reporters.target.Pod;
 import dev.holdfast.reporters.target.Target;
 import dev.holdfast.testkit.SmallCluster;
@@ -137,7 +137,7 @@ public final class Layout {
     }
 
     /** What a reporter is given. */
-    public Target target(String database, String reporter, Access access) {
+    public Target target(String database, String reporter, DatabaseAccess access) {
         List<Pod> pods = pods().stream().sorted().map(this::pod).toList();
         return new Target(NAMESPACE, "db", database, reporter, pods, access);
     }

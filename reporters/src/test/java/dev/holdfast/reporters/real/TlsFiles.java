@@ -2,7 +2,7 @@ package dev.holdfast.reporters.real;
 
 import dev.holdfast.harness.Certificates;
 import dev.holdfast.harness.Credential;
-import dev.holdfast.reporters.target.Access;
+import dev.holdfast.reporters.target.DatabaseAccess;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -73,8 +73,8 @@ public final class TlsFiles {
     }
 
     /** The settings of a reporter that trusts the authority and has no certificate. */
-    public Access.Tls trusting() {
-        return new Access.Tls(
+    public DatabaseAccess.Tls trusting() {
+        return new DatabaseAccess.Tls(
                 text(authority.authority().certificatePem()),
                 Optional.empty(),
                 Optional.empty(),
@@ -82,9 +82,9 @@ public final class TlsFiles {
     }
 
     /** The same with a client certificate for this common name. */
-    public Access.Tls signedInAs(String user) {
+    public DatabaseAccess.Tls signedInAs(String user) {
         Credential client = authority.client(user, List.of());
-        return new Access.Tls(
+        return new DatabaseAccess.Tls(
                 trusting().authority(),
                 Optional.empty(),
                 text(client.certificatePem()),
@@ -120,8 +120,8 @@ public final class TlsFiles {
         return store;
     }
 
-    private static Optional<Access.Text> text(String pem) {
-        return Optional.of(new Access.Literal(pem));
+    private static Optional<DatabaseAccess.Text> text(String pem) {
+        return Optional.of(new DatabaseAccess.Literal(pem));
     }
 
     private static String key(Credential credential) {

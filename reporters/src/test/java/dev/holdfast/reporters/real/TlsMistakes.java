@@ -1,7 +1,7 @@
 package dev.holdfast.reporters.real;
 
 import dev.holdfast.report.ReportSpec;
-import dev.holdfast.reporters.target.Access;
+import dev.holdfast.reporters.target.DatabaseAccess;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -16,30 +16,31 @@ public final class TlsMistakes {
      * Checks that each has a failure of its own, and that none is taken for a fault of the
      * database.
      */
-    public static void areNamed(TlsFiles files, Function<Optional<Access.Tls>, ReportSpec> ask) {
-        Access.Tls right = files.signedInAs("holdfast");
-        Access.Tls stranger = files.ofAnotherAuthority().signedInAs("holdfast");
-        Map<String, Optional<Access.Tls>> mistakes =
+    public static void areNamed(
+            TlsFiles files, Function<Optional<DatabaseAccess.Tls>, ReportSpec> ask) {
+        DatabaseAccess.Tls right = files.signedInAs("holdfast");
+        DatabaseAccess.Tls stranger = files.ofAnotherAuthority().signedInAs("holdfast");
+        Map<String, Optional<DatabaseAccess.Tls>> mistakes =
                 Map.of(
                         "expects TLS", Optional.empty(),
                         "expects a client certificate", Optional.of(files.trusting()),
                         "refuses the client certificate",
                                 Optional.of(
-                                        new Access.Tls(
+                                        new DatabaseAccess.Tls(
                                                 right.authority(),
                                                 right.serverName(),
                                                 stranger.certificate(),
                                                 stranger.key())),
                         "is not signed by the authority",
                                 Optional.of(
-                                        new Access.Tls(
+                                        new DatabaseAccess.Tls(
                                                 stranger.authority(),
                                                 right.serverName(),
                                                 right.certificate(),
                                                 right.key())),
                         "is not for the name other.example",
                                 Optional.of(
-                                        new Access.Tls(
+                                        new DatabaseAccess.Tls(
                                                 right.authority(),
                                                 Optional.of("other.example"),
                                                 right.certificate(),

@@ -9,7 +9,7 @@ import dev.holdfast.report.DataReport;
 import dev.holdfast.report.Member;
 import dev.holdfast.report.ReportSpec;
 import dev.holdfast.reporters.Recorded;
-import dev.holdfast.reporters.ask.Database.Request;
+import dev.holdfast.reporters.ask.DatabaseConnection.Request;
 import dev.holdfast.reporters.ask.Reporter;
 import dev.holdfast.reporters.ask.Unanswered;
 import dev.holdfast.reporters.ask.Unanswered.Kind;

@@ -6,7 +6,7 @@ import dev.holdfast.harness.Certificates;
 import dev.holdfast.harness.Credential;
 import dev.holdfast.report.Member;
 import dev.holdfast.reporters.ask.Unanswered.Kind;
-import dev.holdfast.reporters.target.Access;
+import dev.holdfast.reporters.target.DatabaseAccess;
 import dev.holdfast.reporters.target.Pod;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
@@ -51,12 +51,13 @@ final class RoundTlsTest extends Rounds {
         Credential client = AUTHORITY.client("holdfast", List.of());
         tls =
                 Optional.of(
-                        new Access.Tls(
+                        new DatabaseAccess.Tls(
                                 Optional.of(
-                                        new Access.Literal(AUTHORITY.authority().certificatePem())),
+                                        new DatabaseAccess.Literal(
+                                                AUTHORITY.authority().certificatePem())),
                                 serverName,
                                 Optional.of(
-                                        new Access.Literal(
+                                        new DatabaseAccess.Literal(
                                                 client.keyPem() + client.certificatePem())),
                                 Optional.empty()));
     }
@@ -109,14 +110,14 @@ final class RoundTlsTest extends Rounds {
     void theNextAuthorityStandsInForOneThatIsNotThere() throws Exception {
         serveTls(AUTHORITY, NAME);
         useTls(Optional.empty());
-        Access.Text either =
-                new Access.FirstOf(
+        DatabaseAccess.Text either =
+                new DatabaseAccess.FirstOf(
                         List.of(
-                                new Access.InSecret("server", "absent", Optional.empty()),
-                                new Access.InSecret("ca", "ca.crt", Optional.empty())));
+                                new DatabaseAccess.InSecret("server", "absent", Optional.empty()),
+                                new DatabaseAccess.InSecret("ca", "ca.crt", Optional.empty())));
         tls =
                 tls.map(it ->
-                        new Access.Tls(
+                        new DatabaseAccess.Tls(
                                 Optional.of(either), it.serverName(), it.certificate(), it.key()));
 
         assertThat(failure(Way.HTTP.reporter())).isEmpty();
@@ -129,8 +130,8 @@ final class RoundTlsTest extends Rounds {
         useTls(Optional.empty());
         tls =
                 tls.map(it ->
-                        new Access.Tls(
-                                Optional.of(new Access.Literal(own.certificatePem())),
+                        new DatabaseAccess.Tls(
+                                Optional.of(new DatabaseAccess.Literal(own.certificatePem())),
                                 it.serverName(),
                                 it.certificate(),
                                 it.key()));

@@ -6,12 +6,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.holdfast.harness.Certificates;
 import dev.holdfast.report.ReportSpec;
 import dev.holdfast.reporters.Recorded;
-import dev.holdfast.reporters.ask.Database;
-import dev.holdfast.reporters.ask.Database.Request;
+import dev.holdfast.reporters.ask.DatabaseConnection;
+import dev.holdfast.reporters.ask.DatabaseConnection.Request;
 import dev.holdfast.reporters.ask.Reporter;
 import dev.holdfast.reporters.ask.Unanswered.Kind;
-import dev.holdfast.reporters.link.Limits;
-import dev.holdfast.reporters.target.Access;
+import dev.holdfast.reporters.link.RoundLimits;
+import dev.holdfast.reporters.target.DatabaseAccess;
 import dev.holdfast.reporters.target.Pod;
 import dev.holdfast.reporters.target.Target;
 import java.io.IOException;
@@ -40,7 +40,7 @@ abstract class Rounds {
         HTTP,
         SOCKET;
 
-        String ask(Database database, Pod pod) throws IOException {
+        String ask(DatabaseConnection database, Pod pod) throws IOException {
             if (this == HTTP) {
                 return database.http(pod, 80, Request.get("/")).json().path("name").asString();
             }
@@ -61,7 +61,7 @@ abstract class Rounds {
 
     final List<Server> servers = new ArrayList<>();
     final List<String> secretsRead = new CopyOnWriteArrayList<>();
-    Optional<Access.Tls> tls = Optional.empty();
+    Optional<DatabaseAccess.Tls> tls = Optional.empty();
     Instant now = Recorded.NOW;
     Round round = round(LONG, LONG);
 
@@ -77,7 +77,7 @@ abstract class Rounds {
                             AUTHORITY.authority().certificatePem().getBytes(UTF_8));
                 },
                 () -> now,
-                new Limits(LONG, member, all, 1 << 20));
+                new RoundLimits(LONG, member, all, 1 << 20));
     }
 
     Server serve(Server.Behaviour behaviour) throws IOException {
@@ -93,13 +93,14 @@ abstract class Rounds {
     }
 
     Target target() {
-        Access access =
-                new Access(
+        DatabaseAccess access =
+                new DatabaseAccess(
                         Optional.empty(),
                         tls,
-                        Optional.of(new Access.Literal("admin")),
+                        Optional.of(new DatabaseAccess.Literal("admin")),
                         Optional.of(
-                                new Access.InSecret("login", "file", Optional.of("password=(.*)"))),
+                                new DatabaseAccess.InSecret(
+                                        "login", "file", Optional.of("password=(.*)"))),
                         Map.of());
         return new Target(
                 "shop",

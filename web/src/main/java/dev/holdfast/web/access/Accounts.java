@@ -23,7 +23,7 @@ public interface Accounts {
         private final boolean forbidden;
 
         /**
-         * @param forbidden whether Holdfast itself lacks the right to ask
+         * @param forbidden whether Holdfast itself lacks the permission to ask
          */
         public CheckFailed(boolean forbidden, Throwable cause) {
             super(cause);

@@ -8,7 +8,7 @@ import java.util.Optional;
  * Everybody on this machine, for a listener on loopback. A page of another site cannot ask by a
  * name of its own that it lets point here (DNS rebinding): only names of this machine are taken.
  */
-public final class LocalAccess implements Access {
+public final class LocalAccess implements PageAccess {
     @Override
     public Decision decide(RoutedRequest request, Optional<String> namespace) {
         return ListenAt.isLoopback(request.host().replaceAll("[\\[\\]]", ""))

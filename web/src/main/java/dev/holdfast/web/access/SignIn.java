@@ -42,7 +42,7 @@ public final class SignIn {
     private final InstantSource clock;
     private final String attributes;
     private final Supplier<String> key;
-    private final Function<String, Access.Decision> check;
+    private final Function<String, PageAccess.Decision> check;
 
     /**
      * @param secure whether the page comes over TLS only
@@ -54,7 +54,7 @@ public final class SignIn {
             InstantSource clock,
             boolean secure,
             Supplier<String> key,
-            Function<String, Access.Decision> check) {
+            Function<String, PageAccess.Decision> check) {
         this.clock = clock;
         this.key = key;
         this.check = check;
@@ -62,9 +62,9 @@ public final class SignIn {
     }
 
     /** Whether somebody may sign in with a token. May wait for the API server. */
-    public Access.Decision check(String token) {
+    public PageAccess.Decision check(String token) {
         return token.length() > LONGEST
-                ? new Access.Decision.Unknown(
+                ? new PageAccess.Decision.Unknown(
                         "this token is too long for a cookie; kubectl create token makes a shorter"
                                 + " one")
                 : check.apply(token);

@@ -10,7 +10,7 @@ import java.util.function.Supplier;
  * Callers with a token of the cluster. Whoever may list the pods that an answer is about may have
  * the answer.
  */
-public final class TokenAccess implements Access {
+public final class TokenAccess implements PageAccess {
     private static final String SCHEME = "Bearer ";
     private static final String ACCOUNT = "system:serviceaccount:";
 
@@ -63,7 +63,7 @@ public final class TokenAccess implements Access {
         } catch (Accounts.CheckFailed e) {
             return new Decision.Unavailable(
                     e.isForbidden()
-                            ? "Holdfast may not check tokens: its account needs the right to create"
+                            ? "Holdfast may not check tokens: its account needs the permission to create"
                                     + " tokenreviews and subjectaccessreviews"
                             : "the API server does not say whose token this is; try again");
         }

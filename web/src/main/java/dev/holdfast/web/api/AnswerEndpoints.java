@@ -2,18 +2,18 @@ package dev.holdfast.web.api;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.holdfast.dryrun.Format;
+import dev.holdfast.dryrun.OutputFormat;
 import dev.holdfast.dryrun.PodName;
 import dev.holdfast.dryrun.Printout;
 import dev.holdfast.dryrun.Unanswerable;
-import dev.holdfast.dryrun.situation.Coverage;
+import dev.holdfast.dryrun.situation.NamespaceScope;
 import dev.holdfast.dryrun.survive.FailOn;
 import dev.holdfast.dryrun.survive.Survive.Detail;
 import dev.holdfast.dryrun.waves.WaveOptions;
 import dev.holdfast.serving.Reply;
+import dev.holdfast.serving.RouteTable;
 import dev.holdfast.serving.RoutedRequest;
-import dev.holdfast.serving.Routes;
-import dev.holdfast.web.access.Access;
+import dev.holdfast.web.access.PageAccess;
 import dev.holdfast.web.snapshot.LongAnswers;
 import dev.holdfast.web.snapshot.Snapshot;
 import io.vertx.core.Future;
@@ -39,11 +39,11 @@ public final class AnswerEndpoints {
                     .reply("too many questions about nodes wait for their answers; try again")
                     .with(Map.of("Retry-After", "10"));
 
-    private final Access access;
+    private final PageAccess access;
     private final Snapshot.Source source;
     private final LongAnswers longAnswers;
 
-    private AnswerEndpoints(Access access, Snapshot.Source source, LongAnswers longAnswers) {
+    private AnswerEndpoints(PageAccess access, Snapshot.Source source, LongAnswers longAnswers) {
         this.access = access;
         this.source = source;
         this.longAnswers = longAnswers;
@@ -75,7 +75,7 @@ public final class AnswerEndpoints {
 
     /** Adds their routes. */
     public static void addTo(
-            Routes routes, Access access, Snapshot.Source source, LongAnswers longAnswers) {
+            RouteTable routes, PageAccess access, Snapshot.Source source, LongAnswers longAnswers) {
         AnswerEndpoints api = new AnswerEndpoints(access, source, longAnswers);
         api.add(routes, "survive", AnswerEndpoints::survive);
         api.add(routes, "why", AnswerEndpoints::why);
@@ -83,7 +83,7 @@ public final class AnswerEndpoints {
         api.add(routes, "waves", AnswerEndpoints::waves);
     }
 
-    private void add(Routes routes, String command, QuestionReader question) {
+    private void add(RouteTable routes, String command, QuestionReader question) {
         routes.getLater("/" + command, command, request -> answer(request, question));
     }
 
@@ -97,9 +97,9 @@ public final class AnswerEndpoints {
                         Printout.of(
                                 cluster.questions().survive(namespace),
                                 details,
-                                // Whoever asks about one namespace may have no right to know
+                                // Whoever asks about one namespace may have no permission to know
                                 // others.
-                                namespace.isEmpty() ? cluster.coverage() : Coverage.ALL,
+                                namespace.isEmpty() ? cluster.coverage() : NamespaceScope.ALL,
                                 failOn));
     }
 
@@ -154,7 +154,7 @@ public final class AnswerEndpoints {
                         Unanswerable.Cause.MALFORMED, "the query of the URL cannot be decoded");
             }
             Asked asked = question.read(request);
-            Demands demands = Demands.of(request);
+            StricterOptions demands = StricterOptions.of(request);
             Optional<Reply> refusal =
                     FailureStatus.refusal(access.decide(request, Optional.of(asked.namespace)));
             if (refusal.isPresent()) {
@@ -169,13 +169,17 @@ public final class AnswerEndpoints {
         }
     }
 
-    private Reply granted(RoutedRequest request, Asked asked, Demands demands) {
+    private Reply granted(RoutedRequest request, Asked asked, StricterOptions demands) {
         try {
             Snapshot snapshot = asked.ofNodes ? source.withBudgets(source.read()) : source.read();
             Printout answer =
                     asked.answering.answer(
                             snapshot.requiring(demands.required()), demands.failOn());
-            return reply(format(request, answer), isOn(request, "color"), answer, demands);
+            return reply(
+                    format(request, answer),
+                    isOn(request, "color"),
+                    isOn(request, "verbose") ? answer.verbose() : answer,
+                    demands);
         } catch (Unanswerable e) {
             return noAnswer(
                     e,
@@ -196,18 +200,19 @@ public final class AnswerEndpoints {
         };
     }
 
-    private static Format format(RoutedRequest request, Printout answer) {
+    private static OutputFormat format(RoutedRequest request, Printout answer) {
         String accept = request.header("accept").orElse("");
         if (accept.contains("junit") && answer.junit().isPresent()) {
-            return Format.junit;
+            return OutputFormat.junit;
         }
         if (accept.contains("yaml")) {
-            return Format.yaml;
+            return OutputFormat.yaml;
         }
-        return accept.contains("json") ? Format.json : Format.table;
+        return accept.contains("json") ? OutputFormat.json : OutputFormat.table;
     }
 
-    private static Reply reply(Format format, boolean coloured, Printout answer, Demands demands) {
+    private static Reply reply(
+            OutputFormat format, boolean coloured, Printout answer, StricterOptions demands) {
         Map<String, String> headers = new HashMap<>(demands.header());
         headers.put(EXIT_CODE, Integer.toString(answer.exitCode()));
         headers.put("Cache-Control", "no-store");

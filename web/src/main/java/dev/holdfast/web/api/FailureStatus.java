@@ -2,7 +2,7 @@ package dev.holdfast.web.api;
 
 import dev.holdfast.policy.document.Problem;
 import dev.holdfast.serving.Reply;
-import dev.holdfast.web.access.Access.Decision;
+import dev.holdfast.web.access.PageAccess.Decision;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

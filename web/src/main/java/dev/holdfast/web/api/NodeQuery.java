@@ -50,7 +50,7 @@ public record NodeQuery(NodeChoice choice, boolean replace, int max) {
         Map<String, String> query = request.query().orElse(Map.of());
         List<String> known = new ArrayList<>(List.of(NODES, SELECTOR, REPLACE));
         known.addAll(List.of(more));
-        known.addAll(List.of(Demands.REQUIRE, "color"));
+        known.addAll(List.of(StricterOptions.REQUIRE, "color", "verbose"));
         for (String name : query.keySet()) {
             if (!known.contains(name)) {
                 throw wrong(

@@ -2,7 +2,7 @@ package dev.holdfast.web.api;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.holdfast.dryrun.Format;
+import dev.holdfast.dryrun.OutputFormat;
 import dev.holdfast.dryrun.Questions;
 import dev.holdfast.dryrun.plan.AnswerFields;
 import dev.holdfast.dryrun.plan.Manifests;
@@ -85,7 +85,9 @@ public final class PlacementReviews {
                 .plan(applied, spec)) {
             case Conclusion.Answered answered ->
                     Reply.json(
-                            Format.json.write(fields.write(answered.status())).getBytes(UTF_8),
+                            OutputFormat.json
+                                    .write(fields.write(answered.status()))
+                                    .getBytes(UTF_8),
                             "ok");
             case Conclusion.Refused refused -> FailureStatus.INVALID.reply(refused.problems());
         };

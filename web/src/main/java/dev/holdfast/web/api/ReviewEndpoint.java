@@ -5,9 +5,9 @@ import dev.holdfast.dryrun.plan.AnswerFields;
 import dev.holdfast.dryrun.plan.PlacementReview;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.serving.Reply;
+import dev.holdfast.serving.RouteTable;
 import dev.holdfast.serving.RoutedRequest;
-import dev.holdfast.serving.Routes;
-import dev.holdfast.web.access.Access;
+import dev.holdfast.web.access.PageAccess;
 import dev.holdfast.web.snapshot.Snapshot;
 import java.util.Optional;
 import tools.jackson.databind.json.JsonMapper;
@@ -18,11 +18,11 @@ public final class ReviewEndpoint {
     private static final JsonMapper JSON = new JsonMapper();
     private static final YAMLMapper YAML = new YAMLMapper();
 
-    private final Access access;
+    private final PageAccess access;
     private final Snapshot.Source source;
     private final PlacementReviews reviews;
 
-    private ReviewEndpoint(Access access, Snapshot.Source source, PlacementReviews reviews) {
+    private ReviewEndpoint(PageAccess access, Snapshot.Source source, PlacementReviews reviews) {
         this.access = access;
         this.source = source;
         this.reviews = reviews;
@@ -30,7 +30,10 @@ public final class ReviewEndpoint {
 
     /** Adds its route. */
     public static void addTo(
-            Routes routes, Access access, Snapshot.Source source, PlacementReviews reviews) {
+            RouteTable routes,
+            PageAccess access,
+            Snapshot.Source source,
+            PlacementReviews reviews) {
         routes.post(
                 PlacementReview.PATH,
                 "review",
@@ -42,7 +45,7 @@ public final class ReviewEndpoint {
     }
 
     private Reply review(RoutedRequest request) {
-        if (!Access.isFromOurPage(request)) {
+        if (!PageAccess.isFromOurPage(request)) {
             return FailureStatus.FORBIDDEN.reply("pages of other sites may not ask");
         }
         try {
@@ -52,7 +55,7 @@ public final class ReviewEndpoint {
                     request.parameter("fields").equals("all")
                             ? AnswerFields.ALL
                             : AnswerFields.FIRST;
-            Demands demands = Demands.of(request);
+            StricterOptions demands = StricterOptions.of(request);
             Reply reply =
                     reviews.answer(
                                     request.body(),

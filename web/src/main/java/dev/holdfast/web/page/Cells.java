@@ -2,7 +2,7 @@ package dev.holdfast.web.page;
 
 import dev.holdfast.eviction.EvictionResult;
 import dev.holdfast.policy.PolicyStatus.Result;
-import dev.holdfast.status.Health;
+import dev.holdfast.status.DatabaseHealth;
 
 /** What is said in a word, a sign and a colour. */
 final class Cells {
@@ -33,7 +33,7 @@ final class Cells {
     }
 
     /** What is left of a database. */
-    static Html health(Health health) {
+    static Html health(DatabaseHealth health) {
         return switch (health.result()) {
             case HOLD ->
                     (health.lost().isEmpty() || health.failover() ? Tone.GOOD : Tone.POOR)

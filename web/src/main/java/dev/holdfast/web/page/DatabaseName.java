@@ -17,7 +17,7 @@ record DatabaseName(String namespace, String name) {
     }
 
     /** Its members after a loss. */
-    String url(Loss loss) {
+    String url(SimulatedLoss loss) {
         return url() + "&lose=" + encoded(loss.parameter()) + "#members";
     }
 

@@ -12,10 +12,10 @@ import dev.holdfast.dryrun.survive.Survive;
 import dev.holdfast.dryrun.why.Why;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.reason.ToDo;
-import dev.holdfast.status.Condition;
-import dev.holdfast.status.Health;
+import dev.holdfast.status.DatabaseHealth;
 import dev.holdfast.status.HeldMembers;
 import dev.holdfast.status.Remark;
+import dev.holdfast.status.RoleCondition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +27,7 @@ import java.util.TreeMap;
  *
  * @param lost the zone or node that is taken away
  */
-record DatabaseView(OverviewCache.Known known, Database database, Optional<Loss> lost) {
+record DatabaseView(OverviewCache.Known known, Database database, Optional<SimulatedLoss> lost) {
     /** So many members without a node are explained. */
     private static final int EXPLAINED = 3;
 
@@ -142,7 +142,7 @@ record DatabaseView(OverviewCache.Known known, Database database, Optional<Loss>
                 Html.all(columns.stream()));
     }
 
-    private Html comparison(Loss loss) {
+    private Html comparison(SimulatedLoss loss) {
         return after(loss)
                 .map(after ->
                         Html.of(
@@ -161,8 +161,8 @@ record DatabaseView(OverviewCache.Known known, Database database, Optional<Loss>
     }
 
     /** What is left after a loss; empty when the cluster has no such zone or node. */
-    private Optional<Health> after(Loss loss) {
-        if (loss.domain() == Loss.Domain.ZONE) {
+    private Optional<DatabaseHealth> after(SimulatedLoss loss) {
+        if (loss.domain() == SimulatedLoss.Domain.ZONE) {
             int zone = known.overview().zones().indexOf(loss.name());
             return zone < 0 ? Optional.empty() : Optional.of(database.zones().get(zone));
         }
@@ -173,13 +173,15 @@ record DatabaseView(OverviewCache.Known known, Database database, Optional<Loss>
     }
 
     private Html zone(String zone, List<Member> members) {
-        boolean isLost = lost.equals(Optional.of(Loss.ofZone(zone)));
+        boolean isLost = lost.equals(Optional.of(SimulatedLoss.ofZone(zone)));
         Html lose =
                 zone.isEmpty()
                         ? Html.NONE
                         : Html.of(
                                 "<a class=\"switch\" href=\"{}\">{}</a>",
-                                isLost ? name().url() + "#members" : name().url(Loss.ofZone(zone)),
+                                isLost
+                                        ? name().url() + "#members"
+                                        : name().url(SimulatedLoss.ofZone(zone)),
                                 isLost ? "Bring it back" : "Lose this zone");
         return Html.of(
                 "<section class=\"zone{}\"><h3>{}</h3>{}<ul>{}</ul></section>\n",
@@ -232,7 +234,10 @@ record DatabaseView(OverviewCache.Known known, Database database, Optional<Loss>
                                                 commands(workload.commands())))
                                 .orElse(Html.NONE),
                         notes(role.notes()),
-                        notes(role.report().conditions().stream().map(Condition::text).toList())),
+                        notes(
+                                role.report().conditions().stream()
+                                        .map(RoleCondition::text)
+                                        .toList())),
                 role.fix()
                         .map(fix -> Html.of("<p class=\"todo\">{}.</p>\n", fix))
                         .orElse(Html.NONE),

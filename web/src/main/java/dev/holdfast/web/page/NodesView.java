@@ -65,7 +65,7 @@ record NodesView(Overview overview, Html waves) {
     private static Html hit(OfNode node, Overview.Hit hit) {
         return Html.of(
                 "<a class=\"hit\" href=\"{}\">{} {}</a>",
-                DatabaseName.of(hit.policy()).url(Loss.ofNode(node.name())),
+                DatabaseName.of(hit.policy()).url(SimulatedLoss.ofNode(node.name())),
                 hit.policy(),
                 Cells.health(hit.health()));
     }

@@ -4,7 +4,7 @@ import dev.holdfast.dryrun.overview.Overview;
 import dev.holdfast.dryrun.overview.Overview.Database;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.presets.discovery.Evidence;
-import dev.holdfast.status.Health;
+import dev.holdfast.status.DatabaseHealth;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -65,7 +65,7 @@ record OverviewView(Overview overview, String namespace, List<String> leftOut) {
 
     /** How many databases do not survive a loss, and for how many that is unknown. */
     private static List<String> doubts(
-            List<Database> all, Function<Database, Health> after, String lost) {
+            List<Database> all, Function<Database, DatabaseHealth> after, String lost) {
         List<String> doubts = new ArrayList<>();
         failing(all, after, "survive the loss of " + lost).ifPresent(doubts::add);
         long unknown = count(all, after, Result.UNKNOWN);
@@ -81,7 +81,7 @@ record OverviewView(Overview overview, String namespace, List<String> leftOut) {
     }
 
     private static Optional<String> failing(
-            List<Database> all, Function<Database, Health> health, String infinitive) {
+            List<Database> all, Function<Database, DatabaseHealth> health, String infinitive) {
         long failing = count(all, health, Result.FAIL);
         if (failing == 0) {
             return Optional.empty();
@@ -91,7 +91,7 @@ record OverviewView(Overview overview, String namespace, List<String> leftOut) {
     }
 
     private static long count(
-            List<Database> all, Function<Database, Health> health, Result result) {
+            List<Database> all, Function<Database, DatabaseHealth> health, Result result) {
         return all.stream().filter(each -> health.apply(each).result() == result).count();
     }
 
@@ -147,7 +147,9 @@ record OverviewView(Overview overview, String namespace, List<String> leftOut) {
         List<Html> cells = new ArrayList<>();
         for (int i = 0; i < database.zones().size(); i++) {
             cells.add(
-                    cell(name.url(Loss.ofZone(overview.zones().get(i))), database.zones().get(i)));
+                    cell(
+                            name.url(SimulatedLoss.ofZone(overview.zones().get(i))),
+                            database.zones().get(i)));
         }
         return Html.of(
                 """
@@ -167,7 +169,7 @@ record OverviewView(Overview overview, String namespace, List<String> leftOut) {
                 cell(url, database.anyNode()));
     }
 
-    private static Html cell(String url, Health health) {
+    private static Html cell(String url, DatabaseHealth health) {
         return Html.of("<td><a href=\"{}\">{}</a></td>", url, Cells.health(health));
     }
 

@@ -1,10 +1,10 @@
 package dev.holdfast.web.page;
 
 import dev.holdfast.serving.Reply;
+import dev.holdfast.serving.RouteTable;
 import dev.holdfast.serving.RoutedRequest;
-import dev.holdfast.serving.Routes;
-import dev.holdfast.web.access.Access;
-import dev.holdfast.web.access.Access.Decision;
+import dev.holdfast.web.access.PageAccess;
+import dev.holdfast.web.access.PageAccess.Decision;
 import dev.holdfast.web.access.SignIn;
 import dev.holdfast.web.api.FailureStatus;
 import dev.holdfast.web.snapshot.LongAnswers;
@@ -26,13 +26,14 @@ public final class Pages {
     /** How long a page waits for its waves. */
     private static final Duration FOR_WAVES = Duration.ofSeconds(3);
 
-    private final Access access;
+    private final PageAccess access;
     private final OverviewCache overviews;
     private final WavesCache restarted;
     private final WavesCache replaced;
     private final Layout layout;
 
-    private Pages(Access access, Snapshot.Source source, Duration fresh, LongAnswers longAnswers) {
+    private Pages(
+            PageAccess access, Snapshot.Source source, Duration fresh, LongAnswers longAnswers) {
         this.access = access;
         this.overviews = new OverviewCache(source, fresh, System::nanoTime);
         this.restarted = new WavesCache(source, longAnswers, /* replace= */ false, FOR_WAVES);
@@ -46,8 +47,8 @@ public final class Pages {
      * @param fresh how long an answer is shown before the cluster is read again
      */
     public static void addTo(
-            Routes routes,
-            Access access,
+            RouteTable routes,
+            PageAccess access,
             Snapshot.Source source,
             Duration fresh,
             LongAnswers longAnswers) {
@@ -68,7 +69,7 @@ public final class Pages {
     }
 
     /** From memory: vert.x-web would copy it out of the jar, and the disk may be read-only. */
-    private static void addFile(Routes routes, String name, String type) {
+    private static void addFile(RouteTable routes, String name, String type) {
         try (InputStream in = Pages.class.getResourceAsStream(name)) {
             byte[] content = Objects.requireNonNull(in, name).readAllBytes();
             Reply reply = new Reply(200, type, content, "ok", "").with(Layout.SAFE);
@@ -132,7 +133,7 @@ public final class Pages {
         if (name.indexOf('/') <= 0) {
             return noDatabase(name);
         }
-        Optional<Loss> loss = Loss.of(request.parameter("lose"));
+        Optional<SimulatedLoss> loss = SimulatedLoss.of(request.parameter("lose"));
         return answered(
                 "/database",
                 request,
@@ -140,7 +141,7 @@ public final class Pages {
                 known -> database(known, name, loss));
     }
 
-    private Reply database(OverviewCache.Known known, String name, Optional<Loss> loss) {
+    private Reply database(OverviewCache.Known known, String name, Optional<SimulatedLoss> loss) {
         return known.overview()
                 .database(name)
                 .map(database -> new DatabaseView(known, database, loss).content())
@@ -219,7 +220,7 @@ public final class Pages {
     }
 
     private Reply signIn(SignIn signIn, RoutedRequest request) {
-        if (!Access.isFromOurPage(request)) {
+        if (!PageAccess.isFromOurPage(request)) {
             return FailureStatus.FORBIDDEN.reply("sign in on the page itself");
         }
         Optional<Map<String, String>> form = request.form();

@@ -30,7 +30,7 @@ final class SignInView {
                 to);
     }
 
-    /** Says which right is missing. */
+    /** Says which permission is missing. */
     static Html denied(String message, boolean byRights) {
         return Html.of(
                 "<h1>You may not see this.</h1>\n<p class=\"lead\">Access is denied: {}</p>\n{}",

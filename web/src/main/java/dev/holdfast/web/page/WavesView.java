@@ -1,6 +1,6 @@
 package dev.holdfast.web.page;
 
-import dev.holdfast.dryrun.waves.Hindrance;
+import dev.holdfast.dryrun.waves.WaveBlocker;
 import dev.holdfast.dryrun.waves.Waves;
 import dev.holdfast.dryrun.waves.WavesText;
 import dev.holdfast.status.Wording;
@@ -48,7 +48,7 @@ record WavesView(Optional<WavesCache.Found> found, Snapshot shown, boolean repla
                         ? Html.NONE
                         : paragraph(
                                 "lead",
-                                "These waves are for the cluster as of %s. New ones are sought."
+                                "These waves are for the cluster as of %s. Holdfast is computing new ones."
                                         .formatted(found.snapshot().time())),
                 blocked(waves),
                 WavesText.tentative(waves).map(text -> paragraph("lead", text)).orElse(Html.NONE),
@@ -73,7 +73,7 @@ record WavesView(Optional<WavesCache.Found> found, Snapshot shown, boolean repla
                                         why(alike.why()))));
     }
 
-    private static Html why(Hindrance why) {
+    private static Html why(WaveBlocker why) {
         return Html.all(
                 some("why", why.reasons()),
                 some("why", why.remedies().stream().map(it -> "To do: " + it.text()).toList()));
@@ -86,7 +86,7 @@ record WavesView(Optional<WavesCache.Found> found, Snapshot shown, boolean repla
                 WavesText.title(number, wave),
                 wave.nodes().size() > NODES ? folded("The nodes", nodes) : nodes,
                 pods("Leaders", wave.leaders()),
-                pods("Down until the wave ends", wave.waiting()),
+                pods("No node to start on during the wave", wave.waiting()),
                 some("why", wave.warnings().stream().map(it -> "But " + it + ".").toList()),
                 WavesText.border(number, wave)
                         .map(text -> paragraph("border", text))

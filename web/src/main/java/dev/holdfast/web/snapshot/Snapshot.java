@@ -1,7 +1,7 @@
 package dev.holdfast.web.snapshot;
 
 import dev.holdfast.dryrun.Questions;
-import dev.holdfast.dryrun.situation.Coverage;
+import dev.holdfast.dryrun.situation.NamespaceScope;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.presets.discovery.Evidence;
@@ -19,7 +19,7 @@ import java.util.TreeSet;
  * @param about where it comes from and what it leaves out, in whole sentences
  * @param coverage what an answer about all namespaces covers
  */
-public record Snapshot(Questions questions, String about, Coverage coverage) {
+public record Snapshot(Questions questions, String about, NamespaceScope coverage) {
     private static final String UNWATCHED =
             "This installation watches only protected namespaces and those with a policy. It does"
                     + " not see other databases, such as etcd in kube-system, or the room that other pods"
@@ -71,7 +71,7 @@ public record Snapshot(Questions questions, String about, Coverage coverage) {
         return new Snapshot(
                 whole.questions.missingPodsBecause(UNWATCHED),
                 whole.about,
-                Coverage.collected(List.copyOf(watched)));
+                NamespaceScope.collected(List.copyOf(watched)));
     }
 
     /** The same cluster, in which a yes with weaker evidence is unknown. */

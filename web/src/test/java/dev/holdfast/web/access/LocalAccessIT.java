@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.cluster.document.UnreadableDocumentException;
 import dev.holdfast.harness.Wire;
-import dev.holdfast.serving.Shell;
+import dev.holdfast.serving.ServerShell;
 import dev.holdfast.web.ServedPage;
 import java.io.IOException;
 import java.util.List;
@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class LocalAccessIT {
     private final ServedPage page = new ServedPage(new LocalAccess(), ServedPage.DEMO);
 
-    LocalAccessIT() throws Shell.OpenFailed, UnreadableDocumentException {}
+    LocalAccessIT() throws ServerShell.OpenFailed, UnreadableDocumentException {}
 
     @AfterEach
     void close() {

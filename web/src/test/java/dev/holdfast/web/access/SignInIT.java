@@ -3,7 +3,7 @@ package dev.holdfast.web.access;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.cluster.document.UnreadableDocumentException;
-import dev.holdfast.serving.Shell;
+import dev.holdfast.serving.ServerShell;
 import dev.holdfast.web.ServedPage;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -21,7 +21,7 @@ final class SignInIT {
     private final ServedPage page =
             new ServedPage(new TokenAccess(this::account, false, () -> KEY), ServedPage.DEMO);
 
-    SignInIT() throws Shell.OpenFailed, UnreadableDocumentException {}
+    SignInIT() throws ServerShell.OpenFailed, UnreadableDocumentException {}
 
     @AfterEach
     void close() {
@@ -65,7 +65,7 @@ final class SignInIT {
     void whoeverSignedInAtOneInstanceIsKnownToTheOthers()
             throws IOException,
                     InterruptedException,
-                    Shell.OpenFailed,
+                    ServerShell.OpenFailed,
                     UnreadableDocumentException {
         String cookie =
                 page.ask("/sign-in", "token=admin")

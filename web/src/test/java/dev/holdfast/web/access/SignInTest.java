@@ -19,7 +19,7 @@ final class SignInTest {
                     () -> now,
                     true,
                     () -> "00112233445566778899aabbccddeeff",
-                    _ -> new Access.Decision.Granted());
+                    _ -> new PageAccess.Decision.Granted());
 
     private Optional<String> token(String cookie) {
         return signIn.token(Map.of("theme", "dark", "holdfast", cookie));
@@ -60,8 +60,8 @@ final class SignInTest {
     void tokenThatFitsIntoNoCookieIsRefused() {
         String longest = "x".repeat(2_900);
 
-        assertThat(signIn.check(longest)).isInstanceOf(Access.Decision.Granted.class);
+        assertThat(signIn.check(longest)).isInstanceOf(PageAccess.Decision.Granted.class);
         assertThat(signIn.begin(longest)).hasSizeLessThan(4096);
-        assertThat(signIn.check(longest + "x")).isInstanceOf(Access.Decision.Unknown.class);
+        assertThat(signIn.check(longest + "x")).isInstanceOf(PageAccess.Decision.Unknown.class);
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.cluster.document.UnreadableDocumentException;
 import dev.holdfast.harness.Wire;
-import dev.holdfast.serving.Shell;
+import dev.holdfast.serving.ServerShell;
 import dev.holdfast.web.ServedPage;
 import dev.holdfast.web.access.LocalAccess;
 import dev.holdfast.web.snapshot.Snapshot;
@@ -25,7 +25,7 @@ import tools.jackson.databind.json.JsonMapper;
 final class AnswerEndpointsIT {
     private final ServedPage page = new ServedPage(new LocalAccess(), ServedPage.DEMO);
 
-    AnswerEndpointsIT() throws Shell.OpenFailed, UnreadableDocumentException {}
+    AnswerEndpointsIT() throws ServerShell.OpenFailed, UnreadableDocumentException {}
 
     @AfterEach
     void close() {
@@ -46,7 +46,7 @@ final class AnswerEndpointsIT {
     void anAnswerAboutAllNamespacesNamesThoseThatAreWatched()
             throws IOException,
                     InterruptedException,
-                    Shell.OpenFailed,
+                    ServerShell.OpenFailed,
                     UnreadableDocumentException {
         try (ServedPage live =
                 new ServedPage(new LocalAccess(), ServedPage.DEMO, Snapshot::ofWatched)) {
@@ -81,7 +81,7 @@ final class AnswerEndpointsIT {
     void anInstallationThatMissesNamespacesGivesOnlyTentativeWaves(@TempDir Path folder)
             throws IOException,
                     InterruptedException,
-                    Shell.OpenFailed,
+                    ServerShell.OpenFailed,
                     UnreadableDocumentException {
         for (String file : List.of("nodes.yaml", "postgres.yaml")) {
             Files.copy(ServedPage.DEMO.resolve(file), folder.resolve(file));

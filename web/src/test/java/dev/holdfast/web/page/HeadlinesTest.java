@@ -9,7 +9,7 @@ import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.EvictionResult;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.presets.discovery.Evidence;
-import dev.holdfast.status.Health;
+import dev.holdfast.status.DatabaseHealth;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,17 +17,18 @@ import org.junit.jupiter.api.Test;
 
 /** The first sentence of a page promises nothing that is not known. */
 final class HeadlinesTest {
-    private static final Health UNKNOWN =
-            new Health(Result.UNKNOWN, List.of(), false, false, List.of("where the copies are"));
+    private static final DatabaseHealth UNKNOWN =
+            new DatabaseHealth(
+                    Result.UNKNOWN, List.of(), false, false, List.of("where the copies are"));
 
-    private static Overview.Database database(String name, Health withoutZone) {
+    private static Overview.Database database(String name, DatabaseHealth withoutZone) {
         return new Overview.Database(
                 "db/" + name,
                 Optional.empty(),
                 List.of(),
-                Health.WORKS,
+                DatabaseHealth.WORKS,
                 List.of(withoutZone),
-                Health.WORKS,
+                DatabaseHealth.WORKS,
                 Evidence.DECLARED,
                 List.of());
     }
@@ -39,8 +40,8 @@ final class HeadlinesTest {
 
     @Test
     void databasesThatNobodyJudgedAreNotAmongAll() {
-        Overview.Database one = database("one", Health.WORKS);
-        Overview.Database two = database("two", Health.WORKS);
+        Overview.Database one = database("one", DatabaseHealth.WORKS);
+        Overview.Database two = database("two", DatabaseHealth.WORKS);
 
         assertThat(headline(List.of(), one, two))
                 .isEqualTo("All 2 databases survive the loss of any one zone.");
@@ -57,15 +58,15 @@ final class HeadlinesTest {
                         "db/kafka-bus",
                         Optional.of("Kafka (Strimzi)"),
                         List.of(),
-                        Health.WORKS,
-                        List.of(Health.WORKS),
-                        Health.WORKS,
+                        DatabaseHealth.WORKS,
+                        List.of(DatabaseHealth.WORKS),
+                        DatabaseHealth.WORKS,
                         Evidence.ASSUMED,
                         List.of());
         Overview overview =
                 new Overview(
                         List.of("a"),
-                        List.of(assumed, database("own", Health.WORKS)),
+                        List.of(assumed, database("own", DatabaseHealth.WORKS)),
                         List.of(),
                         List.of());
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.holdfast.cluster.document.UnreadableDocumentException;
-import dev.holdfast.serving.Shell;
+import dev.holdfast.serving.ServerShell;
 import dev.holdfast.web.ServedPage;
 import dev.holdfast.web.access.LocalAccess;
 import java.io.IOException;
@@ -38,7 +38,7 @@ final class PageIT {
     static void start(@TempDir Path profile)
             throws IOException,
                     InterruptedException,
-                    Shell.OpenFailed,
+                    ServerShell.OpenFailed,
                     UnreadableDocumentException {
         Optional<String> program = Browser.program();
         assumeTrue(
@@ -87,7 +87,7 @@ final class PageIT {
     void theWorstDatabaseIsFirstAndTheAnswerCountsThem()
             throws IOException,
                     InterruptedException,
-                    Shell.OpenFailed,
+                    ServerShell.OpenFailed,
                     UnreadableDocumentException {
         Path seven = Path.of("src/test/resources/clusters/seven-databases.yaml");
         try (ServedPage other = new ServedPage(new LocalAccess(), seven)) {
@@ -112,7 +112,7 @@ final class PageIT {
     void among200DatabasesOn500NodesTheOneAtRiskIsSeenFirst(@TempDir Path folder)
             throws IOException,
                     InterruptedException,
-                    Shell.OpenFailed,
+                    ServerShell.OpenFailed,
                     UnreadableDocumentException {
         Path dump = Files.writeString(folder.resolve("large.yaml"), largeCluster());
         try (ServedPage large = new ServedPage(new LocalAccess(), dump)) {
@@ -233,7 +233,7 @@ final class PageIT {
     void namesFromTheClusterStayText(@TempDir Path folder)
             throws IOException,
                     InterruptedException,
-                    Shell.OpenFailed,
+                    ServerShell.OpenFailed,
                     UnreadableDocumentException {
         String hostile = "<img src=x onerror=document.title=1>\\\"'&{}";
         Path copy = Files.createDirectory(folder.resolve("cluster"));

@@ -3,7 +3,7 @@ package dev.holdfast.web.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.cluster.document.UnreadableDocumentException;
-import dev.holdfast.serving.Shell;
+import dev.holdfast.serving.ServerShell;
 import dev.holdfast.web.ServedPage;
 import dev.holdfast.web.access.LocalAccess;
 import java.io.IOException;
@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class PagesIT {
     private final ServedPage page = new ServedPage(new LocalAccess(), ServedPage.DEMO);
 
-    PagesIT() throws Shell.OpenFailed, UnreadableDocumentException {}
+    PagesIT() throws ServerShell.OpenFailed, UnreadableDocumentException {}
 
     @AfterEach
     void close() {
@@ -45,7 +45,7 @@ final class PagesIT {
     void aDrainIsUnknownWhereNotAllNamespacesWereRead(@TempDir Path folder)
             throws IOException,
                     InterruptedException,
-                    Shell.OpenFailed,
+                    ServerShell.OpenFailed,
                     UnreadableDocumentException {
         for (String file : List.of("nodes.yaml", "postgres.yaml")) {
             Files.copy(ServedPage.DEMO.resolve(file), folder.resolve(file));
@@ -78,7 +78,7 @@ final class PagesIT {
     private static String pendingMember(Path folder, boolean cordoned)
             throws IOException,
                     InterruptedException,
-                    Shell.OpenFailed,
+                    ServerShell.OpenFailed,
                     UnreadableDocumentException {
         String cluster =
                 """
@@ -106,7 +106,7 @@ final class PagesIT {
     void aMemberThatNoNodeRefusesGetsNoEmptyTable(@TempDir Path folder)
             throws IOException,
                     InterruptedException,
-                    Shell.OpenFailed,
+                    ServerShell.OpenFailed,
                     UnreadableDocumentException {
         assertThat(pendingMember(folder, false))
                 .contains("db/store-0 may run on: a1")
@@ -117,7 +117,7 @@ final class PagesIT {
     void withAllNodesCordonedThePageSaysToUncordon(@TempDir Path folder)
             throws IOException,
                     InterruptedException,
-                    Shell.OpenFailed,
+                    ServerShell.OpenFailed,
                     UnreadableDocumentException {
         assertThat(pendingMember(folder, true))
                 .contains("db/store-0 may run on no node", "kubectl uncordon a1", "Not on");
@@ -127,7 +127,7 @@ final class PagesIT {
     void aVolumeOfUnknownPlaceIsShownWithTheCommandThatDescribesIt(@TempDir Path folder)
             throws IOException,
                     InterruptedException,
-                    Shell.OpenFailed,
+                    ServerShell.OpenFailed,
                     UnreadableDocumentException {
         String cluster =
                 """
@@ -157,7 +157,7 @@ final class PagesIT {
     void aNodeThatDoesNotAnswerIsShownWithTheWarningBeforeTheCommand(@TempDir Path folder)
             throws IOException,
                     InterruptedException,
-                    Shell.OpenFailed,
+                    ServerShell.OpenFailed,
                     UnreadableDocumentException {
         String node =
                 "{apiVersion: v1, kind: Node, metadata: {name: %s, labels: {topology.kubernetes.io/zone: %1$s}}, spec: {taints: [%s]}, status: {conditions: [{type: Ready, status: '%s'}]}}\n---\n";

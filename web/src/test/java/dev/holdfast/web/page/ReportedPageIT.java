@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.web.ServedPage;
 import dev.holdfast.web.access.LocalAccess;
-import dev.holdfast.web.api.Demands;
+import dev.holdfast.web.api.StricterOptions;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
@@ -15,7 +15,9 @@ final class ReportedPageIT {
     @Test
     void thePageNamesTheReportAndKeepsItsWordsAsText() throws Exception {
         try (ServedPage served = new ServedPage(new LocalAccess(), CLUSTER)) {
-            String page = served.ask(DatabaseName.of("db/acme").url(Loss.ofZone("a")), "").body();
+            String page =
+                    served.ask(DatabaseName.of("db/acme").url(SimulatedLoss.ofZone("a")), "")
+                            .body();
 
             assertThat(page)
                     .contains(
@@ -35,7 +37,7 @@ final class ReportedPageIT {
         try (ServedPage served = new ServedPage(new LocalAccess(), CLUSTER)) {
             var answer = served.ask("/drain-check?pod=db/acme-1&require=reported", "");
 
-            assertThat(answer.headers().firstValue(Demands.APPLIED))
+            assertThat(answer.headers().firstValue(StricterOptions.APPLIED))
                     .contains("require=reported,failOn=none");
             assertThat(answer.body()).contains("db/acme-1 may be evicted.");
         }

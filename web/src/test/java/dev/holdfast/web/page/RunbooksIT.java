@@ -3,7 +3,7 @@ package dev.holdfast.web.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.cluster.document.UnreadableDocumentException;
-import dev.holdfast.serving.Shell;
+import dev.holdfast.serving.ServerShell;
 import dev.holdfast.web.ServedPage;
 import dev.holdfast.web.access.LocalAccess;
 import java.io.IOException;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 final class RunbooksIT {
     @AutoClose private final ServedPage page = new ServedPage(new LocalAccess(), ServedPage.DEMO);
 
-    RunbooksIT() throws Shell.OpenFailed, UnreadableDocumentException {}
+    RunbooksIT() throws ServerShell.OpenFailed, UnreadableDocumentException {}
 
     @Test
     void anAlertHasItsPage() throws IOException, InterruptedException {

@@ -3,7 +3,7 @@ package dev.holdfast.web.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.dryrun.situation.Situation;
-import dev.holdfast.presets.format.Resources;
+import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
@@ -49,7 +49,7 @@ final class WavesCacheTest {
                 new Situation(
                         view,
                         List.of(),
-                        Resources.NONE,
+                        PresetResources.NONE,
                         Instant.ofEpochSecond(second),
                         true,
                         List.of()),

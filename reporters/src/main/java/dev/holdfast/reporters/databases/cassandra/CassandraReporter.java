@@ -1,11 +1,11 @@
 package dev.holdfast.reporters.databases.cassandra;
 
-import static dev.holdfast.reporters.ask.Fields.text;
+import static dev.holdfast.reporters.ask.ReplyFields.text;
 
-import dev.holdfast.reporters.ask.Database;
+import dev.holdfast.reporters.ask.DatabaseConnection;
+import dev.holdfast.reporters.ask.GroupObservation;
 import dev.holdfast.reporters.ask.Observation;
 import dev.holdfast.reporters.ask.Reporter;
-import dev.holdfast.reporters.ask.SeenGroup;
 import dev.holdfast.reporters.ask.Unanswered;
 import dev.holdfast.reporters.ask.Unanswered.Kind;
 import dev.holdfast.reporters.databases.cassandra.Ring.Node;
@@ -33,7 +33,7 @@ public final class CassandraReporter implements Reporter {
     private record Session(Cql cql, JsonNode local) {}
 
     @Override
-    public void ask(Database database, Observation seen) throws IOException {
+    public void ask(DatabaseConnection database, Observation seen) throws IOException {
         Consistency consistency = Consistency.of(database);
         Map<Pod, Session> sessions = database.each(pod -> open(database, pod));
         Ring ring = new Ring(database);
@@ -83,13 +83,13 @@ public final class CassandraReporter implements Reporter {
                     "Cassandra does not tell whether a node that serves clients is cut off from the others.");
         }
         if (keyspaces.isEmpty()) {
-            SeenGroup all = seen.group("the datacenter without keyspaces").needs(1, 1);
+            GroupObservation all = seen.group("the datacenter without keyspaces").needs(1, 1);
             database.pods().forEach(all::member);
         }
         unseen(seen, consistency, ring, gossips);
     }
 
-    private static Session open(Database database, Pod pod) throws IOException {
+    private static Session open(DatabaseConnection database, Pod pod) throws IOException {
         int port = database.port(pod, USUAL_PORT);
         Cql cql = new Cql(database.connect(pod, port, Optional.empty()), database::login);
         List<JsonNode> local =
@@ -140,7 +140,7 @@ public final class CassandraReporter implements Reporter {
         }
         for (List<Optional<Node>> voters : configurations.values()) {
             if (voters.stream().allMatch(voter -> voter.filter(ring::isHere).isPresent())) {
-                SeenGroup group =
+                GroupObservation group =
                         seen.group("Raft group 0")
                                 .majorityOf(voters.size())
                                 .because(

@@ -1,7 +1,7 @@
 package dev.holdfast.reporters.databases.cassandra;
 
-import dev.holdfast.reporters.ask.Database;
-import dev.holdfast.reporters.ask.SeenGroup;
+import dev.holdfast.reporters.ask.DatabaseConnection;
+import dev.holdfast.reporters.ask.GroupObservation;
 import dev.holdfast.reporters.ask.Unanswered;
 import dev.holdfast.reporters.ask.Unanswered.Kind;
 import java.util.Arrays;
@@ -18,7 +18,7 @@ enum Consistency {
     EACH_QUORUM,
     ALL;
 
-    static Consistency of(Database database) throws Unanswered {
+    static Consistency of(DatabaseConnection database) throws Unanswered {
         Optional<String> named = database.option("consistency");
         if (named.isEmpty()) {
             return OF_POLICY;
@@ -32,7 +32,7 @@ enum Consistency {
                                 "the option consistency must be ONE, LOCAL_ONE, QUORUM, LOCAL_QUORUM, EACH_QUORUM or ALL"));
     }
 
-    void apply(SeenGroup group, int copies) {
+    void apply(GroupObservation group, int copies) {
         int needed =
                 switch (this) {
                     case OF_POLICY -> 0;

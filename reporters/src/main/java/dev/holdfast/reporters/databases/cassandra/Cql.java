@@ -17,7 +17,7 @@ import com.datastax.oss.protocol.internal.response.Authenticate;
 import com.datastax.oss.protocol.internal.response.Ready;
 import com.datastax.oss.protocol.internal.response.Supported;
 import com.datastax.oss.protocol.internal.response.result.Rows;
-import dev.holdfast.reporters.ask.Database.Login;
+import dev.holdfast.reporters.ask.DatabaseConnection.Login;
 import dev.holdfast.reporters.ask.Unanswered;
 import dev.holdfast.reporters.ask.Unanswered.Kind;
 import java.io.IOException;

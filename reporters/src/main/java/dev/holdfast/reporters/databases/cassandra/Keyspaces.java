@@ -1,8 +1,8 @@
 package dev.holdfast.reporters.databases.cassandra;
 
-import dev.holdfast.reporters.ask.Fields;
+import dev.holdfast.reporters.ask.GroupObservation;
 import dev.holdfast.reporters.ask.Observation;
-import dev.holdfast.reporters.ask.SeenGroup;
+import dev.holdfast.reporters.ask.ReplyFields;
 import dev.holdfast.reporters.ask.Unanswered;
 import dev.holdfast.reporters.ask.Unanswered.Kind;
 import dev.holdfast.reporters.databases.cassandra.Ring.Node;
@@ -43,7 +43,7 @@ final class Keyspaces {
         if (INTERNAL.contains(keyspace)) {
             return;
         }
-        String strategy = Fields.text(replication, "class");
+        String strategy = ReplyFields.text(replication, "class");
         List<Node> all = ring.nodes();
         switch (strategy.substring(strategy.lastIndexOf('.') + 1)) {
             case "LocalStrategy" -> {}
@@ -112,10 +112,10 @@ final class Keyspaces {
         }
     }
 
-    private SeenGroup rule(
+    private GroupObservation rule(
             String name, List<Node> nodes, int factor, boolean racks, boolean moves) {
         int copies = Math.min(factor, nodes.size());
-        SeenGroup group = group(name, factor).choose(copies).lacks(factor - copies);
+        GroupObservation group = group(name, factor).choose(copies).lacks(factor - copies);
         for (Node node : nodes) {
             ring.addTo(group, node);
             if (racks) {
@@ -134,14 +134,15 @@ final class Keyspaces {
         List<Node> now = nodes(tablet.path("replicas"));
         List<Node> next = nodes(tablet.path("new_replicas"));
         for (String datacenter : ring.datacenters()) {
-            String name = "a tablet of " + name(Fields.text(tablet, "keyspace_name"), datacenter);
+            String name =
+                    "a tablet of " + name(ReplyFields.text(tablet, "keyspace_name"), datacenter);
             List<Node> old = now.stream().filter(it -> it.datacenter().equals(datacenter)).toList();
             List<Node> coming =
                     next.stream()
                             .filter(it -> it.datacenter().equals(datacenter) && !old.contains(it))
                             .toList();
             if (!old.isEmpty()) {
-                SeenGroup group = group(name, old.size());
+                GroupObservation group = group(name, old.size());
                 old.forEach(node -> ring.addTo(group, node));
             }
             if (!old.isEmpty() && !coming.isEmpty()) {
@@ -155,7 +156,7 @@ final class Keyspaces {
      * fail than of the old ones, and any so many of them must do.
      */
     private void moving(String name, List<Node> old, List<Node> coming) {
-        SeenGroup group =
+        GroupObservation group =
                 group(name, old.size())
                         .choose(old.size())
                         .because(
@@ -176,9 +177,9 @@ final class Keyspaces {
         return nodes;
     }
 
-    private SeenGroup group(String name, int copies) {
+    private GroupObservation group(String name, int copies) {
         empty = false;
-        SeenGroup group = seen.group(name);
+        GroupObservation group = seen.group(name);
         consistency.apply(group, copies);
         return group;
     }

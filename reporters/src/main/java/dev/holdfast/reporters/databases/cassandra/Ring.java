@@ -1,10 +1,10 @@
 package dev.holdfast.reporters.databases.cassandra;
 
-import static dev.holdfast.reporters.ask.Fields.text;
+import static dev.holdfast.reporters.ask.ReplyFields.text;
 
-import dev.holdfast.reporters.ask.Database;
+import dev.holdfast.reporters.ask.DatabaseConnection;
+import dev.holdfast.reporters.ask.GroupObservation;
 import dev.holdfast.reporters.ask.Observation;
-import dev.holdfast.reporters.ask.SeenGroup;
 import dev.holdfast.reporters.ask.Unanswered;
 import dev.holdfast.reporters.ask.Unanswered.Kind;
 import dev.holdfast.reporters.target.Pod;
@@ -43,7 +43,7 @@ final class Ring {
      */
     record Node(String id, String address, String datacenter, String rack, boolean owns) {}
 
-    private final Database database;
+    private final DatabaseConnection database;
     private final SortedMap<String, Node> nodes = new TreeMap<>();
     private final Map<String, Pod> pods = new HashMap<>();
     private final Set<String> answered = new HashSet<>();
@@ -51,7 +51,7 @@ final class Ring {
     private final Set<String> moving = new HashSet<>();
     private final SortedSet<String> datacenters = new TreeSet<>();
 
-    Ring(Database database) {
+    Ring(DatabaseConnection database) {
         this.database = database;
     }
 
@@ -171,7 +171,7 @@ final class Ring {
         return pod == null ? "node " + node.address() : pod.name();
     }
 
-    void addTo(SeenGroup group, Node node) {
+    void addTo(GroupObservation group, Node node) {
         Optional.ofNullable(pods.get(node.id()))
                 .ifPresentOrElse(group::member, () -> group.withoutPod(name(node)));
     }

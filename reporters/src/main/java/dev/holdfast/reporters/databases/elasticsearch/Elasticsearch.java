@@ -1,9 +1,9 @@
 package dev.holdfast.reporters.databases.elasticsearch;
 
-import dev.holdfast.reporters.ask.Database;
-import dev.holdfast.reporters.ask.Fields;
+import dev.holdfast.reporters.ask.DatabaseConnection;
+import dev.holdfast.reporters.ask.GroupObservation;
 import dev.holdfast.reporters.ask.Observation;
-import dev.holdfast.reporters.ask.SeenGroup;
+import dev.holdfast.reporters.ask.ReplyFields;
 import dev.holdfast.reporters.ask.Unanswered;
 import dev.holdfast.reporters.target.Pod;
 import java.io.IOException;
@@ -22,22 +22,23 @@ public final class Elasticsearch {
     private static final Set<String> SNAPSHOT_STORES = Set.of("snapshot", "remote_snapshot");
 
     private final Observation seen;
-    private final Nodes nodes;
+    private final ElasticsearchNodes nodes;
     private long activePrimaries;
 
-    private record Snapshot(Rest rest, long primaries, JsonNode state) {}
+    private record Snapshot(ElasticsearchApi rest, long primaries, JsonNode state) {}
 
-    private Elasticsearch(Observation seen, Nodes nodes) {
+    private Elasticsearch(Observation seen, ElasticsearchNodes nodes) {
         this.seen = seen;
         this.nodes = nodes;
     }
 
     /** The {@link dev.holdfast.reporters.ask.Reporter}. */
-    public static void ask(Database database, Observation seen) throws IOException {
-        Map<Pod, JsonNode> answering = database.each(pod -> new Rest(database, pod).identity());
+    public static void ask(DatabaseConnection database, Observation seen) throws IOException {
+        Map<Pod, JsonNode> answering =
+                database.each(pod -> new ElasticsearchApi(database, pod).identity());
         Set<String> clusters = new TreeSet<>();
         for (JsonNode identity : answering.values()) {
-            clusters.add(Fields.text(identity, "cluster_uuid"));
+            clusters.add(ReplyFields.text(identity, "cluster_uuid"));
         }
         clusters.remove(NO_CLUSTER);
         if (clusters.size() > 1) {
@@ -45,10 +46,13 @@ public final class Elasticsearch {
                     Unanswered.Kind.NONSENSE,
                     "the pods have formed %d separate clusters".formatted(clusters.size()));
         }
-        Snapshot snapshot = database.any(pod -> snapshot(new Rest(database, pod), answering));
+        Snapshot snapshot =
+                database.any(pod -> snapshot(new ElasticsearchApi(database, pod), answering));
         JsonNode state = snapshot.state;
-        Nodes nodes = new Nodes(database, seen, answering, state, snapshot.rest.roles());
-        Fields.require(!nodes.rolesOf(Fields.text(state, "master_node")).isEmpty(), "roles");
+        ElasticsearchNodes nodes =
+                new ElasticsearchNodes(database, seen, answering, state, snapshot.rest.roles());
+        ReplyFields.require(
+                !nodes.rolesOf(ReplyFields.text(state, "master_node")).isEmpty(), "roles");
         Elasticsearch cluster = new Elasticsearch(seen, nodes);
         cluster.masters(state.path("metadata").path("cluster_coordination"));
         cluster.indices(state);
@@ -66,26 +70,29 @@ public final class Elasticsearch {
         }
     }
 
-    private static Snapshot snapshot(Rest rest, Map<Pod, JsonNode> answering) throws IOException {
+    private static Snapshot snapshot(ElasticsearchApi rest, Map<Pod, JsonNode> answering)
+            throws IOException {
         if (!answering.containsKey(rest.pod())) {
-            throw Rest.noMaster();
+            throw ElasticsearchApi.noMaster();
         }
         long primaries = rest.activePrimaries();
         JsonNode state = rest.state();
         if (!state.path("nodes").has(state.path("master_node").asString(""))) {
-            throw Rest.noMaster();
+            throw ElasticsearchApi.noMaster();
         }
         return new Snapshot(rest, primaries, state);
     }
 
     /** While the configuration changes, an election needs a majority of the old and the new one. */
     private void masters(JsonNode coordination) throws Unanswered {
-        Set<String> committed = new TreeSet<>(Fields.texts(coordination, "last_committed_config"));
-        Set<String> accepted = new TreeSet<>(Fields.texts(coordination, "last_accepted_config"));
+        Set<String> committed =
+                new TreeSet<>(ReplyFields.texts(coordination, "last_committed_config"));
+        Set<String> accepted =
+                new TreeSet<>(ReplyFields.texts(coordination, "last_accepted_config"));
         for (Set<String> voters :
                 committed.equals(accepted) ? List.of(committed) : List.of(committed, accepted)) {
-            Fields.require(!voters.isEmpty(), "voting configuration");
-            SeenGroup group = seen.group("the voting configuration").role("masters");
+            ReplyFields.require(!voters.isEmpty(), "voting configuration");
+            GroupObservation group = seen.group("the voting configuration").role("masters");
             group.majorityOf(voters.size());
             voters.forEach(id -> nodes.add(group, id, true));
         }
@@ -93,8 +100,8 @@ public final class Elasticsearch {
         if (!nodes.with(roles -> roles.contains("voting_only")).isEmpty()) {
             List<String> electable =
                     nodes.with(roles -> roles.contains("master") && !roles.contains("voting_only"));
-            Fields.require(!electable.isEmpty(), "master-eligible node");
-            SeenGroup group = seen.group("the nodes that can be master").role("electable");
+            ReplyFields.require(!electable.isEmpty(), "master-eligible node");
+            GroupObservation group = seen.group("the nodes that can be master").role("electable");
             group.needs(1, 1).withoutData();
             electable.forEach(id -> nodes.add(group, id, true));
         }
@@ -109,17 +116,17 @@ public final class Elasticsearch {
             JsonNode index = metadata.path(name);
             JsonNode settings = index.path("settings").path("index");
             JsonNode shards = routing.path(name).path("shards");
-            boolean isOpen = Fields.text(index, "state").equals("open");
+            boolean isOpen = ReplyFields.text(index, "state").equals("open");
             if (!isOpen && shards.isEmpty()) {
                 seen.unseen(
                         "The cluster does not tell where indices are that were closed before 7.2.");
                 continue;
             }
             String count = Integer.toString(shards.size());
-            Fields.require(
-                    Fields.text(settings, "number_of_shards").equals(count), "routing table");
+            ReplyFields.require(
+                    ReplyFields.text(settings, "number_of_shards").equals(count), "routing table");
             for (int shard = 0; shard < shards.size(); shard++) {
-                JsonNode copies = Fields.list(shards, Integer.toString(shard));
+                JsonNode copies = ReplyFields.list(shards, Integer.toString(shard));
                 String words =
                         (shards.size() == 1 ? "" : "shard " + shard + " of ") + "index " + name;
                 shard(words, copies, settings, isOpen);
@@ -132,9 +139,9 @@ public final class Elasticsearch {
         Map<String, Boolean> holders = new TreeMap<>();
         int wanted = 0;
         for (JsonNode copy : copies) {
-            String state = Fields.text(copy, "state");
+            String state = ReplyFields.text(copy, "state");
             boolean isActive = state.equals("STARTED") || state.equals("RELOCATING");
-            if (Fields.flag(copy, "primary")) {
+            if (ReplyFields.flag(copy, "primary")) {
                 activePrimaries += isActive ? 1 : 0;
                 // A shard that was never started has no data to lose.
                 if (copy.path("recovery_source").path("type").asString("").equals("EMPTY_STORE")) {
@@ -145,11 +152,11 @@ public final class Elasticsearch {
             if (!copy.path("searchOnly").asBoolean(false)) {
                 wanted++;
                 if (!state.equals("UNASSIGNED")) {
-                    holders.put(Fields.text(copy, "node"), isActive);
+                    holders.put(ReplyFields.text(copy, "node"), isActive);
                 }
             }
         }
-        SeenGroup group = seen.group(name);
+        GroupObservation group = seen.group(name);
         int active = (int) holders.values().stream().filter(it -> it).count();
         if (active > 0
                 && SNAPSHOT_STORES.contains(settings.path("store").path("type").asString(""))) {
@@ -168,7 +175,7 @@ public final class Elasticsearch {
     }
 
     /** The repository has the data of a searchable snapshot, and a node of its tier takes over. */
-    private void mounted(SeenGroup group, Map<String, Boolean> holders) {
+    private void mounted(GroupObservation group, Map<String, Boolean> holders) {
         Set<String> tier = new TreeSet<>(holders.keySet());
         for (String holder : holders.keySet()) {
             Set<String> its = nodes.rolesOf(holder);
@@ -186,7 +193,7 @@ public final class Elasticsearch {
         if (value.equals("all")) {
             return Math.max(1, copies);
         }
-        Fields.require(value.matches("[0-9]{1,3}"), "wait_for_active_shards");
+        ReplyFields.require(value.matches("[0-9]{1,3}"), "wait_for_active_shards");
         return Math.max(1, Integer.parseInt(value));
     }
 }

@@ -4,14 +4,14 @@ import static java.util.Comparator.comparing;
 import static java.util.Comparator.comparingInt;
 import static java.util.Objects.requireNonNull;
 
-import dev.holdfast.reporters.ask.Database;
+import dev.holdfast.reporters.ask.DatabaseConnection;
+import dev.holdfast.reporters.ask.GroupObservation;
+import dev.holdfast.reporters.ask.MemberObservation;
 import dev.holdfast.reporters.ask.Observation;
 import dev.holdfast.reporters.ask.Reporter;
-import dev.holdfast.reporters.ask.SeenGroup;
-import dev.holdfast.reporters.ask.SeenMember;
 import dev.holdfast.reporters.ask.Unanswered;
-import dev.holdfast.reporters.databases.etcd.Gateway.Entry;
-import dev.holdfast.reporters.databases.etcd.Gateway.Status;
+import dev.holdfast.reporters.databases.etcd.EtcdGateway.Entry;
+import dev.holdfast.reporters.databases.etcd.EtcdGateway.Status;
 import dev.holdfast.reporters.databases.mesh.Mesh;
 import dev.holdfast.reporters.target.Pod;
 import java.io.IOException;
@@ -43,15 +43,15 @@ public final class Etcd implements Reporter {
     /** The member whose view counts: it has a leader, of the latest term, and at best is it. */
     private static final Comparator<Status> AUTHORITY =
             comparing((Status it) -> !it.learner())
-                    .thenComparing(it -> !it.leader().equals(Gateway.NONE))
+                    .thenComparing(it -> !it.leader().equals(EtcdGateway.NONE))
                     .thenComparingLong(Status::term)
                     .thenComparing(Status::leads)
                     .thenComparingLong(Status::applied);
 
     @Override
-    public void ask(Database database, Observation seen) throws IOException {
+    public void ask(DatabaseConnection database, Observation seen) throws IOException {
         long maxLag = database.number("maxLag", MAX_LAG);
-        Gateway gateway = new Gateway(database);
+        EtcdGateway gateway = new EtcdGateway(database);
         Map<Pod, Status> all = database.each(gateway::status);
         Map<Pod, Status> answers = largestCluster(all, seen);
         Map<String, Pod> byId = new HashMap<>();
@@ -68,7 +68,7 @@ public final class Etcd implements Reporter {
         Set<Pod> silent = new HashSet<>(database.pods());
         silent.removeAll(all.keySet());
 
-        SeenGroup group = seen.group("the keyspace");
+        GroupObservation group = seen.group("the keyspace");
         for (Entry entry : entries) {
             Optional<Pod> pod =
                     Optional.ofNullable(byId.remove(entry.id()))
@@ -80,7 +80,7 @@ public final class Etcd implements Reporter {
                 continue;
             }
             group.member(pod.get());
-            SeenMember member = seen.member(pod.get());
+            MemberObservation member = seen.member(pod.get());
             Status status = answers.get(pod.get());
             if (entry.learner()) {
                 member.votes(0).behind("is a learner");
@@ -118,7 +118,10 @@ public final class Etcd implements Reporter {
     }
 
     private static Mesh mesh(
-            Database database, Gateway gateway, Map<Pod, Status> followers, Observation seen)
+            DatabaseConnection database,
+            EtcdGateway gateway,
+            Map<Pod, Status> followers,
+            Observation seen)
             throws IOException {
         Map<Pod, Set<String>> peers = new HashMap<>();
         if (followers.size() > 1) {
@@ -147,7 +150,7 @@ public final class Etcd implements Reporter {
                         .getKey();
         clusters.forEach((id, members) -> {
             if (!id.equals(largest)) {
-                SeenGroup other = seen.group("another etcd cluster").needs(1, 1);
+                GroupObservation other = seen.group("another etcd cluster").needs(1, 1);
                 for (Pod pod : members.keySet()) {
                     other.member(pod);
                     seen.member(pod).behind("belongs to another etcd cluster than the other pods");
@@ -160,7 +163,7 @@ public final class Etcd implements Reporter {
     /**
      * A pod that answers has its own id. Only one that does not is found by its name or address.
      */
-    private static Optional<Pod> take(Database database, Set<Pod> silent, Entry entry) {
+    private static Optional<Pod> take(DatabaseConnection database, Set<Pod> silent, Entry entry) {
         Optional<Pod> pod =
                 Stream.concat(entry.hosts().stream(), Stream.of(entry.name()))
                         .flatMap(address -> database.podAt(address).stream())
@@ -176,7 +179,8 @@ public final class Etcd implements Reporter {
     }
 
     /** Under load a member seems to lag if it answered first, so it is asked once more. */
-    private static long lag(Gateway gateway, Pod pod, Status status, long foremost, long maxLag) {
+    private static long lag(
+            EtcdGateway gateway, Pod pod, Status status, long foremost, long maxLag) {
         long lag = foremost - status.applied();
         try {
             return lag > maxLag ? foremost - gateway.status(pod).applied() : lag;
@@ -185,7 +189,7 @@ public final class Etcd implements Reporter {
         }
     }
 
-    private static void judge(SeenMember member, Status status, Status first, long lag) {
+    private static void judge(MemberObservation member, Status status, Status first, long lag) {
         if (alarms(first).anyMatch(it -> isCorrupt(it, status.id()))) {
             member.behind("has corrupt data");
         } else if (!status.errors().stream().allMatch(Etcd::isKnown)) {
@@ -194,7 +198,7 @@ public final class Etcd implements Reporter {
             member.behind("does not follow the leader");
         } else if (lag > 0) {
             member.behind("is %d entries of the log behind".formatted(lag));
-        } else if (first.leader().equals(Gateway.NONE)) {
+        } else if (first.leader().equals(EtcdGateway.NONE)) {
             member.current().unelectable("has no leader");
         } else if (status.leads()) {
             member.current().leader();
@@ -203,7 +207,7 @@ public final class Etcd implements Reporter {
         }
     }
 
-    private static void needs(SeenGroup group, int voters, Map<Pod, Status> answers) {
+    private static void needs(GroupObservation group, int voters, Map<Pod, Status> answers) {
         int majority = voters / 2 + 1;
         Set<String> alarms = new TreeSet<>();
         answers.values().stream().flatMap(Etcd::alarms).forEach(it -> alarms.add(it.group(2)));

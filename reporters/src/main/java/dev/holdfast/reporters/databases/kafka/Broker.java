@@ -2,7 +2,7 @@ package dev.holdfast.reporters.databases.kafka;
 
 import static dev.holdfast.reporters.databases.kafka.KafkaWire.check;
 
-import dev.holdfast.reporters.ask.Database;
+import dev.holdfast.reporters.ask.DatabaseConnection;
 import dev.holdfast.reporters.ask.Unanswered;
 import dev.holdfast.reporters.ask.Unanswered.Kind;
 import dev.holdfast.reporters.target.Pod;
@@ -64,10 +64,10 @@ final class Broker {
         return greeting;
     }
 
-    Broker(Database database, Pod pod) throws IOException {
+    Broker(DatabaseConnection database, Pod pod) throws IOException {
         int port = database.port(pod, USUAL_PORT);
         wire = new KafkaWire(database.connect(pod, port, Optional.empty()));
-        Optional<Database.Login> login = database.login();
+        Optional<DatabaseConnection.Login> login = database.login();
         if (login.isPresent()) {
             Sasl.signIn(wire, database.option("mechanism").orElse(Sasl.USUAL), login.get());
         }
@@ -111,7 +111,7 @@ final class Broker {
                 != Errors.SECURITY_DISABLED.code();
     }
 
-    /** The topics on this broker's disks. The rights on topics do not filter this list. */
+    /** The topics on this broker's disks. The permissions on topics do not filter this list. */
     Set<String> topicsOnDisk() throws IOException {
         var request = new DescribeLogDirsRequestData().setTopics(null);
         var reply = wire.ask(request, new DescribeLogDirsResponseData());
@@ -151,10 +151,10 @@ final class Broker {
     }
 
     /** The broker passes this question on to the active controller. */
-    Quorum quorum() throws IOException {
+    KraftQuorum quorum() throws IOException {
         var request =
                 DescribeQuorumRequest.singletonRequest(Topic.CLUSTER_METADATA_TOPIC_PARTITION);
-        return Quorum.of(wire.ask(request, new DescribeQuorumResponseData()));
+        return KraftQuorum.of(wire.ask(request, new DescribeQuorumResponseData()));
     }
 
     /** The addresses in {@code controller.quorum.voters} of this broker, by id. */

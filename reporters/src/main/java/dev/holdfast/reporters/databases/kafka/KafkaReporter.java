@@ -2,11 +2,11 @@ package dev.holdfast.reporters.databases.kafka;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.holdfast.reporters.ask.Database;
+import dev.holdfast.reporters.ask.DatabaseConnection;
+import dev.holdfast.reporters.ask.GroupObservation;
+import dev.holdfast.reporters.ask.MemberObservation;
 import dev.holdfast.reporters.ask.Observation;
 import dev.holdfast.reporters.ask.Reporter;
-import dev.holdfast.reporters.ask.SeenGroup;
-import dev.holdfast.reporters.ask.SeenMember;
 import dev.holdfast.reporters.ask.Unanswered;
 import dev.holdfast.reporters.ask.Unanswered.Kind;
 import dev.holdfast.reporters.databases.mesh.Mesh;
@@ -29,10 +29,10 @@ import org.apache.kafka.common.message.MetadataResponseData;
  */
 public final class KafkaReporter implements Reporter {
     @Override
-    public void ask(Database database, Observation seen) throws IOException {
+    public void ask(DatabaseConnection database, Observation seen) throws IOException {
         Map<Pod, Broker> brokers = new HashMap<>(database.each(pod -> new Broker(database, pod)));
         requireOwnAddresses(database, brokers);
-        Optional<Quorum> quorum = quorum(database, brokers);
+        Optional<KraftQuorum> quorum = quorum(database, brokers);
         Pod witness =
                 quorum.isPresent()
                         ? bestInformed(database, brokers, quorum.get())
@@ -40,7 +40,7 @@ public final class KafkaReporter implements Reporter {
         Broker source = requireNonNull(brokers.get(witness));
         MetadataResponseData metadata = source.metadata();
 
-        Nodes nodes = new Nodes(database, metadata);
+        KafkaNodes nodes = new KafkaNodes(database, metadata);
         Set<Integer> live = new HashSet<>();
         for (var broker : metadata.brokers()) {
             live.add(broker.nodeId());
@@ -49,11 +49,11 @@ public final class KafkaReporter implements Reporter {
             }
         }
         source.fenced().forEach(nodes::add);
-        Set<Integer> voters = quorum.<Set<Integer>>map(Quorum::voters).orElse(Set.of());
+        Set<Integer> voters = quorum.<Set<Integer>>map(KraftQuorum::voters).orElse(Set.of());
         if (quorum.isPresent()) {
             quorum.get().hosts().forEach(nodes::add);
             if (!allHavePods(voters, nodes) && quorum.get().hosts().isEmpty()) {
-                int id = nodes.id(witness).orElseThrow(() -> Nodes.unknown(witness));
+                int id = nodes.id(witness).orElseThrow(() -> KafkaNodes.unknown(witness));
                 source.configuredVoters(id).forEach(nodes::add);
             }
             controllers(quorum.get(), nodes, seen);
@@ -73,14 +73,14 @@ public final class KafkaReporter implements Reporter {
                         || (quorum.isEmpty() && strangers.size() > partitions.lostBrokers()))) {
             Pod stranger = strangers.getFirst();
             throw brokers.containsKey(stranger)
-                    ? Nodes.unknown(stranger)
+                    ? KafkaNodes.unknown(stranger)
                     : new Unanswered(
                             Kind.UNREACHABLE,
                             stranger.name()
                                     + " does not answer as a broker, and no broker or controller has its address");
         }
         for (Pod pod : database.pods()) {
-            SeenMember member = seen.member(pod);
+            MemberObservation member = seen.member(pod);
             Optional<Integer> id = nodes.id(pod);
             if (id.isEmpty()) {
                 member.behind("is not in the cluster");
@@ -93,13 +93,14 @@ public final class KafkaReporter implements Reporter {
             }
         }
         if (quorum.isEmpty() && metadata.topics().isEmpty()) {
-            SeenGroup all = seen.group("the cluster without topics").needs(1, 1);
+            GroupObservation all = seen.group("the cluster without topics").needs(1, 1);
             database.pods().forEach(all::member);
         }
     }
 
     /** A voter counts as one while its broker is fenced. */
-    private static void withoutBroker(SeenMember member, int id, Optional<Quorum> quorum) {
+    private static void withoutBroker(
+            MemberObservation member, int id, Optional<KraftQuorum> quorum) {
         if (quorum.isEmpty() || !quorum.get().voters().contains(id)) {
             member.behind("is fenced");
         } else if (quorum.get().caughtUp().containsKey(id)) {
@@ -110,7 +111,7 @@ public final class KafkaReporter implements Reporter {
     }
 
     /** A listener for clients outside the cluster is a fault of the settings, and none of Kafka. */
-    private static void requireOwnAddresses(Database database, Map<Pod, Broker> brokers)
+    private static void requireOwnAddresses(DatabaseConnection database, Map<Pod, Broker> brokers)
             throws Unanswered {
         List<String> hosts =
                 brokers.values().stream()
@@ -118,13 +119,13 @@ public final class KafkaReporter implements Reporter {
                         .map(it -> it.host())
                         .toList();
         if (!hosts.isEmpty() && hosts.stream().allMatch(host -> database.podAt(host).isEmpty())) {
-            throw Nodes.unknown(database.pods().getFirst());
+            throw KafkaNodes.unknown(database.pods().getFirst());
         }
     }
 
     /** Empty with ZooKeeper. */
-    private static Optional<Quorum> quorum(Database database, Map<Pod, Broker> brokers)
-            throws IOException {
+    private static Optional<KraftQuorum> quorum(
+            DatabaseConnection database, Map<Pod, Broker> brokers) throws IOException {
         if (brokers.values().stream().map(it -> it.greeting().clusterId()).distinct().count() > 1) {
             throw new Unanswered(Kind.NONSENSE, "the pods belong to different Kafka clusters");
         }
@@ -143,12 +144,13 @@ public final class KafkaReporter implements Reporter {
     }
 
     /** The broker with most of the metadata log. Any other may not know of a change yet. */
-    private static Pod bestInformed(Database database, Map<Pod, Broker> brokers, Quorum quorum)
+    private static Pod bestInformed(
+            DatabaseConnection database, Map<Pod, Broker> brokers, KraftQuorum quorum)
             throws Unanswered {
         Map<Pod, Long> offsets = new HashMap<>();
         for (var broker : brokers.entrySet()) {
             Pod pod = broker.getKey();
-            Nodes nodes = new Nodes(database, broker.getValue().greeting());
+            KafkaNodes nodes = new KafkaNodes(database, broker.getValue().greeting());
             nodes.id(pod).map(quorum.caughtUp()::get).ifPresent(end -> offsets.put(pod, end));
         }
         return offsets.entrySet().stream()
@@ -163,10 +165,13 @@ public final class KafkaReporter implements Reporter {
     }
 
     /** With ZooKeeper the controller is a broker, and the first to learn of a change. */
-    private static Pod controller(Database database, Map<Pod, Broker> brokers) throws Unanswered {
+    private static Pod controller(DatabaseConnection database, Map<Pod, Broker> brokers)
+            throws Unanswered {
         Set<Optional<Pod>> named = new HashSet<>();
         for (Broker broker : brokers.values()) {
-            named.add(new Nodes(database, broker.greeting()).pod(broker.greeting().controllerId()));
+            named.add(
+                    new KafkaNodes(database, broker.greeting())
+                            .pod(broker.greeting().controllerId()));
         }
         return named.stream()
                 .flatMap(Optional::stream)
@@ -178,8 +183,8 @@ public final class KafkaReporter implements Reporter {
                                 "the brokers agree on no controller that is one of these pods and answers"));
     }
 
-    private static void controllers(Quorum quorum, Nodes nodes, Observation seen) {
-        SeenGroup group =
+    private static void controllers(KraftQuorum quorum, KafkaNodes nodes, Observation seen) {
+        GroupObservation group =
                 seen.group("the quorum of the controllers")
                         .role("controllers")
                         .majorityOf(quorum.voters().size());
@@ -193,18 +198,18 @@ public final class KafkaReporter implements Reporter {
         nodes.pod(quorum.leader()).ifPresent(pod -> seen.member(pod).leader());
     }
 
-    private static boolean allHavePods(Set<Integer> ids, Nodes nodes) {
+    private static boolean allHavePods(Set<Integer> ids, KafkaNodes nodes) {
         return ids.stream().allMatch(id -> nodes.pod(id).isPresent());
     }
 
     /** A broker that does not reach the active controller no longer counts as one that answers. */
-    private static Quorum quorumThrough(Pod pod, Map<Pod, Broker> brokers, AtomicInteger tries)
+    private static KraftQuorum quorumThrough(Pod pod, Map<Pod, Broker> brokers, AtomicInteger tries)
             throws IOException {
         Broker broker = brokers.remove(pod);
         if (broker == null || tries.getAndDecrement() <= 0) {
             throw new Unanswered(Kind.UNREACHABLE, "no broker reaches the active controller");
         }
-        Quorum quorum = broker.quorum();
+        KraftQuorum quorum = broker.quorum();
         brokers.put(pod, broker);
         return quorum;
     }

@@ -1,8 +1,8 @@
 package dev.holdfast.reporters.databases.kafka;
 
-import dev.holdfast.reporters.ask.Database;
+import dev.holdfast.reporters.ask.DatabaseConnection;
+import dev.holdfast.reporters.ask.GroupObservation;
 import dev.holdfast.reporters.ask.Observation;
-import dev.holdfast.reporters.ask.SeenGroup;
 import dev.holdfast.reporters.ask.Unanswered;
 import dev.holdfast.reporters.ask.Unanswered.Kind;
 import dev.holdfast.reporters.databases.kafka.Broker.MinIsr;
@@ -25,7 +25,7 @@ import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopi
 /** Makes a group of each partition in the metadata, with what a write with acks=all needs. */
 final class Partitions {
     private final List<MetadataResponseTopic> topics;
-    private final Nodes nodes;
+    private final KafkaNodes nodes;
     private final Set<Integer> live;
 
     /** The default of {@code min.insync.replicas} of each broker that has told it. */
@@ -36,7 +36,8 @@ final class Partitions {
     /**
      * @param live the brokers that are not fenced
      */
-    Partitions(MetadataResponseData metadata, Nodes nodes, Set<Integer> live) throws Unanswered {
+    Partitions(MetadataResponseData metadata, KafkaNodes nodes, Set<Integer> live)
+            throws Unanswered {
         this.topics = new ArrayList<>(metadata.topics());
         this.nodes = nodes;
         this.live = live;
@@ -70,7 +71,8 @@ final class Partitions {
      * @param source gave the metadata
      * @param brokers all that have answered
      */
-    void addTo(Observation seen, Broker source, Database database, Map<Pod, Broker> brokers)
+    void addTo(
+            Observation seen, Broker source, DatabaseConnection database, Map<Pod, Broker> brokers)
             throws IOException {
         List<String> names = topics.stream().map(MetadataResponseTopic::name).toList();
         if (source.authorizes()) {
@@ -102,7 +104,7 @@ final class Partitions {
             }
             String name = "topic " + topic.name();
             for (var partition : topic.partitions()) {
-                SeenGroup group = seen.group(name);
+                GroupObservation group = seen.group(name);
                 replicas(partition, group);
                 needs(partition, minIsr.get(), group);
                 if (moving.getOrDefault(topic.name(), Set.of())
@@ -119,7 +121,10 @@ final class Partitions {
 
     /** Metadata leaves out what the login may not describe, without a word. The disks do not. */
     private static void refuseHiddenTopics(
-            List<String> names, Broker source, Database database, Map<Pod, Broker> brokers)
+            List<String> names,
+            Broker source,
+            DatabaseConnection database,
+            Map<Pod, Broker> brokers)
             throws IOException {
         Set<String> known = new HashSet<>(names);
         Set<String> others = ConcurrentHashMap.newKeySet();
@@ -136,7 +141,7 @@ final class Partitions {
         }
     }
 
-    private void replicas(MetadataResponsePartition partition, SeenGroup group) {
+    private void replicas(MetadataResponsePartition partition, GroupObservation group) {
         int lacks = 0;
         for (int id : partition.replicaNodes()) {
             boolean inSync =
@@ -167,7 +172,7 @@ final class Partitions {
      * there are. Below the minimum the high watermark stands still, so the last records cannot be
      * read either.
      */
-    private void needs(MetadataResponsePartition partition, MinIsr minIsr, SeenGroup group) {
+    private void needs(MetadataResponsePartition partition, MinIsr minIsr, GroupObservation group) {
         List<Integer> replicas = partition.replicaNodes();
         IntSummaryStatistics copies = new IntSummaryStatistics();
         for (int id : replicas) {
@@ -186,7 +191,8 @@ final class Partitions {
 
     /** Asks the brokers that have answered before. Each must answer again. */
     private static <T> Map<Pod, T> askAll(
-            Database database, Map<Pod, Broker> brokers, Question<T> question) throws IOException {
+            DatabaseConnection database, Map<Pod, Broker> brokers, Question<T> question)
+            throws IOException {
         Map<Pod, T> answers = new HashMap<>();
         database.<Optional<T>>each(
                         pod -> {

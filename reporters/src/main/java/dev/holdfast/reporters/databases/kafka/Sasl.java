@@ -2,7 +2,7 @@ package dev.holdfast.reporters.databases.kafka;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.holdfast.reporters.ask.Database.Login;
+import dev.holdfast.reporters.ask.DatabaseConnection.Login;
 import dev.holdfast.reporters.ask.Unanswered;
 import dev.holdfast.reporters.ask.Unanswered.Kind;
 import java.io.IOException;

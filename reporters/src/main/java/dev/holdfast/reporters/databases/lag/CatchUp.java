@@ -2,7 +2,7 @@ package dev.holdfast.reporters.databases.lag;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.holdfast.reporters.ask.Database;
+import dev.holdfast.reporters.ask.DatabaseConnection;
 import dev.holdfast.reporters.target.Pod;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -54,7 +54,9 @@ public record CatchUp(List<Duration> pauses) {
 
     /** The lags after the followers had time to move. One that stops answering does not move. */
     public Map<Pod, Lag> watch(
-            Database database, Map<Pod, Lag> first, Database.Question<Long> position)
+            DatabaseConnection database,
+            Map<Pod, Lag> first,
+            DatabaseConnection.Question<Long> position)
             throws IOException {
         return watch(database, first, position, _ -> 1);
     }
@@ -64,15 +66,17 @@ public record CatchUp(List<Duration> pauses) {
      * rest has not moved, because it answers with old data and delays a failover.
      */
     public Map<Pod, Lag> watchReplay(
-            Database database, Map<Pod, Lag> first, Database.Question<Long> position)
+            DatabaseConnection database,
+            Map<Pod, Lag> first,
+            DatabaseConnection.Question<Long> position)
             throws IOException {
         return watch(database, first, position, lag -> Math.ceilDiv(lag.distance(), 5));
     }
 
     private Map<Pod, Lag> watch(
-            Database database,
+            DatabaseConnection database,
             Map<Pod, Lag> first,
-            Database.Question<Long> position,
+            DatabaseConnection.Question<Long> position,
             ToLongFunction<Lag> least)
             throws IOException {
         Map<Pod, Lag> lags = new HashMap<>(first);

@@ -1,7 +1,7 @@
 package dev.holdfast.reporters.databases.mesh;
 
+import dev.holdfast.reporters.ask.GroupObservation;
 import dev.holdfast.reporters.ask.Observation;
-import dev.holdfast.reporters.ask.SeenGroup;
 import dev.holdfast.reporters.target.Pod;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -65,7 +65,7 @@ public record Mesh(BiPredicate<Pod, Pod> reaches) {
         if (cutOff.isEmpty()) {
             return;
         }
-        SeenGroup group =
+        GroupObservation group =
                 seen.group(name).needs(majority, majority).withoutData().member(leader, majority);
         followers.forEach(pod -> {
             if (cutOff.contains(pod)) {

@@ -5,12 +5,12 @@ import static dev.holdfast.reporters.ask.Unanswered.Kind.NONSENSE;
 import static dev.holdfast.reporters.ask.Unanswered.Kind.SETTINGS;
 import static java.util.Objects.requireNonNull;
 
-import dev.holdfast.reporters.ask.Database;
-import dev.holdfast.reporters.ask.Database.Login;
-import dev.holdfast.reporters.ask.Database.Request;
+import dev.holdfast.reporters.ask.DatabaseConnection;
+import dev.holdfast.reporters.ask.DatabaseConnection.Login;
+import dev.holdfast.reporters.ask.DatabaseConnection.Request;
+import dev.holdfast.reporters.ask.GroupObservation;
 import dev.holdfast.reporters.ask.Observation;
 import dev.holdfast.reporters.ask.Reporter;
-import dev.holdfast.reporters.ask.SeenGroup;
 import dev.holdfast.reporters.ask.Unanswered;
 import dev.holdfast.reporters.databases.mesh.Mesh;
 import dev.holdfast.reporters.target.Pod;
@@ -42,7 +42,7 @@ public final class MinIo implements Reporter {
     }
 
     @Override
-    public void ask(Database database, Observation seen) throws IOException {
+    public void ask(DatabaseConnection database, Observation seen) throws IOException {
         Optional<Login> keys = database.login();
         if (keys.isEmpty()) {
             health(database, seen);
@@ -81,7 +81,7 @@ public final class MinIo implements Reporter {
     }
 
     /** The servers that answer, and that reach the drives of each other. */
-    private static List<Pod> linked(Database database, Map<Pod, JsonNode> views) {
+    private static List<Pod> linked(DatabaseConnection database, Map<Pod, JsonNode> views) {
         Map<Pod, Set<Pod>> reached = new HashMap<>();
         views.forEach((pod, view) ->
                 reached.put(
@@ -108,11 +108,12 @@ public final class MinIo implements Reporter {
     }
 
     /** The health endpoints name no drive and no set. They can prove a no, and never a yes. */
-    private static void health(Database database, Observation seen) throws IOException {
+    private static void health(DatabaseConnection database, Observation seen) throws IOException {
         Request request = Request.get("/minio/health/cluster");
         boolean lost =
                 database.any(pod -> {
-                    Database.Reply reply = database.http(pod, database.port(pod, PORT), request);
+                    DatabaseConnection.Reply reply =
+                            database.http(pod, database.port(pod, PORT), request);
                     return reply.status() == 503
                             && reply.header("X-Minio-Write-Quorum").isPresent();
                 });
@@ -120,9 +121,9 @@ public final class MinIo implements Reporter {
             throw new Unanswered(
                     LOGIN,
                     "MinIO names its erasure sets only after a login. Give the reporter access keys"
-                            + " with the right admin:StorageInfo");
+                            + " with the permission admin:StorageInfo");
         }
-        SeenGroup group = seen.group("an erasure set").needs(1, 1);
+        GroupObservation group = seen.group("an erasure set").needs(1, 1);
         group.because("MinIO says that it has no write quorum");
         for (Pod pod : database.pods()) {
             group.member(pod);
@@ -130,7 +131,8 @@ public final class MinIo implements Reporter {
         }
     }
 
-    private static JsonNode storage(Database database, Pod pod, Login keys) throws IOException {
+    private static JsonNode storage(DatabaseConnection database, Pod pod, Login keys)
+            throws IOException {
         int port = database.port(pod, PORT);
         Map<String, String> headers =
                 Signature.headers(
@@ -146,7 +148,7 @@ public final class MinIo implements Reporter {
 
     /** All sets that the pools must have, also those of which the reply names no drive. */
     private static Map<ErasureSet, List<Drive>> sets(
-            Database database, JsonNode info, List<Pod> linked) throws Unanswered {
+            DatabaseConnection database, JsonNode info, List<Pod> linked) throws Unanswered {
         Map<ErasureSet, List<Drive>> sets = new LinkedHashMap<>();
         JsonNode counts = info.requiredAt("/Backend/TotalSets");
         JsonNode disks = info.required("Disks");
@@ -176,7 +178,7 @@ public final class MinIo implements Reporter {
     }
 
     /** A server that runs alone names its drives by their paths. */
-    private static Optional<Pod> server(Database database, String endpoint) {
+    private static Optional<Pod> server(DatabaseConnection database, String endpoint) {
         if (endpoint.contains("://")) {
             return database.podAt(URI.create(endpoint).getAuthority());
         }
@@ -185,7 +187,7 @@ public final class MinIo implements Reporter {
                 : Optional.empty();
     }
 
-    private static void members(Database database, Observation seen, List<Drive> drives)
+    private static void members(DatabaseConnection database, Observation seen, List<Drive> drives)
             throws Unanswered {
         Map<Optional<Pod>, List<Drive>> byPod =
                 drives.stream().collect(Collectors.groupingBy(Drive::pod));
@@ -213,7 +215,7 @@ public final class MinIo implements Reporter {
         if (current >= write && drives.stream().allMatch(drive -> drive.pod.isEmpty())) {
             return;
         }
-        SeenGroup group = seen.group(name).needs(data, write).data(data);
+        GroupObservation group = seen.group(name).needs(data, write).data(data);
         Set<Pod> serving =
                 drives.stream()
                         .filter(Drive::isCurrent)

@@ -2,7 +2,7 @@ package dev.holdfast.reporters.databases.minio;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.holdfast.reporters.ask.Database.Login;
+import dev.holdfast.reporters.ask.DatabaseConnection.Login;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.time.Instant;

@@ -6,11 +6,11 @@ import static dev.holdfast.reporters.ask.Unanswered.Kind.SETTINGS;
 import static dev.holdfast.reporters.ask.Unanswered.Kind.UNREACHABLE;
 import static java.util.Objects.requireNonNull;
 
-import dev.holdfast.reporters.ask.Database;
+import dev.holdfast.reporters.ask.DatabaseConnection;
+import dev.holdfast.reporters.ask.GroupObservation;
+import dev.holdfast.reporters.ask.MemberObservation;
 import dev.holdfast.reporters.ask.Observation;
 import dev.holdfast.reporters.ask.Reporter;
-import dev.holdfast.reporters.ask.SeenGroup;
-import dev.holdfast.reporters.ask.SeenMember;
 import dev.holdfast.reporters.ask.Unanswered;
 import dev.holdfast.reporters.databases.lag.CatchUp;
 import dev.holdfast.reporters.databases.lag.CatchUp.Lag;
@@ -43,14 +43,14 @@ public final class MongoDb implements Reporter {
 
     private static final int UNAUTHORIZED = 13;
 
-    private final Commands commands;
+    private final MongoCommands commands;
     private final CatchUp catchUp;
 
     public MongoDb() {
-        this(new Driver(), CatchUp.USUAL);
+        this(new MongoDriver(), CatchUp.USUAL);
     }
 
-    MongoDb(Commands commands, CatchUp catchUp) {
+    MongoDb(MongoCommands commands, CatchUp catchUp) {
         this.commands = commands;
         this.catchUp = catchUp;
     }
@@ -73,7 +73,7 @@ public final class MongoDb implements Reporter {
     }
 
     @Override
-    public void ask(Database database, Observation seen) throws IOException {
+    public void ask(DatabaseConnection database, Observation seen) throws IOException {
         long limit = database.number("maxLag", USUAL_MAX_LAG);
         Map<Pod, Hello> hellos = database.each(pod -> hello(database, pod));
         Map<String, Map<Pod, Hello>> bySet = new TreeMap<>();
@@ -99,7 +99,7 @@ public final class MongoDb implements Reporter {
         Map<Pod, Lag> lags = new HashMap<>();
         Set<Pod> seated = new HashSet<>();
         for (ReplicaSet set : sets) {
-            SeenGroup group = seen.group("replica set " + set.name);
+            GroupObservation group = seen.group("replica set " + set.name);
             WriteConcern concern = concern(database, set, sets);
             group.quorum(set.config.majority()).needs(1, concern.members(set.config));
             Map<Seat, Pod> pods = new LinkedHashMap<>();
@@ -133,7 +133,8 @@ public final class MongoDb implements Reporter {
                 .forEach((pod, lag) -> judge(seen.member(pod), lag, limit));
     }
 
-    private void election(Database database, Observation seen, ReplicaSet set, Map<Seat, Pod> pods)
+    private void election(
+            DatabaseConnection database, Observation seen, ReplicaSet set, Map<Seat, Pod> pods)
             throws IOException {
         Pod primary = set.primary.orElseThrow();
         Map<Pod, Seat> followers = new LinkedHashMap<>();
@@ -177,11 +178,11 @@ public final class MongoDb implements Reporter {
                         set.config.majority());
     }
 
-    private Hello hello(Database database, Pod pod) throws IOException {
+    private Hello hello(DatabaseConnection database, Pod pod) throws IOException {
         return new Hello(commands.run(database, pod, false, List.of("isMaster")).getFirst());
     }
 
-    private ReplicaSet describe(Database database, String name, Map<Pod, Hello> members)
+    private ReplicaSet describe(DatabaseConnection database, String name, Map<Pod, Hello> members)
             throws IOException {
         List<Pod> pods = List.copyOf(members.keySet());
         List<Pod> primaries =
@@ -223,7 +224,7 @@ public final class MongoDb implements Reporter {
 
     /** A pod that calls itself otherwise is not this member, even if their host names are equal. */
     private static Optional<Pod> podOf(
-            Database database, Map<Pod, Hello> hellos, ReplicaSet set, Seat seat) {
+            DatabaseConnection database, Map<Pod, Hello> hellos, ReplicaSet set, Seat seat) {
         return set.members.keySet().stream()
                 .filter(pod ->
                         requireNonNull(set.members.get(pod)).me().equalsIgnoreCase(seat.host()))
@@ -236,7 +237,8 @@ public final class MongoDb implements Reporter {
     }
 
     /** Says all about a member, or returns its lag if the rest depends on that. */
-    private static Optional<Lag> judge(SeenMember member, Pod pod, Seat seat, ReplicaSet set) {
+    private static Optional<Lag> judge(
+            MemberObservation member, Pod pod, Seat seat, ReplicaSet set) {
         Hello hello = set.members.get(pod);
         Optional<Lag> lag = Optional.empty();
         member.serves(set.name);
@@ -271,7 +273,7 @@ public final class MongoDb implements Reporter {
         return lag;
     }
 
-    private static void judge(SeenMember secondary, Lag lag, long limit) {
+    private static void judge(MemberObservation secondary, Lag lag, long limit) {
         if (lag.isStalled()) {
             secondary.behind("has stalled: it applies no writes");
         } else if (lag.distance() >> 32 > limit) {
@@ -282,8 +284,8 @@ public final class MongoDb implements Reporter {
     }
 
     /** The default write concern. Shards have that of their config servers. */
-    private static WriteConcern concern(Database database, ReplicaSet set, List<ReplicaSet> all)
-            throws Unanswered {
+    private static WriteConcern concern(
+            DatabaseConnection database, ReplicaSet set, List<ReplicaSet> all) throws Unanswered {
         if (set.holdsConfig()) {
             return WriteConcern.MAJORITY;
         }
@@ -304,7 +306,10 @@ public final class MongoDb implements Reporter {
 
     /** A silent pod that no replica set names may be all that is left of a shard. */
     private static void requireAllKnown(
-            Database database, Map<Pod, Hello> hellos, Set<Pod> seated, List<ReplicaSet> sets)
+            DatabaseConnection database,
+            Map<Pod, Hello> hellos,
+            Set<Pod> seated,
+            List<ReplicaSet> sets)
             throws Unanswered {
         boolean complete = sets.stream().allMatch(set -> set.config.complete());
         Set<String> known =

@@ -1,7 +1,7 @@
 package dev.holdfast.reporters.databases.mongodb;
 
+import dev.holdfast.reporters.ask.GroupObservation;
 import dev.holdfast.reporters.ask.Observation;
-import dev.holdfast.reporters.ask.SeenGroup;
 import dev.holdfast.reporters.ask.Unanswered;
 import dev.holdfast.reporters.databases.mongodb.SetConfig.Seat;
 import dev.holdfast.reporters.target.Pod;
@@ -78,7 +78,7 @@ record WriteConcern(Optional<Integer> count, Map<String, Integer> tags) {
             int needed = tag.getValue();
             BiConsumer<List<Seat>, Integer> add =
                     (seats, write) -> {
-                        SeenGroup group =
+                        GroupObservation group =
                                 seen.group("the tag %s of %s".formatted(tag.getKey(), set))
                                         .needs(1, write)
                                         .withoutData()

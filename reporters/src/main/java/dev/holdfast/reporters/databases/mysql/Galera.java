@@ -2,11 +2,11 @@ package dev.holdfast.reporters.databases.mysql;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.holdfast.reporters.ask.Database;
-import dev.holdfast.reporters.ask.Fields;
+import dev.holdfast.reporters.ask.DatabaseConnection;
+import dev.holdfast.reporters.ask.GroupObservation;
+import dev.holdfast.reporters.ask.MemberObservation;
 import dev.holdfast.reporters.ask.Observation;
-import dev.holdfast.reporters.ask.SeenGroup;
-import dev.holdfast.reporters.ask.SeenMember;
+import dev.holdfast.reporters.ask.ReplyFields;
 import dev.holdfast.reporters.ask.Unanswered;
 import dev.holdfast.reporters.databases.lag.CatchUp;
 import dev.holdfast.reporters.databases.lag.CatchUp.Lag;
@@ -24,13 +24,13 @@ import java.util.regex.Pattern;
  * Judges a Galera cluster. It goes on while it keeps more than half of the weight that its primary
  * component has now.
  */
-record Galera(Database database, Observation seen, CatchUp catchUp) {
+record Galera(DatabaseConnection database, Observation seen, CatchUp catchUp) {
 
     private static final Pattern WEIGHT = Pattern.compile("pc\\.weight = (\\d{1,3})");
     private static final String POSITION = "wsrep_last_committed";
     private static final int SYNCED = 4;
 
-    private record Node(Server server, Variables status) {
+    private record Node(Server server, MySqlVariables status) {
         boolean isPrimary() {
             return status.text("wsrep_cluster_status").equals("Primary");
         }
@@ -66,7 +66,7 @@ record Galera(Database database, Observation seen, CatchUp catchUp) {
                                                         "wsrep_local_state",
                                                         "wsrep_ready",
                                                         POSITION)));
-        SeenGroup group = seen.group("the cluster").needs(1, 1);
+        GroupObservation group = seen.group("the cluster").needs(1, 1);
         database.pods().forEach(group::member);
         nodes.keySet().forEach(pod -> seen.member(pod).silent("is not in the primary component"));
         nodes.values().removeIf(node -> !node.isPrimary());
@@ -85,7 +85,7 @@ record Galera(Database database, Observation seen, CatchUp catchUp) {
         }
         Map<Pod, Lag> lags = new HashMap<>();
         for (Map.Entry<Pod, Node> node : nodes.entrySet()) {
-            SeenMember member =
+            MemberObservation member =
                     seen.member(node.getKey()).votes(node.getValue().weight()).current();
             Optional<String> fault = fault(node.getValue());
             if (fault.isPresent()) {
@@ -125,15 +125,15 @@ record Galera(Database database, Observation seen, CatchUp catchUp) {
      * A node that does not answer keeps its weight until the others drop it. Another may be an
      * arbitrator.
      */
-    private void quorum(SeenGroup group, Map<Pod, Node> nodes) throws Unanswered {
-        Variables any = nodes.values().iterator().next().status;
+    private void quorum(GroupObservation group, Map<Pod, Node> nodes) throws Unanswered {
+        MySqlVariables any = nodes.values().iterator().next().status;
         long size = any.number("wsrep_cluster_size");
         long others = size - nodes.size();
         long weight =
                 any.all().containsKey("wsrep_cluster_weight")
                         ? any.number("wsrep_cluster_weight")
                         : nodes.values().stream().mapToInt(Node::weight).sum() + others;
-        Fields.require(size <= 1000 && weight >= 0 && weight < 2000, "size of the cluster");
+        ReplyFields.require(size <= 1000 && weight >= 0 && weight < 2000, "size of the cluster");
         group.quorum((int) weight / 2 + 1).acked(1);
         long silent = database.pods().stream().filter(pod -> !nodes.containsKey(pod)).count();
         for (long i = silent; i < others; i++) {

@@ -2,11 +2,11 @@ package dev.holdfast.reporters.databases.mysql;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.holdfast.reporters.ask.Database;
-import dev.holdfast.reporters.ask.Fields;
+import dev.holdfast.reporters.ask.DatabaseConnection;
+import dev.holdfast.reporters.ask.GroupObservation;
+import dev.holdfast.reporters.ask.MemberObservation;
 import dev.holdfast.reporters.ask.Observation;
-import dev.holdfast.reporters.ask.SeenGroup;
-import dev.holdfast.reporters.ask.SeenMember;
+import dev.holdfast.reporters.ask.ReplyFields;
 import dev.holdfast.reporters.ask.Unanswered;
 import dev.holdfast.reporters.databases.lag.CatchUp;
 import dev.holdfast.reporters.databases.lag.CatchUp.Lag;
@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Judges a group of MySQL. It goes on while it keeps a majority of the members that it has now. */
-record GroupReplication(Database database, Observation seen, CatchUp catchUp) {
+record GroupReplication(DatabaseConnection database, Observation seen, CatchUp catchUp) {
 
     static final String MEMBERS =
             "SELECT MEMBER_ID, MEMBER_HOST, MEMBER_STATE, MEMBER_ROLE, MEMBER_VERSION FROM performance_schema.replication_group_members";
@@ -63,7 +63,7 @@ record GroupReplication(Database database, Observation seen, CatchUp catchUp) {
 
     void judge(Map<Pod, Server> servers) throws IOException {
         Map<Pod, View> views = MySql.each(database, servers, GroupReplication::view);
-        SeenGroup group = seen.group("the group").needs(1, 1);
+        GroupObservation group = seen.group("the group").needs(1, 1);
         database.pods().forEach(group::member);
         views.forEach((pod, view) ->
                 seen.member(pod)
@@ -130,7 +130,7 @@ record GroupReplication(Database database, Observation seen, CatchUp catchUp) {
                     row.get(0),
                     new Entry(row.get(0), row.get(1), row.get(2), row.get(3), row.get(4)));
         }
-        Fields.require(entries.size() <= 1000, "list of members");
+        ReplyFields.require(entries.size() <= 1000, "list of members");
         return new View(server, entries);
     }
 
@@ -139,7 +139,7 @@ record GroupReplication(Database database, Observation seen, CatchUp catchUp) {
         Set<Pod> useless = new HashSet<>();
         Map<Pod, Server> online = new HashMap<>();
         views.forEach((pod, view) -> {
-            SeenMember member = seen.member(pod).current();
+            MemberObservation member = seen.member(pod).current();
             if (!view.own().state.equals("ONLINE")) {
                 member.behind("is recovering");
             } else if (view.server.settings().isOn("offline_mode")) {
@@ -172,10 +172,10 @@ record GroupReplication(Database database, Observation seen, CatchUp catchUp) {
 
     private static Lag progress(Server server) throws IOException {
         List<List<String>> rows = server.session().rows(PROGRESS);
-        Fields.require(rows.size() == 1, "row of statistics");
-        long applied = Variables.numberOf(rows.getFirst().get(0), "count of transactions");
+        ReplyFields.require(rows.size() == 1, "row of statistics");
+        long applied = MySqlVariables.numberOf(rows.getFirst().get(0), "count of transactions");
         return new Lag(
-                applied + Variables.numberOf(rows.getFirst().get(1), "count of transactions"),
+                applied + MySqlVariables.numberOf(rows.getFirst().get(1), "count of transactions"),
                 applied);
     }
 

@@ -1,6 +1,6 @@
 package dev.holdfast.reporters.databases.mysql;
 
-import dev.holdfast.reporters.ask.Database;
+import dev.holdfast.reporters.ask.DatabaseConnection;
 import dev.holdfast.reporters.ask.Observation;
 import dev.holdfast.reporters.ask.Reporter;
 import dev.holdfast.reporters.ask.Unanswered;
@@ -17,20 +17,20 @@ import java.util.Optional;
  */
 public final class MySql implements Reporter {
 
-    private final Session.Opener opener;
+    private final MySqlSession.Opener opener;
     private final CatchUp catchUp;
 
     public MySql() {
-        this(Client::new, CatchUp.USUAL);
+        this(MySqlClient::new, CatchUp.USUAL);
     }
 
-    MySql(Session.Opener opener, CatchUp catchUp) {
+    MySql(MySqlSession.Opener opener, CatchUp catchUp) {
         this.opener = opener;
         this.catchUp = catchUp;
     }
 
     /** A server that has answered. */
-    record Server(Session session, Variables settings) {
+    record Server(MySqlSession session, MySqlVariables settings) {
         boolean usesGalera() {
             return settings.text("wsrep_provider_options").contains("pc.weight");
         }
@@ -41,10 +41,10 @@ public final class MySql implements Reporter {
     }
 
     @Override
-    public void ask(Database database, Observation seen) throws IOException {
+    public void ask(DatabaseConnection database, Observation seen) throws IOException {
         Map<Pod, Server> servers =
                 database.each(pod -> {
-                    Session session = opener.open(database, pod);
+                    MySqlSession session = opener.open(database, pod);
                     return new Server(
                             session,
                             session.variables(
@@ -80,7 +80,8 @@ public final class MySql implements Reporter {
     }
 
     /** Asks those servers again that have answered. One that stops answering is left out. */
-    static <T> Map<Pod, T> each(Database database, Map<Pod, Server> servers, Question<T> question)
+    static <T> Map<Pod, T> each(
+            DatabaseConnection database, Map<Pod, Server> servers, Question<T> question)
             throws IOException {
         Map<Pod, T> answers = new LinkedHashMap<>();
         database.each(pod ->

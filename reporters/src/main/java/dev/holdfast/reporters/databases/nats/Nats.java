@@ -2,11 +2,11 @@ package dev.holdfast.reporters.databases.nats;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.holdfast.reporters.ask.Database;
-import dev.holdfast.reporters.ask.Fields;
+import dev.holdfast.reporters.ask.DatabaseConnection;
+import dev.holdfast.reporters.ask.GroupObservation;
+import dev.holdfast.reporters.ask.MemberObservation;
 import dev.holdfast.reporters.ask.Observation;
-import dev.holdfast.reporters.ask.SeenGroup;
-import dev.holdfast.reporters.ask.SeenMember;
+import dev.holdfast.reporters.ask.ReplyFields;
 import dev.holdfast.reporters.ask.Unanswered;
 import dev.holdfast.reporters.databases.mesh.Mesh;
 import dev.holdfast.reporters.target.Pod;
@@ -25,9 +25,9 @@ import tools.jackson.databind.JsonNode;
  * of its own streams, so one that does not answer may have the only copy of some.
  */
 public final class Nats {
-    private final Database database;
+    private final DatabaseConnection database;
     private final Observation seen;
-    private final Map<String, Server> servers = new TreeMap<>();
+    private final Map<String, NatsServer> servers = new TreeMap<>();
     private final RaftGroup meta = new RaftGroup();
 
     /** Sorted, since servers list them in no order, and a quiet database keeps its report. */
@@ -52,17 +52,17 @@ public final class Nats {
         }
     }
 
-    private Nats(Database database, Observation seen) {
+    private Nats(DatabaseConnection database, Observation seen) {
         this.database = database;
         this.seen = seen;
     }
 
     /** The {@link dev.holdfast.reporters.ask.Reporter}. */
-    public static void ask(Database database, Observation seen) throws IOException {
+    public static void ask(DatabaseConnection database, Observation seen) throws IOException {
         Nats nats = new Nats(database, seen);
-        Map<Pod, Server> answers = database.each(pod -> Server.ask(database, pod));
+        Map<Pod, NatsServer> answers = database.each(pod -> NatsServer.ask(database, pod));
         for (Pod pod : database.pods()) {
-            Server server = answers.get(pod);
+            NatsServer server = answers.get(pod);
             if (server != null) {
                 nats.read(server);
             }
@@ -71,7 +71,7 @@ public final class Nats {
         nats.groups();
     }
 
-    private void read(Server server) throws Unanswered {
+    private void read(NatsServer server) throws Unanswered {
         if (servers.put(server.name(), server) != null) {
             throw new Unanswered(
                     Unanswered.Kind.NONSENSE,
@@ -79,27 +79,27 @@ public final class Nats {
         }
         JsonNode view = server.jetStream().path("meta_cluster");
         if (view.isObject()) {
-            meta.add(server.name(), view, Fields.number(view, "cluster_size"), false);
+            meta.add(server.name(), view, ReplyFields.number(view, "cluster_size"), false);
         }
         for (JsonNode account : server.jetStream().path("account_details")) {
             // With an operator, names are labels that two accounts may share.
-            String id = Fields.text(account, "id");
+            String id = ReplyFields.text(account, "id");
             for (JsonNode stream : account.path("stream_detail")) {
                 read(server, id, stream);
             }
         }
     }
 
-    private void read(Server server, String account, JsonNode stream) throws Unanswered {
-        String name = Fields.text(stream, "name");
-        long replicas = Fields.number(stream.path("config"), "num_replicas");
-        boolean memory = Fields.text(stream.path("config"), "storage").equals("memory");
+    private void read(NatsServer server, String account, JsonNode stream) throws Unanswered {
+        String name = ReplyFields.text(stream, "name");
+        long replicas = ReplyFields.number(stream.path("config"), "num_replicas");
+        boolean memory = ReplyFields.text(stream.path("config"), "storage").equals("memory");
         String only = only(server, stream, replicas);
         assets.computeIfAbsent(new Asset(account, name, "", only), _ -> new RaftGroup())
                 .add(server.name(), stream.path("cluster"), replicas, memory);
         for (JsonNode consumer : stream.path("consumer_detail")) {
             JsonNode config = consumer.path("config");
-            Fields.require(config.isObject(), "config of a consumer");
+            ReplyFields.require(config.isObject(), "config of a consumer");
             // The server deletes any other consumer soon after its client.
             if (config.has("durable_name") || config.path("inactive_threshold").asLong(0) == 0) {
                 long own = config.path("num_replicas").asLong(0);
@@ -108,7 +108,7 @@ public final class Nats {
                         new Asset(
                                 account,
                                 name,
-                                Fields.text(consumer, "name"),
+                                ReplyFields.text(consumer, "name"),
                                 only(server, consumer, copies));
                 assets.computeIfAbsent(asset, _ -> new RaftGroup())
                         .add(
@@ -120,18 +120,18 @@ public final class Nats {
         }
     }
 
-    private static String only(Server server, JsonNode asset, long replicas) {
+    private static String only(NatsServer server, JsonNode asset, long replicas) {
         return replicas <= 1 && !asset.path("cluster").has("replicas") ? server.name() : "";
     }
 
-    private void members(Map<Pod, Server> answers) throws Unanswered {
+    private void members(Map<Pod, NatsServer> answers) throws Unanswered {
         Set<String> peers = meta.replicas(servers.keySet()).keySet();
         boolean hasLeader = meta.leader().isPresent();
         boolean allPeersAnswer =
                 hasLeader && peers.size() >= meta.size() && servers.keySet().containsAll(peers);
         for (Pod pod : database.pods()) {
-            Server server = answers.get(pod);
-            SeenMember member = seen.member(pod);
+            NatsServer server = answers.get(pod);
+            MemberObservation member = seen.member(pod);
             if (server == null) {
                 member.silent();
                 if (!allPeersAnswer) {
@@ -162,13 +162,13 @@ public final class Nats {
     /**
      * A server tells only how many others it has a route to. Two that lack one may lack each other.
      */
-    private static Mesh mesh(Map<Pod, Server> answers) {
+    private static Mesh mesh(Map<Pod, NatsServer> answers) {
         Map<String, Long> sizes =
                 answers.values().stream()
-                        .collect(Collectors.groupingBy(Server::cluster, Collectors.counting()));
+                        .collect(Collectors.groupingBy(NatsServer::cluster, Collectors.counting()));
         Predicate<Pod> lacks =
                 pod -> {
-                    Server server = requireNonNull(answers.get(pod));
+                    NatsServer server = requireNonNull(answers.get(pod));
                     return !server.cluster().isEmpty()
                             && server.remotes() < sizes.getOrDefault(server.cluster(), 0L) - 1;
                 };
@@ -178,7 +178,7 @@ public final class Nats {
     /** A server that does not answer is found by its name, which is its pod's in most charts. */
     private Optional<Pod> podOf(String name) {
         return Optional.ofNullable(servers.get(name))
-                .map(Server::pod)
+                .map(NatsServer::pod)
                 .or(() ->
                         database.podAt(name)
                                 .filter(pod ->
@@ -198,7 +198,7 @@ public final class Nats {
             add("the meta group", meta);
             meta.leader().map(servers::get).ifPresent(server -> seen.member(server.pod()).leader());
         } else {
-            SeenGroup any = seen.group("the servers").needs(1, 1).withoutData();
+            GroupObservation any = seen.group("the servers").needs(1, 1).withoutData();
             servers.values().forEach(server -> any.member(server.pod()));
         }
         for (Map.Entry<Asset, RaftGroup> asset : assets.entrySet()) {
@@ -209,7 +209,7 @@ public final class Nats {
     private void add(String name, RaftGroup raft) throws Unanswered {
         Map<String, Boolean> replicas = raft.replicas(servers.keySet());
         int size = Math.max(raft.size(), replicas.size());
-        SeenGroup group = seen.group(name).majorityOf(size).lacks(size - replicas.size());
+        GroupObservation group = seen.group(name).majorityOf(size).lacks(size - replicas.size());
         replicas.forEach((replica, isCurrent) -> {
             Optional<Pod> pod = podOf(replica);
             if (pod.isEmpty()) {

@@ -1,6 +1,6 @@
 package dev.holdfast.reporters.databases.nats;
 
-import dev.holdfast.reporters.ask.Fields;
+import dev.holdfast.reporters.ask.ReplyFields;
 import dev.holdfast.reporters.ask.Unanswered;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -26,7 +26,7 @@ final class RaftGroup {
 
     /** Adds what a server says of it. */
     void add(String server, JsonNode cluster, long replicas, boolean memory) throws Unanswered {
-        Fields.require(replicas >= 0 && replicas <= 1000, "number of replicas");
+        ReplyFields.require(replicas >= 0 && replicas <= 1000, "number of replicas");
         views.put(server, cluster);
         size = Math.max(size, (int) replicas);
         inMemory |= memory;
@@ -69,7 +69,7 @@ final class RaftGroup {
         JsonNode exact = views.get(leader);
         if (exact != null && leaderOf(leader).equals(leader)) {
             for (JsonNode peer : exact.path("replicas")) {
-                String name = Fields.text(peer, "name");
+                String name = ReplyFields.text(peer, "name");
                 boolean hasLostIt = answering.contains(name) && !views.containsKey(name);
                 replicas.put(name, isCurrent(peer) && !hasLostIt);
             }
@@ -80,7 +80,7 @@ final class RaftGroup {
         boolean isOutside = !leader.isEmpty() && !answering.contains(leader);
         for (Map.Entry<String, JsonNode> view : views.entrySet()) {
             for (JsonNode peer : view.getValue().path("replicas")) {
-                replicas.putIfAbsent(Fields.text(peer, "name"), false);
+                replicas.putIfAbsent(ReplyFields.text(peer, "name"), false);
             }
             replicas.put(view.getKey(), isOutside && leaderOf(view.getKey()).equals(leader));
         }
@@ -88,11 +88,11 @@ final class RaftGroup {
     }
 
     private static boolean isCurrent(JsonNode peer) throws Unanswered {
-        long silence = Fields.number(peer, "active");
+        long silence = ReplyFields.number(peer, "active");
         long lag = peer.path("lag").asLong(0);
         // A peer that was never heard has a silence of 0.
         boolean isClose = silence > 0 && lag > 0 && lag <= MOST_LAG;
-        return (Fields.flag(peer, "current") || isClose)
+        return (ReplyFields.flag(peer, "current") || isClose)
                 && silence <= MOST_SILENCE
                 && !peer.path("offline").asBoolean(false)
                 && !peer.path("pending").asBoolean(false);

@@ -4,10 +4,10 @@ import static dev.holdfast.reporters.ask.Unanswered.Kind.NONSENSE;
 import static dev.holdfast.reporters.ask.Unanswered.Kind.SETTINGS;
 import static java.util.Objects.requireNonNull;
 
-import dev.holdfast.reporters.ask.Database;
+import dev.holdfast.reporters.ask.DatabaseConnection;
+import dev.holdfast.reporters.ask.GroupObservation;
 import dev.holdfast.reporters.ask.Observation;
 import dev.holdfast.reporters.ask.Reporter;
-import dev.holdfast.reporters.ask.SeenGroup;
 import dev.holdfast.reporters.ask.Unanswered;
 import dev.holdfast.reporters.databases.lag.CatchUp;
 import dev.holdfast.reporters.databases.mesh.Mesh;
@@ -40,10 +40,10 @@ public final class CloudNativePg implements Reporter {
     }
 
     @Override
-    public void ask(Database database, Observation seen) throws IOException {
+    public void ask(DatabaseConnection database, Observation seen) throws IOException {
         long limit = database.number("maxLag", USUAL_MAX_LAG);
         Map<Pod, JsonNode> answers = database.each(pod -> status(database, pod));
-        SeenGroup group = seen.group("the cluster");
+        GroupObservation group = seen.group("the cluster");
         Map<Pod, JsonNode> running = new HashMap<>();
         for (Pod pod : database.pods()) {
             group.member(pod);
@@ -92,8 +92,8 @@ public final class CloudNativePg implements Reporter {
         }
     }
 
-    private static JsonNode status(Database database, Pod pod) throws IOException {
-        Database.Request request = Database.Request.get("/pg/status");
+    private static JsonNode status(DatabaseConnection database, Pod pod) throws IOException {
+        DatabaseConnection.Request request = DatabaseConnection.Request.get("/pg/status");
         JsonNode status = database.http(pod, database.port(pod, PORT), request).json();
         if (!status.path("isPrimary").isBoolean()) {
             throw new Unanswered(NONSENSE, pod.name() + " gives no status of an instance");
@@ -102,7 +102,7 @@ public final class CloudNativePg implements Reporter {
     }
 
     /** In a replica cluster all instances are in recovery, and only a label tells which leads. */
-    private static Optional<Pod> primary(Database database, Map<Pod, JsonNode> running)
+    private static Optional<Pod> primary(DatabaseConnection database, Map<Pod, JsonNode> running)
             throws Unanswered {
         List<Pod> pods = database.pods().stream().filter(running::containsKey).toList();
         List<Pod> primaries =
@@ -142,7 +142,8 @@ public final class CloudNativePg implements Reporter {
 
     /** Adds what PostgreSQL waits for now, which a policy may not know. */
     private static void synchronous(
-            Database database, Observation seen, Pod primary, JsonNode leader) throws Unanswered {
+            DatabaseConnection database, Observation seen, Pod primary, JsonNode leader)
+            throws Unanswered {
         String durability = database.option("dataDurability").orElse("required");
         if (!List.of("required", "preferred").contains(durability)) {
             throw new Unanswered(
@@ -161,7 +162,7 @@ public final class CloudNativePg implements Reporter {
             return;
         }
         seen.unseen(Mesh.UNSEEN);
-        SeenGroup group = seen.group("synchronous replication").member(primary);
+        GroupObservation group = seen.group("synchronous replication").member(primary);
         group.needs(1, 1 + Math.max(1, first));
         database.pods().stream()
                 .filter(pod -> !pod.equals(primary))

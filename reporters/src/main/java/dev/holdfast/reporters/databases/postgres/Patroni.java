@@ -4,11 +4,11 @@ import static dev.holdfast.reporters.ask.Unanswered.Kind.NONSENSE;
 import static dev.holdfast.reporters.ask.Unanswered.Kind.UNREACHABLE;
 import static java.util.Objects.requireNonNull;
 
-import dev.holdfast.reporters.ask.Database;
+import dev.holdfast.reporters.ask.DatabaseConnection;
+import dev.holdfast.reporters.ask.GroupObservation;
+import dev.holdfast.reporters.ask.MemberObservation;
 import dev.holdfast.reporters.ask.Observation;
 import dev.holdfast.reporters.ask.Reporter;
-import dev.holdfast.reporters.ask.SeenGroup;
-import dev.holdfast.reporters.ask.SeenMember;
 import dev.holdfast.reporters.ask.Unanswered;
 import dev.holdfast.reporters.databases.lag.CatchUp;
 import dev.holdfast.reporters.databases.mesh.Mesh;
@@ -49,7 +49,7 @@ public final class Patroni implements Reporter {
     }
 
     @Override
-    public void ask(Database database, Observation seen) throws IOException {
+    public void ask(DatabaseConnection database, Observation seen) throws IOException {
         Map<Pod, PatroniMember> answers = database.each(pod -> member(database, pod));
         Map<String, List<Pod>> groups =
                 database.pods().stream()
@@ -60,7 +60,7 @@ public final class Patroni implements Reporter {
                                         Collectors.toList()));
         for (Map.Entry<String, List<Pod>> citus : groups.entrySet()) {
             String id = citus.getKey();
-            SeenGroup group = seen.group(id.isEmpty() ? "the cluster" : "Citus group " + id);
+            GroupObservation group = seen.group(id.isEmpty() ? "the cluster" : "Citus group " + id);
             for (Pod pod : citus.getValue()) {
                 group.member(pod);
                 if (!id.isEmpty()) {
@@ -71,19 +71,21 @@ public final class Patroni implements Reporter {
         }
     }
 
-    private static PatroniMember member(Database database, Pod pod) throws IOException {
+    private static PatroniMember member(DatabaseConnection database, Pod pod) throws IOException {
         return new PatroniMember(get(database, pod, "/patroni"));
     }
 
-    private static JsonNode get(Database database, Pod pod, String path) throws IOException {
-        return database.http(pod, database.port(pod, PORT), Database.Request.get(path)).json();
+    private static JsonNode get(DatabaseConnection database, Pod pod, String path)
+            throws IOException {
+        return database.http(pod, database.port(pod, PORT), DatabaseConnection.Request.get(path))
+                .json();
     }
 
     /** One primary and its standbys. */
     private final class Cluster {
-        private final Database database;
+        private final DatabaseConnection database;
         private final Observation seen;
-        private final SeenGroup group;
+        private final GroupObservation group;
         private final List<Pod> pods;
         private final Map<Pod, PatroniMember> running = new HashMap<>();
 
@@ -93,9 +95,9 @@ public final class Patroni implements Reporter {
         private final List<JsonNode> withoutPod = new ArrayList<>();
 
         Cluster(
-                Database database,
+                DatabaseConnection database,
                 Observation seen,
-                SeenGroup group,
+                GroupObservation group,
                 List<Pod> pods,
                 Map<Pod, PatroniMember> answers) {
             this.database = database;
@@ -209,7 +211,7 @@ public final class Patroni implements Reporter {
         }
 
         private void election(Pod standby, PatroniConfig config) {
-            SeenMember member = seen.member(standby);
+            MemberObservation member = seen.member(standby);
             barred(standby).ifPresent(member::unelectable);
             if (config.mode() != Mode.ASYNCHRONOUS && !SYNCHRONOUS.contains(role(standby))) {
                 member.unelectable("is no synchronous standby");

@@ -2,7 +2,7 @@ package dev.holdfast.reporters.databases.postgres;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.holdfast.reporters.ask.Database;
+import dev.holdfast.reporters.ask.DatabaseConnection;
 import dev.holdfast.reporters.ask.Observation;
 import dev.holdfast.reporters.ask.Unanswered;
 import dev.holdfast.reporters.databases.lag.CatchUp;
@@ -43,12 +43,12 @@ final class Wal {
      * @param limit the bytes that a standby may not have received
      */
     static void judge(
-            Database database,
+            DatabaseConnection database,
             Observation seen,
             CatchUp catchUp,
             long primary,
             Map<Pod, Progress> standbys,
-            Database.Question<Progress> again,
+            DatabaseConnection.Question<Progress> again,
             long limit)
             throws IOException {
         Map<Pod, Lag> receiving = new HashMap<>();

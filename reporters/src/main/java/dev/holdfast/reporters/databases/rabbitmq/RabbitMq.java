@@ -1,11 +1,11 @@
 package dev.holdfast.reporters.databases.rabbitmq;
 
-import dev.holdfast.reporters.ask.Database;
-import dev.holdfast.reporters.ask.Fields;
+import dev.holdfast.reporters.ask.DatabaseConnection;
+import dev.holdfast.reporters.ask.GroupObservation;
 import dev.holdfast.reporters.ask.Observation;
-import dev.holdfast.reporters.ask.SeenGroup;
+import dev.holdfast.reporters.ask.ReplyFields;
 import dev.holdfast.reporters.ask.Unanswered;
-import dev.holdfast.reporters.databases.rabbitmq.Management.Name;
+import dev.holdfast.reporters.databases.rabbitmq.ManagementApi.Name;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -31,22 +31,22 @@ public final class RabbitMq {
     /** Until then, the statistics of a queue may tell of a mirror from before the restart. */
     private static final long SETTLED_MILLIS = 15_000;
 
-    private final Database database;
+    private final DatabaseConnection database;
     private final Observation seen;
-    private final Nodes nodes;
+    private final RabbitMqNodes nodes;
     private final List<QuorumQueue> quorumQueues = new ArrayList<>();
     private boolean hasStreams;
 
     private record QuorumQueue(Name name, Set<String> members) {}
 
-    private RabbitMq(Database database, Observation seen) throws IOException {
+    private RabbitMq(DatabaseConnection database, Observation seen) throws IOException {
         this.database = database;
         this.seen = seen;
-        this.nodes = new Nodes(database, seen);
+        this.nodes = new RabbitMqNodes(database, seen);
     }
 
     /** The {@link dev.holdfast.reporters.ask.Reporter}. */
-    public static void ask(Database database, Observation seen) throws IOException {
+    public static void ask(DatabaseConnection database, Observation seen) throws IOException {
         RabbitMq rabbit = new RabbitMq(database, seen);
         rabbit.metadataStore();
         rabbit.queues();
@@ -60,7 +60,7 @@ public final class RabbitMq {
                     Unanswered.Kind.SETTINGS,
                     "the option partitionHandling must be pause_minority, autoheal or ignore");
         }
-        SeenGroup group = seen.group("the metadata store");
+        GroupObservation group = seen.group("the metadata store");
         if (handling.equals("pause_minority") || nodes.api().usesKhepri()) {
             raft(group, Name.ofProcess("rabbitmq_metadata"), nodes.all());
         } else {
@@ -70,11 +70,11 @@ public final class RabbitMq {
     }
 
     private void queues() throws IOException {
-        Database.Reply queues = nodes.api().queues(nodes.mayMirror());
+        DatabaseConnection.Reply queues = nodes.api().queues(nodes.mayMirror());
         Set<String> settled = nodes.mayMirror() ? settled() : Set.of();
         Set<String> withoutQueue = nodes.vhosts();
         queues.elements(queue -> {
-            Name name = new Name(Fields.text(queue, "vhost"), Fields.text(queue, "name"));
+            Name name = new Name(ReplyFields.text(queue, "vhost"), ReplyFields.text(queue, "name"));
             withoutQueue.remove(name.vhost());
             queue(name, queue, settled);
         });
@@ -94,12 +94,12 @@ public final class RabbitMq {
     }
 
     private void queue(Name name, JsonNode queue, Set<String> settled) throws Unanswered {
-        if (!Fields.flag(queue, "durable")
-                || Fields.flag(queue, "exclusive")
-                || Fields.flag(queue, "auto_delete")) {
+        if (!ReplyFields.flag(queue, "durable")
+                || ReplyFields.flag(queue, "exclusive")
+                || ReplyFields.flag(queue, "auto_delete")) {
             return;
         }
-        String type = Fields.text(queue, "type");
+        String type = ReplyFields.text(queue, "type");
         if (type.equals("quorum")) {
             quorumQueues.add(new QuorumQueue(name, members(queue)));
         } else if (type.equals("stream")) {
@@ -110,17 +110,18 @@ public final class RabbitMq {
         } else {
             // A plugin's type may need all its members, and may have its data on any of them.
             Set<String> members = members(queue);
-            members.add(Fields.text(queue, "node"));
+            members.add(ReplyFields.text(queue, "node"));
             members.forEach(node -> nodes.add(group("queue", name).needs(1, 1), node, true));
         }
     }
 
     /** A stream without a leader is listed without members. */
     private static Set<String> members(JsonNode queue) throws Unanswered {
-        return new TreeSet<>(queue.has("members") ? Fields.texts(queue, "members") : List.of());
+        return new TreeSet<>(
+                queue.has("members") ? ReplyFields.texts(queue, "members") : List.of());
     }
 
-    private SeenGroup group(String kind, Name name) {
+    private GroupObservation group(String kind, Name name) {
         String vhost = name.vhost().equals("/") ? "" : " in virtual host " + name.vhost();
         return seen.group(kind + " " + name.name() + vhost);
     }
@@ -129,20 +130,21 @@ public final class RabbitMq {
         Set<String> settled = new HashSet<>();
         for (JsonNode node : nodes.api().uptimes()) {
             if (node.path("uptime").asLong(0) >= SETTLED_MILLIS) {
-                settled.add(Fields.text(node, "name"));
+                settled.add(ReplyFields.text(node, "name"));
             }
         }
         return settled;
     }
 
     /** A publisher's confirm waits for all mirrors. */
-    private void classic(SeenGroup group, JsonNode queue, Set<String> settled) throws Unanswered {
-        String leader = Fields.text(queue, "node");
+    private void classic(GroupObservation group, JsonNode queue, Set<String> settled)
+            throws Unanswered {
+        String leader = ReplyFields.text(queue, "node");
         nodes.add(group.needs(1, 1), leader, true);
         if (queue.path("slave_nodes").isArray()) {
-            List<String> synchronised = Fields.texts(queue, "synchronised_slave_nodes");
+            List<String> synchronised = ReplyFields.texts(queue, "synchronised_slave_nodes");
             int copies = 1;
-            for (String mirror : new TreeSet<>(Fields.texts(queue, "slave_nodes"))) {
+            for (String mirror : new TreeSet<>(ReplyFields.texts(queue, "slave_nodes"))) {
                 if (!mirror.equals(leader)) {
                     boolean inSync = synchronised.contains(mirror) && settled.contains(mirror);
                     nodes.add(group, mirror, inSync);
@@ -160,7 +162,7 @@ public final class RabbitMq {
                         .thenComparingInt(it -> -it.members.size()));
         int asked = 0;
         for (QuorumQueue queue : quorumQueues) {
-            SeenGroup group = group("quorum queue", queue.name);
+            GroupObservation group = group("quorum queue", queue.name);
             int current = current(queue.members);
             // The request waits for a node that is down, and then fails.
             boolean canAsk = current > 1 && current == queue.members.size();
@@ -181,14 +183,14 @@ public final class RabbitMq {
         }
     }
 
-    private void replicas(SeenGroup group, Set<String> members, JsonNode replicas)
+    private void replicas(GroupObservation group, Set<String> members, JsonNode replicas)
             throws Unanswered {
         Map<String, JsonNode> byNode = new HashMap<>();
         long committed = 0;
         for (JsonNode replica : replicas) {
-            byNode.put(Fields.text(replica, "Node Name"), replica);
+            byNode.put(ReplyFields.text(replica, "Node Name"), replica);
             if (isInRaft(replica)) {
-                committed = Math.max(committed, Fields.number(replica, "Commit Index"));
+                committed = Math.max(committed, ReplyFields.number(replica, "Commit Index"));
             }
         }
         int voters = members.size();
@@ -201,7 +203,7 @@ public final class RabbitMq {
                 fault = "is no voter yet";
             } else if (!isInRaft(replica)) {
                 fault = "follows no leader";
-            } else if (committed - Fields.number(replica, "Last Written") > MOST_LAG) {
+            } else if (committed - ReplyFields.number(replica, "Last Written") > MOST_LAG) {
                 fault = "is more than 10,000 entries behind";
             }
             nodes.add(group, node, fault.isEmpty());
@@ -217,7 +219,7 @@ public final class RabbitMq {
     }
 
     /** Consumers need a majority, too: a delivery is an entry of the log. */
-    private void raft(SeenGroup group, Name name, Set<String> members) {
+    private void raft(GroupObservation group, Name name, Set<String> members) {
         members.forEach(node -> nodes.add(group, node, true));
         int majority = majority(members.size());
         group.quorum(majority).needs(majority, majority);

@@ -1,6 +1,6 @@
 package dev.holdfast.reporters.databases.redis;
 
-import dev.holdfast.reporters.ask.Database;
+import dev.holdfast.reporters.ask.DatabaseConnection;
 import dev.holdfast.reporters.ask.Unanswered;
 import dev.holdfast.reporters.target.Pod;
 import java.io.IOException;
@@ -29,9 +29,10 @@ final class ClusterMap {
      * @param serves whether its cluster_state is ok
      * @param nodes all that it knows, by id
      */
-    record View(Server server, boolean serves, ClusterNode self, Map<String, ClusterNode> nodes) {}
+    record View(
+            RedisServer server, boolean serves, ClusterNode self, Map<String, ClusterNode> nodes) {}
 
-    ClusterMap(Database database) throws IOException {
+    ClusterMap(DatabaseConnection database) throws IOException {
         Map<Pod, View> answers = database.each(pod -> ask(database, pod));
         Set<Pod> silent = new HashSet<>(database.pods());
         for (Pod pod : database.pods()) {
@@ -62,11 +63,11 @@ final class ClusterMap {
         }
     }
 
-    private static View ask(Database database, Pod pod) throws IOException {
-        int port = database.port(pod, Server.PORT);
+    private static View ask(DatabaseConnection database, Pod pod) throws IOException {
+        int port = database.port(pod, RedisServer.PORT);
         try (var connection = new RedisConnection(database.connect(pod, port, Optional.empty()))) {
             connection.signIn(database.login());
-            Server server = Server.ask(connection);
+            RedisServer server = RedisServer.ask(connection);
             boolean serves = connection.lines("CLUSTER", "INFO").text("cluster_state").equals("ok");
             Map<String, ClusterNode> known = new HashMap<>();
             for (String line : connection.text("CLUSTER", "NODES").lines().toList()) {

@@ -45,14 +45,14 @@ record ClusterNode(
                 address.length > 1 ? List.of(ip, address[1]) : List.of(ip),
                 List.of(words[2].split(",", -1)),
                 words[3],
-                Fields.numberOf(words[6]),
+                RedisFields.numberOf(words[6]),
                 slots,
                 imports);
     }
 
     private static void add(String[] range, BitSet slots) throws Unanswered {
-        long first = Fields.numberOf(range[0]);
-        long last = Fields.numberOf(range[range.length - 1]);
+        long first = RedisFields.numberOf(range[0]);
+        long last = RedisFields.numberOf(range[range.length - 1]);
         if (first > last || last >= SLOTS) {
             throw RedisConnection.unreadable();
         }

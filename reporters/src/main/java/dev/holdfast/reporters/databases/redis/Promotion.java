@@ -31,7 +31,7 @@ sealed interface Promotion {
     record Untold() implements Promotion {}
 
     /** Asks without running any of the commands. */
-    static Promotion ask(RedisConnection replica, Server server) throws IOException {
+    static Promotion ask(RedisConnection replica, RedisServer server) throws IOException {
         if (server.settings().all().isEmpty()
                 && refusal(replica, "CONFIG GET save")
                         .filter(it -> it.says("unknown command"))

@@ -1,10 +1,10 @@
 package dev.holdfast.reporters.databases.redis;
 
-import dev.holdfast.reporters.ask.Database;
+import dev.holdfast.reporters.ask.DatabaseConnection;
+import dev.holdfast.reporters.ask.GroupObservation;
+import dev.holdfast.reporters.ask.MemberObservation;
 import dev.holdfast.reporters.ask.Observation;
 import dev.holdfast.reporters.ask.Reporter;
-import dev.holdfast.reporters.ask.SeenGroup;
-import dev.holdfast.reporters.ask.SeenMember;
 import dev.holdfast.reporters.ask.Unanswered;
 import dev.holdfast.reporters.databases.redis.ClusterMap.View;
 import dev.holdfast.reporters.target.Pod;
@@ -23,8 +23,8 @@ import java.util.Optional;
  */
 public final class RedisCluster implements Reporter {
     @Override
-    public void ask(Database database, Observation seen) throws IOException {
-        long maxLag = Server.maxLag(database);
+    public void ask(DatabaseConnection database, Observation seen) throws IOException {
+        long maxLag = RedisServer.maxLag(database);
         ClusterMap map = new ClusterMap(database);
         BitSet free = new BitSet();
         free.set(0, ClusterNode.SLOTS);
@@ -53,7 +53,7 @@ public final class RedisCluster implements Reporter {
             String slots = ClusterNode.describe(free);
             seen.group(slots).lacks(1).needs(1, 1).because("no master serves " + slots);
         }
-        Server.addUnseen(seen);
+        RedisServer.addUnseen(seen);
     }
 
     /** The masters that have keys, with the slots that are theirs: the latest epoch wins a slot. */
@@ -66,7 +66,7 @@ public final class RedisCluster implements Reporter {
             BitSet slots = (BitSet) master.slots().clone();
             slots.and(free);
             free.andNot(slots);
-            // One that answers serves the slots that it claims, with or without the right to.
+            // One that answers serves the slots that it claims, with or without the permission to.
             boolean claims = map.view(master).isPresent() && !master.slots().isEmpty();
             if (!slots.isEmpty() || claims || master.imports()) {
                 owned.put(master, slots);
@@ -79,7 +79,7 @@ public final class RedisCluster implements Reporter {
         int majority = voters.size() / 2 + 1;
         // A master that does not answer gives no vote either, so the need is one for current
         // members.
-        SeenGroup vote =
+        GroupObservation vote =
                 seen.group("the vote of the masters")
                         .needs(majority, majority)
                         .withoutData()
@@ -122,8 +122,8 @@ public final class RedisCluster implements Reporter {
             String name =
                     "the shard of "
                             + (named.isEmpty() ? "slots that move" : ClusterNode.describe(named));
-            SeenGroup group = seen.group(name);
-            Map<Pod, Server> servers = new LinkedHashMap<>();
+            GroupObservation group = seen.group(name);
+            Map<Pod, RedisServer> servers = new LinkedHashMap<>();
             for (ClusterNode node : map.nodes()) {
                 if (!node.equals(master) && !follows(node, master)) {
                     continue;
@@ -134,7 +134,7 @@ public final class RedisCluster implements Reporter {
                     continue;
                 }
                 group.member(pod.get());
-                SeenMember member = seen.member(pod.get());
+                MemberObservation member = seen.member(pod.get());
                 if (!slots.isEmpty()) {
                     member.serves("slot-" + slots.nextSetBit(0));
                 }
@@ -148,7 +148,7 @@ public final class RedisCluster implements Reporter {
             new Shard(name, map.pod(master), servers).fill(group, seen, needsPersistence);
         }
 
-        private void judge(SeenMember member, ClusterNode node, ClusterNode master)
+        private void judge(MemberObservation member, ClusterNode node, ClusterNode master)
                 throws Unanswered {
             Optional<String> behind = whyBehind(node, master);
             if (behind.isPresent()) {
@@ -169,7 +169,7 @@ public final class RedisCluster implements Reporter {
         }
 
         private Optional<String> whyBehind(ClusterNode node, ClusterNode master) throws Unanswered {
-            Optional<Server> server = map.view(node).map(View::server);
+            Optional<RedisServer> server = map.view(node).map(View::server);
             if (server.isEmpty()) {
                 return Optional.of("does not answer");
             }
@@ -191,8 +191,8 @@ public final class RedisCluster implements Reporter {
         }
 
         /** The rule by which a replica does not stand for election, with the server's defaults. */
-        private static boolean isTooOld(Server replica) throws Unanswered {
-            Fields settings = replica.settings();
+        private static boolean isTooOld(RedisServer replica) throws Unanswered {
+            RedisFields settings = replica.settings();
             double factor = (double) settings.number("cluster-replica-validity-factor", 10);
             double timeout = settings.number("cluster-node-timeout", 15_000) / 1000.0;
             double limit = settings.number("repl-ping-replica-period", 10) + timeout * factor;

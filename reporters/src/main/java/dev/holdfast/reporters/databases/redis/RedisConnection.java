@@ -2,7 +2,7 @@ package dev.holdfast.reporters.databases.redis;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.holdfast.reporters.ask.Database;
+import dev.holdfast.reporters.ask.DatabaseConnection;
 import dev.holdfast.reporters.ask.Unanswered;
 import dev.holdfast.reporters.ask.Unanswered.Kind;
 import java.io.Closeable;
@@ -53,7 +53,7 @@ final class RedisConnection implements Closeable {
     }
 
     /** A refusal shows at the next command, so a server without a password can be asked, too. */
-    void signIn(Optional<Database.Login> login) throws IOException {
+    void signIn(Optional<DatabaseConnection.Login> login) throws IOException {
         if (login.isEmpty()) {
             return;
         }
@@ -72,7 +72,7 @@ final class RedisConnection implements Closeable {
     }
 
     /** The lines {@code name:value} of such a reply, as INFO has them. */
-    Fields lines(String... command) throws IOException {
+    RedisFields lines(String... command) throws IOException {
         Map<String, String> fields = new HashMap<>();
         for (String line : text(command).lines().toList()) {
             int colon = line.indexOf(':');
@@ -80,12 +80,12 @@ final class RedisConnection implements Closeable {
                 fields.put(line.substring(0, colon), line.substring(colon + 1));
             }
         }
-        return new Fields(fields);
+        return new RedisFields(fields);
     }
 
     /** A reply that is a list of things with names and values, as SENTINEL has them. */
-    List<Fields> things(String... command) throws IOException {
-        List<Fields> things = new ArrayList<>();
+    List<RedisFields> things(String... command) throws IOException {
+        List<RedisFields> things = new ArrayList<>();
         for (Object thing : listOf(required(command))) {
             things.add(pairs(thing));
         }
@@ -133,7 +133,7 @@ final class RedisConnection implements Closeable {
     }
 
     /** The settings that fit patterns. None where CONFIG is renamed or not allowed. */
-    Fields settings(String... patterns) throws IOException {
+    RedisFields settings(String... patterns) throws IOException {
         Map<String, String> all = new HashMap<>();
         try {
             for (String pattern : patterns) {
@@ -142,7 +142,7 @@ final class RedisConnection implements Closeable {
         } catch (Refused _) {
             all.clear();
         }
-        return new Fields(all);
+        return new RedisFields(all);
     }
 
     private @Nullable Object required(String... command) throws IOException {
@@ -185,7 +185,7 @@ final class RedisConnection implements Closeable {
         }
     }
 
-    private static Fields pairs(@Nullable Object reply) throws Unanswered {
+    private static RedisFields pairs(@Nullable Object reply) throws Unanswered {
         List<?> list = listOf(reply);
         if (list.size() % 2 != 0) {
             throw unreadable();
@@ -194,7 +194,7 @@ final class RedisConnection implements Closeable {
         for (int i = 0; i < list.size(); i += 2) {
             fields.put(textOf(list.get(i)), textOf(list.get(i + 1)));
         }
-        return new Fields(fields);
+        return new RedisFields(fields);
     }
 
     private static List<?> listOf(@Nullable Object reply) throws Unanswered {

@@ -1,10 +1,10 @@
 package dev.holdfast.reporters.databases.redis;
 
-import dev.holdfast.reporters.ask.Database;
+import dev.holdfast.reporters.ask.DatabaseConnection;
+import dev.holdfast.reporters.ask.GroupObservation;
+import dev.holdfast.reporters.ask.MemberObservation;
 import dev.holdfast.reporters.ask.Observation;
 import dev.holdfast.reporters.ask.Reporter;
-import dev.holdfast.reporters.ask.SeenGroup;
-import dev.holdfast.reporters.ask.SeenMember;
 import dev.holdfast.reporters.ask.Unanswered;
 import dev.holdfast.reporters.target.Pod;
 import java.io.IOException;
@@ -22,14 +22,14 @@ import java.util.Set;
  */
 public final class RedisSentinel implements Reporter {
     @Override
-    public void ask(Database database, Observation seen) throws IOException {
+    public void ask(DatabaseConnection database, Observation seen) throws IOException {
         boolean withSentinels = database.option("sentinels").isEmpty();
         if (!database.option("sentinels").orElse("none").equals("none")) {
             throw new Unanswered(
                     Unanswered.Kind.SETTINGS, "the option sentinels must be none, or be left out");
         }
         new Masters(database, new SentinelMap(database, withSentinels), seen).add(withSentinels);
-        Server.addUnseen(seen);
+        RedisServer.addUnseen(seen);
     }
 
     /** Gives each server to one master, in one round. */
@@ -43,22 +43,22 @@ public final class RedisSentinel implements Reporter {
         private final Set<Pod> left;
 
         /** The groups of the masters with their replicas. */
-        private final List<SeenGroup> copies = new ArrayList<>();
+        private final List<GroupObservation> copies = new ArrayList<>();
 
-        Masters(Database database, SentinelMap map, Observation seen) throws Unanswered {
+        Masters(DatabaseConnection database, SentinelMap map, Observation seen) throws Unanswered {
             this.map = map;
             this.seen = seen;
-            this.maxLag = Server.maxLag(database);
+            this.maxLag = RedisServer.maxLag(database);
             this.needsPersistence = Shard.needsPersistence(database);
             this.left = new LinkedHashSet<>(database.pods());
         }
 
         void add(boolean withSentinels) throws Unanswered {
-            Map<String, List<Watch>> monitored = map.byMaster();
-            for (Map.Entry<String, List<Watch>> master : monitored.entrySet()) {
-                addMonitored(master.getKey(), new Election(map, master.getValue()));
+            Map<String, List<SentinelView>> monitored = map.byMaster();
+            for (Map.Entry<String, List<SentinelView>> master : monitored.entrySet()) {
+                addMonitored(master.getKey(), new SentinelElection(map, master.getValue()));
             }
-            for (Map.Entry<Pod, Server> server : map.servers().entrySet()) {
+            for (Map.Entry<Pod, RedisServer> server : map.servers().entrySet()) {
                 if (server.getValue().isMaster() && left.contains(server.getKey())) {
                     addUnmonitored(server.getKey(), withSentinels, !monitored.isEmpty());
                 }
@@ -66,11 +66,11 @@ public final class RedisSentinel implements Reporter {
             addRest();
         }
 
-        private void addMonitored(String name, Election election) throws Unanswered {
+        private void addMonitored(String name, SentinelElection election) throws Unanswered {
             List<Pod> pods = add("master " + name, election.master(), election.replicas(), true);
             for (Pod pod : pods) {
-                SeenMember member = seen.member(pod).serves(name);
-                Optional<Server> replica = map.server(pod).filter(it -> !it.isMaster());
+                MemberObservation member = seen.member(pod).serves(name);
+                Optional<RedisServer> replica = map.server(pod).filter(it -> !it.isMaster());
                 if (replica.isPresent() && replica.get().info().number("slave_priority") == 0) {
                     member.unelectable("has replica-priority 0");
                 } else if (replica.isPresent() && !election.canPromote(pod)) {
@@ -96,7 +96,7 @@ public final class RedisSentinel implements Reporter {
                 throws Unanswered {
             for (Pod pod :
                     add("the data of " + master.name(), Optional.of(master), List.of(), !stray)) {
-                SeenMember member = seen.member(pod).serves(master.name());
+                MemberObservation member = seen.member(pod).serves(master.name());
                 if (stray) {
                     member.behind(
                             pod.equals(master)
@@ -123,15 +123,16 @@ public final class RedisSentinel implements Reporter {
          */
         private List<Pod> add(String name, Optional<Pod> named, List<Pod> listed, boolean leads)
                 throws Unanswered {
-            SeenGroup group = seen.group(name);
+            GroupObservation group = seen.group(name);
             Optional<Pod> leader = named.filter(left::contains);
-            Optional<Server> master = leader.flatMap(map::server).filter(Server::isMaster);
+            Optional<RedisServer> master =
+                    leader.flatMap(map::server).filter(RedisServer::isMaster);
             if (leader.isEmpty()) {
                 group.withoutPod("its master");
             }
             List<Pod> pods = new ArrayList<>();
             for (Pod pod : left) {
-                Optional<Server> server = map.server(pod);
+                Optional<RedisServer> server = map.server(pod);
                 boolean descends =
                         server.isPresent()
                                 && master.isPresent()
@@ -151,7 +152,7 @@ public final class RedisSentinel implements Reporter {
                 group.member(pod);
             }
             pods.forEach(left::remove);
-            Map<Pod, Server> servers = new LinkedHashMap<>();
+            Map<Pod, RedisServer> servers = new LinkedHashMap<>();
             pods.forEach(pod -> map.server(pod).ifPresent(server -> servers.put(pod, server)));
             new Shard(name, leader, servers).fill(group, seen, needsPersistence);
             copies.add(group);
@@ -159,8 +160,8 @@ public final class RedisSentinel implements Reporter {
         }
 
         /** A Sentinel never forgets a replica, also when it has gone to another master since. */
-        private boolean followsAnother(Optional<Server> server) throws Unanswered {
-            for (Map.Entry<Pod, Server> other : map.servers().entrySet()) {
+        private boolean followsAnother(Optional<RedisServer> server) throws Unanswered {
+            for (Map.Entry<Pod, RedisServer> other : map.servers().entrySet()) {
                 if (server.isPresent()
                         && !server.get().isMaster()
                         && other.getValue().isMaster()
@@ -172,7 +173,8 @@ public final class RedisSentinel implements Reporter {
             return false;
         }
 
-        private static void judgeMaster(SeenMember member, Optional<Server> server, boolean leads) {
+        private static void judgeMaster(
+                MemberObservation member, Optional<RedisServer> server, boolean leads) {
             if (server.isEmpty()) {
                 member.silent();
             } else if (!server.get().isMaster()) {
@@ -190,7 +192,7 @@ public final class RedisSentinel implements Reporter {
          */
         private void addRest() throws Unanswered {
             for (Pod pod : left) {
-                Optional<Server> server = map.server(pod);
+                Optional<RedisServer> server = map.server(pod);
                 if (server.isEmpty() && map.hasSentinel(pod) && !map.namesServer(pod)) {
                     seen.member(pod).current();
                     continue;

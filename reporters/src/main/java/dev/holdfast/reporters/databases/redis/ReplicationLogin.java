@@ -21,7 +21,7 @@ record ReplicationLogin(String user, String sent, Optional<Set<String>> accepted
 
     /** Empty if the reporter's user may not know. */
     static Optional<ReplicationLogin> ask(RedisConnection connection) throws IOException {
-        Fields own = connection.settings("masteruser", "masterauth");
+        RedisFields own = connection.settings("masteruser", "masterauth");
         if (!own.has("masterauth")) {
             return Optional.empty();
         }

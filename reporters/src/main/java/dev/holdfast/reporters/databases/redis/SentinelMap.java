@@ -1,6 +1,6 @@
 package dev.holdfast.reporters.databases.redis;
 
-import dev.holdfast.reporters.ask.Database;
+import dev.holdfast.reporters.ask.DatabaseConnection;
 import dev.holdfast.reporters.ask.Unanswered;
 import dev.holdfast.reporters.target.Pod;
 import java.io.IOException;
@@ -16,14 +16,15 @@ import java.util.concurrent.ConcurrentHashMap;
 final class SentinelMap {
     private static final int SENTINEL_PORT = 26379;
 
-    private final Database database;
+    private final DatabaseConnection database;
     private final int sentinelPort;
     private final boolean asksForPromotion;
     private final Map<Pod, Promotion> promotions = new ConcurrentHashMap<>();
-    private final Map<Pod, Server> servers = new TreeMap<>(Comparator.comparing(Pod::name));
-    private final Map<Pod, List<Watch>> sentinels = new TreeMap<>(Comparator.comparing(Pod::name));
+    private final Map<Pod, RedisServer> servers = new TreeMap<>(Comparator.comparing(Pod::name));
+    private final Map<Pod, List<SentinelView>> sentinels =
+            new TreeMap<>(Comparator.comparing(Pod::name));
 
-    SentinelMap(Database database, boolean withSentinels) throws IOException {
+    SentinelMap(DatabaseConnection database, boolean withSentinels) throws IOException {
         this.database = database;
         this.sentinelPort = (int) Math.min(database.number("sentinelPort", SENTINEL_PORT), 65536);
         if (sentinelPort < 1 || sentinelPort > 65535) {
@@ -37,22 +38,22 @@ final class SentinelMap {
         }
         this.asksForPromotion = withSentinels && database.option("sentinelCommands").isEmpty();
         // First, so that its Secret is named whatever the servers do.
-        Optional<Database.Login> own = withSentinels ? sentinelLogin() : Optional.empty();
+        Optional<DatabaseConnection.Login> own = withSentinels ? sentinelLogin() : Optional.empty();
         servers.putAll(database.each(this::askServer));
         if (withSentinels) {
             askSentinels(own);
         }
     }
 
-    private Server askServer(Pod pod) throws IOException {
+    private RedisServer askServer(Pod pod) throws IOException {
         if (isOnlySentinel(pod)) {
             // As an answer, it would hide why the servers cannot be asked.
             throw new Unanswered(Unanswered.Kind.UNREACHABLE, "no server answers");
         }
-        int port = database.port(pod, Server.PORT);
+        int port = database.port(pod, RedisServer.PORT);
         try (var connection = new RedisConnection(database.connect(pod, port, Optional.empty()))) {
             connection.signIn(database.login());
-            Server server = Server.ask(connection);
+            RedisServer server = RedisServer.ask(connection);
             if (server.info().is("cluster_enabled", "1")) {
                 throw new Unanswered(
                         Unanswered.Kind.SETTINGS,
@@ -65,20 +66,21 @@ final class SentinelMap {
         }
     }
 
-    private Optional<Database.Login> sentinelLogin() throws IOException {
+    private Optional<DatabaseConnection.Login> sentinelLogin() throws IOException {
         return database.secret("sentinelPassword")
                 .map(password ->
-                        new Database.Login(database.option("sentinelUser").orElse(""), password));
+                        new DatabaseConnection.Login(
+                                database.option("sentinelUser").orElse(""), password));
     }
 
-    private void askSentinels(Optional<Database.Login> own) throws IOException {
+    private void askSentinels(Optional<DatabaseConnection.Login> own) throws IOException {
         boolean named =
                 database.pods().stream().anyMatch(it -> it.ports().containsValue(sentinelPort));
-        Optional<Database.Login> login = own.isPresent() ? own : database.login();
+        Optional<DatabaseConnection.Login> login = own.isPresent() ? own : database.login();
         try {
             database.each(pod ->
                             named && !pod.ports().containsValue(sentinelPort)
-                                    ? List.<Watch>of()
+                                    ? List.<SentinelView>of()
                                     : askSentinel(pod, login))
                     .forEach((pod, watches) -> {
                         if (!watches.isEmpty()) {
@@ -93,11 +95,12 @@ final class SentinelMap {
         }
     }
 
-    private List<Watch> askSentinel(Pod pod, Optional<Database.Login> login) throws IOException {
+    private List<SentinelView> askSentinel(Pod pod, Optional<DatabaseConnection.Login> login)
+            throws IOException {
         try (var connection =
                 new RedisConnection(database.connect(pod, sentinelPort, Optional.empty()))) {
             connection.signIn(login);
-            return Watch.ask(pod, connection);
+            return SentinelView.ask(pod, connection);
         }
     }
 
@@ -111,17 +114,17 @@ final class SentinelMap {
     /** Whether a container of the pod has the server's port. */
     boolean namesServer(Pod pod) {
         try {
-            return pod.ports().containsValue(database.port(pod, Server.PORT));
+            return pod.ports().containsValue(database.port(pod, RedisServer.PORT));
         } catch (Unanswered _) {
             return false;
         }
     }
 
-    Map<Pod, Server> servers() {
+    Map<Pod, RedisServer> servers() {
         return servers;
     }
 
-    Optional<Server> server(Pod pod) {
+    Optional<RedisServer> server(Pod pod) {
         return Optional.ofNullable(servers.get(pod));
     }
 
@@ -141,10 +144,10 @@ final class SentinelMap {
     }
 
     /** What the Sentinels know, by the name of the master. */
-    Map<String, List<Watch>> byMaster() throws Unanswered {
-        Map<String, List<Watch>> byName = new TreeMap<>();
-        for (List<Watch> watches : sentinels.values()) {
-            for (Watch watch : watches) {
+    Map<String, List<SentinelView>> byMaster() throws Unanswered {
+        Map<String, List<SentinelView>> byName = new TreeMap<>();
+        for (List<SentinelView> watches : sentinels.values()) {
+            for (SentinelView watch : watches) {
                 byName.computeIfAbsent(watch.master().text("name"), _ -> new ArrayList<>())
                         .add(watch);
             }
@@ -155,9 +158,9 @@ final class SentinelMap {
     /**
      * The pod of a server that a Sentinel lists. The id comes first: an address may be a Service's.
      */
-    Optional<Pod> podOfServer(Fields listed) throws Unanswered {
+    Optional<Pod> podOfServer(RedisFields listed) throws Unanswered {
         String id = listed.text("runid");
-        for (Map.Entry<Pod, Server> server : servers.entrySet()) {
+        for (Map.Entry<Pod, RedisServer> server : servers.entrySet()) {
             if (server.getValue().info().is("run_id", id)) {
                 return Optional.of(server.getKey());
             }
@@ -166,13 +169,13 @@ final class SentinelMap {
     }
 
     /** Whether a Sentinel that another one lists is this one. */
-    boolean isSame(Fields listed, Watch watch) throws Unanswered {
+    boolean isSame(RedisFields listed, SentinelView watch) throws Unanswered {
         return watch.id().isPresent()
                 ? listed.is("runid", watch.id().get())
                 : !listed.is("port", "0") && podAt(listed).equals(Optional.of(watch.pod()));
     }
 
-    Optional<Pod> podAt(Fields listed) throws Unanswered {
+    Optional<Pod> podAt(RedisFields listed) throws Unanswered {
         return database.podAt(listed.text("ip"));
     }
 }

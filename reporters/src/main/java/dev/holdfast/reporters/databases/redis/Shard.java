@@ -2,9 +2,9 @@ package dev.holdfast.reporters.databases.redis;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.holdfast.reporters.ask.Database;
+import dev.holdfast.reporters.ask.DatabaseConnection;
+import dev.holdfast.reporters.ask.GroupObservation;
 import dev.holdfast.reporters.ask.Observation;
-import dev.holdfast.reporters.ask.SeenGroup;
 import dev.holdfast.reporters.ask.Unanswered;
 import dev.holdfast.reporters.target.Pod;
 import java.util.List;
@@ -17,10 +17,10 @@ import java.util.Optional;
  * @param name that of its group
  * @param servers those that answer
  */
-record Shard(String name, Optional<Pod> master, Map<Pod, Server> servers) {
+record Shard(String name, Optional<Pod> master, Map<Pod, RedisServer> servers) {
 
     /** Whether a restart that erases a master counts. */
-    static boolean needsPersistence(Database database) throws Unanswered {
+    static boolean needsPersistence(DatabaseConnection database) throws Unanswered {
         if (!database.option("persistence").orElse("ignored").equals("ignored")) {
             throw new Unanswered(
                     Unanswered.Kind.SETTINGS,
@@ -32,10 +32,11 @@ record Shard(String name, Optional<Pod> master, Map<Pod, Server> servers) {
     /**
      * Says what its group needs, and adds the groups for what a failover or a restart would break.
      */
-    void fill(SeenGroup group, Observation seen, boolean needsPersistence) throws Unanswered {
-        int replicas = Server.replicasToWrite(servers.values());
+    void fill(GroupObservation group, Observation seen, boolean needsPersistence)
+            throws Unanswered {
+        int replicas = RedisServer.replicasToWrite(servers.values());
         group.needs(1, 1 + replicas).acked(1);
-        Optional<Server> leader = master.map(servers::get).filter(Server::isMaster);
+        Optional<RedisServer> leader = master.map(servers::get).filter(RedisServer::isMaster);
         if (leader.isEmpty()) {
             return;
         }
@@ -65,7 +66,7 @@ record Shard(String name, Optional<Pod> master, Map<Pod, Server> servers) {
             if (why.isPresent() && !server(pod).info().is("slave_priority", "0")) {
                 // Each replica serves reads, and only the master has the weight for a write.
                 int weight = replicas.size() + 1;
-                SeenGroup group =
+                GroupObservation group =
                         seen.group("the writes to %s after a failover".formatted(name))
                                 .member(leader, weight)
                                 .needs(1, weight)
@@ -101,8 +102,8 @@ record Shard(String name, Optional<Pod> master, Map<Pod, Server> servers) {
      * A master that is back before a failover is still the master, and its replicas copy what it
      * has.
      */
-    private void addRestart(SeenGroup group, Observation seen, Pod pod, Server leader) {
-        if (servers.values().stream().allMatch(Server::savesNothing)) {
+    private void addRestart(GroupObservation group, Observation seen, Pod pod, RedisServer leader) {
+        if (servers.values().stream().allMatch(RedisServer::savesNothing)) {
             group.inMemory();
         }
         if (leader.savesNothing()) {
@@ -120,7 +121,7 @@ record Shard(String name, Optional<Pod> master, Map<Pod, Server> servers) {
         }
     }
 
-    private Server server(Pod pod) {
+    private RedisServer server(Pod pod) {
         return requireNonNull(servers.get(pod));
     }
 }

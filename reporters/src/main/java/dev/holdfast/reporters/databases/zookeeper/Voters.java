@@ -1,6 +1,6 @@
 package dev.holdfast.reporters.databases.zookeeper;
 
-import dev.holdfast.reporters.ask.Database;
+import dev.holdfast.reporters.ask.DatabaseConnection;
 import dev.holdfast.reporters.ask.Observation;
 import dev.holdfast.reporters.ask.Unanswered;
 import dev.holdfast.reporters.target.Pod;
@@ -34,10 +34,15 @@ record Voters(List<Pod> pods, List<String> withoutPod) {
     private static final Pattern QUORUM_SIZE = Pattern.compile("(?m)^zk_quorum_size\\s(\\d{1,3})$");
 
     /** From the word {@code conf}, or else from {@code mntr} and the modes of the pods. */
-    static Voters ask(Database database, Pod leader, Map<Pod, Server> servers, Observation seen)
+    static Voters ask(
+            DatabaseConnection database,
+            Pod leader,
+            Map<Pod, ZooKeeperServer> servers,
+            Observation seen)
             throws IOException {
         Optional<String> configuration =
-                Server.word(database, leader, "conf").filter(text -> ENTRY.matcher(text).find());
+                ZooKeeperServer.word(database, leader, "conf")
+                        .filter(text -> ENTRY.matcher(text).find());
         if (configuration.isPresent()) {
             return of(configuration.get(), database, servers);
         }
@@ -45,10 +50,10 @@ record Voters(List<Pod> pods, List<String> withoutPod) {
                 database.pods().stream()
                         .filter(pod ->
                                 !servers.containsKey(pod)
-                                        || servers.get(pod).mode() != Server.Mode.OBSERVER)
+                                        || servers.get(pod).mode() != ZooKeeperServer.Mode.OBSERVER)
                         .toList();
         Optional<Integer> size =
-                Server.word(database, leader, "mntr")
+                ZooKeeperServer.word(database, leader, "mntr")
                         .map(QUORUM_SIZE::matcher)
                         .filter(Matcher::find)
                         .map(it -> Integer.valueOf(it.group(1)));
@@ -62,7 +67,8 @@ record Voters(List<Pod> pods, List<String> withoutPod) {
                         .sorted(
                                 Comparator.comparing(pod ->
                                         !servers.containsKey(pod)
-                                                || servers.get(pod).mode() == Server.Mode.LOOKING))
+                                                || servers.get(pod).mode()
+                                                        == ZooKeeperServer.Mode.LOOKING))
                         .limit(size.orElse(pods.size()))
                         .toList();
         return new Voters(
@@ -70,7 +76,8 @@ record Voters(List<Pod> pods, List<String> withoutPod) {
                 IntStream.range(voting.size(), size.orElse(0)).mapToObj(_ -> "a voter").toList());
     }
 
-    private static Voters of(String configuration, Database database, Map<Pod, Server> servers)
+    private static Voters of(
+            String configuration, DatabaseConnection database, Map<Pod, ZooKeeperServer> servers)
             throws IOException {
         if (configuration.contains("\ngroup.")) {
             throw new Unanswered(
@@ -80,7 +87,7 @@ record Voters(List<Pod> pods, List<String> withoutPod) {
         Map<String, Pod> byId = new HashMap<>();
         database.each(pod ->
                         servers.containsKey(pod)
-                                ? Server.word(database, pod, "conf")
+                                ? ZooKeeperServer.word(database, pod, "conf")
                                 : Optional.<String>empty())
                 .forEach((pod, own) ->
                         own.map(OWN_ID::matcher)

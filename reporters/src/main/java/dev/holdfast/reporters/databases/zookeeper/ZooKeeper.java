@@ -2,17 +2,17 @@ package dev.holdfast.reporters.databases.zookeeper;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.holdfast.reporters.ask.Database;
+import dev.holdfast.reporters.ask.DatabaseConnection;
+import dev.holdfast.reporters.ask.GroupObservation;
+import dev.holdfast.reporters.ask.MemberObservation;
 import dev.holdfast.reporters.ask.Observation;
 import dev.holdfast.reporters.ask.Reporter;
-import dev.holdfast.reporters.ask.SeenGroup;
-import dev.holdfast.reporters.ask.SeenMember;
 import dev.holdfast.reporters.ask.Unanswered;
 import dev.holdfast.reporters.ask.Unanswered.Kind;
 import dev.holdfast.reporters.databases.lag.CatchUp;
 import dev.holdfast.reporters.databases.lag.CatchUp.Lag;
 import dev.holdfast.reporters.databases.mesh.Mesh;
-import dev.holdfast.reporters.databases.zookeeper.Server.Mode;
+import dev.holdfast.reporters.databases.zookeeper.ZooKeeperServer.Mode;
 import dev.holdfast.reporters.target.Pod;
 import java.io.IOException;
 import java.util.HashMap;
@@ -38,9 +38,9 @@ public final class ZooKeeper implements Reporter {
     }
 
     @Override
-    public void ask(Database database, Observation seen) throws IOException {
-        Map<Pod, Server> servers =
-                new LinkedHashMap<>(database.each(pod -> Server.ask(database, pod)));
+    public void ask(DatabaseConnection database, Observation seen) throws IOException {
+        Map<Pod, ZooKeeperServer> servers =
+                new LinkedHashMap<>(database.each(pod -> ZooKeeperServer.ask(database, pod)));
         List<Pod> alone = having(Mode.STANDALONE, servers);
         for (Pod pod : alone) {
             seen.member(pod).current().leader();
@@ -63,7 +63,8 @@ public final class ZooKeeper implements Reporter {
             throw new Unanswered(
                     Kind.UNREACHABLE, "the leader does not answer, or is none of these pods");
         } else if (!rest.isEmpty()) {
-            SeenGroup group = seen.group("the ensemble").needs(1, 1).because("it has no leader");
+            GroupObservation group =
+                    seen.group("the ensemble").needs(1, 1).because("it has no leader");
             rest.forEach(group::member);
             rest.stream()
                     .filter(servers::containsKey)
@@ -71,7 +72,7 @@ public final class ZooKeeper implements Reporter {
         }
     }
 
-    private static List<Pod> having(Mode mode, Map<Pod, Server> servers) {
+    private static List<Pod> having(Mode mode, Map<Pod, ZooKeeperServer> servers) {
         return servers.entrySet().stream()
                 .filter(it -> it.getValue().mode() == mode)
                 .map(Map.Entry::getKey)
@@ -79,16 +80,16 @@ public final class ZooKeeper implements Reporter {
     }
 
     private void ensemble(
-            Database database,
+            DatabaseConnection database,
             Observation seen,
             Pod leader,
             List<Pod> pods,
-            Map<Pod, Server> servers)
+            Map<Pod, ZooKeeperServer> servers)
             throws IOException {
-        Server first = requireNonNull(servers.get(leader));
+        ZooKeeperServer first = requireNonNull(servers.get(leader));
         Voters voters = Voters.ask(database, leader, servers, seen);
         // A server that is part of no quorum serves no reads either.
-        SeenGroup group =
+        GroupObservation group =
                 seen.group("the ensemble")
                         .quorum(voters.majority())
                         .needs(voters.majority(), voters.majority());
@@ -96,8 +97,8 @@ public final class ZooKeeper implements Reporter {
         Map<Pod, Lag> lags = new HashMap<>();
         for (Pod pod : pods) {
             group.member(pod);
-            SeenMember member = seen.member(pod).votes(voters.pods().contains(pod) ? 1 : 0);
-            @Nullable Server server = servers.get(pod);
+            MemberObservation member = seen.member(pod).votes(voters.pods().contains(pod) ? 1 : 0);
+            @Nullable ZooKeeperServer server = servers.get(pod);
             if (server == null) {
                 member.silent();
             } else if (pod.equals(leader)) {
@@ -108,7 +109,8 @@ public final class ZooKeeper implements Reporter {
                 lags.put(pod, new Lag(first.changesOf(first), first.changesOf(server)));
             }
         }
-        catchUp.watchReplay(database, lags, pod -> first.changesOf(Server.ask(database, pod)))
+        catchUp.watchReplay(
+                        database, lags, pod -> first.changesOf(ZooKeeperServer.ask(database, pod)))
                 .forEach((pod, lag) -> {
                     if (lag.isStalled()) {
                         seen.member(pod)

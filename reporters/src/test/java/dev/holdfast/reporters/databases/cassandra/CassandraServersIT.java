@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.report.Group;
 import dev.holdfast.report.ReportSpec;
 import dev.holdfast.reporters.Conversation;
-import dev.holdfast.reporters.ask.Database.Login;
+import dev.holdfast.reporters.ask.DatabaseConnection.Login;
 import dev.holdfast.reporters.real.Answer;
 import dev.holdfast.reporters.real.Asked;
 import dev.holdfast.reporters.real.Layout;
@@ -13,7 +13,7 @@ import dev.holdfast.reporters.real.Score;
 import dev.holdfast.reporters.real.TlsFiles;
 import dev.holdfast.reporters.real.Truth;
 import dev.holdfast.reporters.real.Wait;
-import dev.holdfast.reporters.target.Access;
+import dev.holdfast.reporters.target.DatabaseAccess;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -51,7 +51,8 @@ class CassandraServersIT {
         Layout layout = three.with("db-3@a2");
         try (var servers = new CassandraServers("cassandra-four", layout)) {
             layout.pods().forEach(pod -> servers.start(pod, "auto_bootstrap: false\n"));
-            Asked empty = ask(layout, Access.PLAIN, "empty.txt", CassandraServersIT::allCurrent);
+            Asked empty =
+                    ask(layout, DatabaseAccess.PLAIN, "empty.txt", CassandraServersIT::allCurrent);
             assertThat(empty.report().groups()).hasSize(1);
             Wait.until(
                     "the ring is whole",
@@ -64,7 +65,7 @@ class CassandraServersIT {
             Asked spread =
                     ask(
                             layout,
-                            Access.PLAIN,
+                            DatabaseAccess.PLAIN,
                             "four.txt",
                             it -> allCurrent(it) && it.groups().size() == 5);
             aMissingRepairIsNamedAsUnseen(servers, layout);
@@ -75,8 +76,9 @@ class CassandraServersIT {
                     servers,
                     withSpareCopy,
                     Map.of("spread", only -> only.apply(spread).without("a2")));
-            Asked oneDown = ask(layout.down("db-3"), Access.PLAIN, "one-down.txt", _ -> true);
-            Asked withoutPod = ask(three, Access.PLAIN, "without-pod.txt", _ -> true);
+            Asked oneDown =
+                    ask(layout.down("db-3"), DatabaseAccess.PLAIN, "one-down.txt", _ -> true);
+            Asked withoutPod = ask(three, DatabaseAccess.PLAIN, "without-pod.txt", _ -> true);
 
             servers.processes.kill("db-0");
             judge(
@@ -205,7 +207,7 @@ class CassandraServersIT {
     }
 
     private static Asked ask(
-            Layout layout, Access access, String file, Predicate<ReportSpec> shows) {
+            Layout layout, DatabaseAccess access, String file, Predicate<ReportSpec> shows) {
         Asked[] last = new Asked[1];
         boolean shown =
                 Wait.within(
@@ -242,7 +244,7 @@ class CassandraServersIT {
                     root,
                     "CREATE ROLE IF NOT EXISTS reporter WITH LOGIN = true AND PASSWORD = 'right'");
 
-            Access access = login(tls, "right");
+            DatabaseAccess access = login(tls, "right");
             ReportSpec report = ask(one, access, "login.txt", _ -> true).report();
             assertThat(report.groups())
                     .extracting(Group::name)
@@ -265,12 +267,12 @@ class CassandraServersIT {
         }
     }
 
-    private static Access login(TlsFiles tls, String password) {
-        return new Access(
+    private static DatabaseAccess login(TlsFiles tls, String password) {
+        return new DatabaseAccess(
                 Optional.empty(),
                 Optional.of(tls.trusting()),
-                Optional.of(new Access.Literal("reporter")),
-                Optional.of(new Access.Literal(password)),
+                Optional.of(new DatabaseAccess.Literal("reporter")),
+                Optional.of(new DatabaseAccess.Literal(password)),
                 Map.of());
     }
 }

@@ -20,7 +20,7 @@ import dev.holdfast.reporters.Conversation;
 import dev.holdfast.reporters.Conversation.Exchange;
 import dev.holdfast.reporters.real.Asked;
 import dev.holdfast.reporters.real.Layout;
-import dev.holdfast.reporters.target.Access;
+import dev.holdfast.reporters.target.DatabaseAccess;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -54,12 +54,12 @@ final class CassandraTest {
 
     private Asked ask(Layout layout, String file) {
         List<Exchange> recorded = Conversation.read("/recorded/cassandra/" + file);
-        Access access =
-                new Access(
+        DatabaseAccess access =
+                new DatabaseAccess(
                         Optional.empty(),
                         Optional.empty(),
-                        Optional.of(new Access.Literal("reporter")),
-                        Optional.of(new Access.Literal("right")),
+                        Optional.of(new DatabaseAccess.Literal("reporter")),
+                        Optional.of(new DatabaseAccess.Literal("right")),
                         options);
         List<String> up =
                 recorded.stream().map(Exchange::pod).filter(it -> !silent.contains(it)).toList();

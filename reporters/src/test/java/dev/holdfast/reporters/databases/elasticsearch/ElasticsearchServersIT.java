@@ -16,7 +16,7 @@ import dev.holdfast.reporters.real.SharedLoss;
 import dev.holdfast.reporters.real.SharedLoss.Data;
 import dev.holdfast.reporters.real.Truth;
 import dev.holdfast.reporters.real.Wait;
-import dev.holdfast.reporters.target.Access;
+import dev.holdfast.reporters.target.DatabaseAccess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -59,7 +59,7 @@ final class ElasticsearchServersIT {
             healthy.make().run();
             pair.make().run();
             Asked spread = loss.settled(WORKS, "");
-            Tape.record("elasticsearch", "spread", LAYOUT, Access.PLAIN);
+            Tape.record("elasticsearch", "spread", LAYOUT, DatabaseAccess.PLAIN);
 
             loss.add("no replica", index("one", 1, 0, "es-2", ""), STOPS, "index one");
             loss.add("no replica, elsewhere", index("far", 1, 0, "es-0", ""), WORKS, "index far");
@@ -74,7 +74,7 @@ final class ElasticsearchServersIT {
                     index("yellow", 1, 1, "es-2", ""),
                     STOPS,
                     "index yellow",
-                    () -> Tape.record("elasticsearch", "unassigned", LAYOUT, Access.PLAIN));
+                    () -> Tape.record("elasticsearch", "unassigned", LAYOUT, DatabaseAccess.PLAIN));
             loss.add(
                     "writes wait for all copies",
                     index("strict", 1, 2, "es-*", ",'write.wait_for_active_shards':'all'"),
@@ -84,7 +84,7 @@ final class ElasticsearchServersIT {
 
             api.send("DELETE", "one,far,hid,shut,yellow,strict", "");
             Asked oneDown = Asked.by("elasticsearch", LAYOUT.down("es-2"));
-            Tape.record("elasticsearch", "one down", LAYOUT.down("es-2"), Access.PLAIN);
+            Tape.record("elasticsearch", "one down", LAYOUT.down("es-2"), DatabaseAccess.PLAIN);
             loss.record("one down", oneDown, "c", both(healthy, pair).truth(WORKS));
             processes.kill("es-1");
             Truth truth = both(healthy, pair).truth(STOPS);

@@ -14,7 +14,7 @@ import dev.holdfast.reporters.real.TlsFiles;
 import dev.holdfast.reporters.real.TlsMistakes;
 import dev.holdfast.reporters.real.Truth;
 import dev.holdfast.reporters.real.Wait;
-import dev.holdfast.reporters.target.Access;
+import dev.holdfast.reporters.target.DatabaseAccess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -231,14 +231,16 @@ final class EtcdServersIT {
         return asked.without("a").writes() == Result.HOLD;
     }
 
-    private static Asked ask(EtcdServers etcd, Optional<Access.Tls> tls, String password) {
-        Optional<Access.Text> given =
-                password.isEmpty() ? Optional.empty() : Optional.of(new Access.Literal(password));
-        Access access =
-                new Access(
+    private static Asked ask(EtcdServers etcd, Optional<DatabaseAccess.Tls> tls, String password) {
+        Optional<DatabaseAccess.Text> given =
+                password.isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(new DatabaseAccess.Literal(password));
+        DatabaseAccess access =
+                new DatabaseAccess(
                         Optional.empty(),
                         tls,
-                        given.map(_ -> new Access.Literal("holdfast")),
+                        given.map(_ -> new DatabaseAccess.Literal("holdfast")),
                         given,
                         Map.of());
         return Asked.by("etcd", etcd.layout(), access);

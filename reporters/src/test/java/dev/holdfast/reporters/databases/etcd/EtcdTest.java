@@ -8,7 +8,7 @@ import dev.holdfast.report.Member;
 import dev.holdfast.reporters.Recorded;
 import dev.holdfast.reporters.real.Asked;
 import dev.holdfast.reporters.real.Layout;
-import dev.holdfast.reporters.target.Access;
+import dev.holdfast.reporters.target.DatabaseAccess;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,7 +25,7 @@ final class EtcdTest {
     private static final String LIST = "/v3/cluster/member/list";
 
     private final Recorded database =
-            new Recorded(Layout.NAMESPACE, LAYOUT.target("", "", Access.PLAIN).pods());
+            new Recorded(Layout.NAMESPACE, LAYOUT.target("", "", DatabaseAccess.PLAIN).pods());
     private ObjectNode replies = recorded("3.7");
 
     private static ObjectNode recorded(String version) {

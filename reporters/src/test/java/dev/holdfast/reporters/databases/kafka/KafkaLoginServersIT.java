@@ -12,7 +12,7 @@ import dev.holdfast.reporters.real.Asked;
 import dev.holdfast.reporters.real.Layout;
 import dev.holdfast.reporters.real.TlsFiles;
 import dev.holdfast.reporters.real.Wait;
-import dev.holdfast.reporters.target.Access;
+import dev.holdfast.reporters.target.DatabaseAccess;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/** TLS, logins and rights on a real broker, whose controller has a pod of its own. */
+/** TLS, logins and permissions on a real broker, whose controller has a pod of its own. */
 @Tag("full")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class KafkaLoginServersIT {
@@ -72,7 +72,7 @@ class KafkaLoginServersIT {
             client.change(it -> it.createAcls(rights).all());
         }
         Wait.until(
-                "the rights apply",
+                "the permissions apply",
                 () -> login("reporter", PASSWORD, "PLAIN").report().failure().isEmpty());
     }
 
@@ -125,19 +125,20 @@ class KafkaLoginServersIT {
         return Asked.by(
                 "kafka",
                 LAYOUT,
-                new Access(
+                new DatabaseAccess(
                         Optional.of(SASL),
                         Optional.of(tls.trusting()),
-                        Optional.of(new Access.Literal(user)),
-                        Optional.of(new Access.Literal(password)),
+                        Optional.of(new DatabaseAccess.Literal(user)),
+                        Optional.of(new DatabaseAccess.Literal(password)),
                         Map.of("mechanism", mechanism)));
     }
 
-    private static Asked withoutPassword(String port, Optional<Access.Tls> tls) {
+    private static Asked withoutPassword(String port, Optional<DatabaseAccess.Tls> tls) {
         return Asked.by(
                 "kafka",
                 LAYOUT,
-                new Access(Optional.of(port), tls, Optional.empty(), Optional.empty(), Map.of()));
+                new DatabaseAccess(
+                        Optional.of(port), tls, Optional.empty(), Optional.empty(), Map.of()));
     }
 
     private static void assertWhole(Asked asked) {

@@ -11,7 +11,7 @@ import dev.holdfast.reporters.real.Layout;
 import dev.holdfast.reporters.real.Score;
 import dev.holdfast.reporters.real.Truth;
 import dev.holdfast.reporters.real.Wait;
-import dev.holdfast.reporters.target.Access;
+import dev.holdfast.reporters.target.DatabaseAccess;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +49,9 @@ final class KafkaScenarios implements AutoCloseable {
                 Wait.within(
                         Duration.ofSeconds(90),
                         () -> {
-                            last[0] = Conversation.record("kafka", as, Access.PLAIN, file, FRAMES);
+                            last[0] =
+                                    Conversation.record(
+                                            "kafka", as, DatabaseAccess.PLAIN, file, FRAMES);
                             return last[0].report().failure().isEmpty()
                                     && shows.test(last[0].report());
                         });

@@ -8,7 +8,7 @@ import dev.holdfast.reporters.Conversation;
 import dev.holdfast.reporters.Conversation.Exchange;
 import dev.holdfast.reporters.real.Asked;
 import dev.holdfast.reporters.real.Layout;
-import dev.holdfast.reporters.target.Access;
+import dev.holdfast.reporters.target.DatabaseAccess;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -67,7 +67,7 @@ final class KafkaTest {
         return Conversation.replay(
                 "kafka",
                 layout,
-                Access.PLAIN,
+                DatabaseAccess.PLAIN,
                 up,
                 (pod, bytes) -> onTheWire.apply(reply(recorded, pod, Request.of(bytes))));
     }

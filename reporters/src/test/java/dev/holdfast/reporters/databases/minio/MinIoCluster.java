@@ -3,7 +3,7 @@ package dev.holdfast.reporters.databases.minio;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
-import dev.holdfast.reporters.ask.Database.Login;
+import dev.holdfast.reporters.ask.DatabaseConnection.Login;
 import dev.holdfast.reporters.real.Asked;
 import dev.holdfast.reporters.real.Installed;
 import dev.holdfast.reporters.real.Layout;
@@ -11,7 +11,7 @@ import dev.holdfast.reporters.real.Processes;
 import dev.holdfast.reporters.real.Truth;
 import dev.holdfast.reporters.real.Wait;
 import dev.holdfast.reporters.run.Round;
-import dev.holdfast.reporters.target.Access;
+import dev.holdfast.reporters.target.DatabaseAccess;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -174,15 +174,15 @@ final class MinIoCluster implements AutoCloseable {
 
     Asked ask(Login keys, Map<String, String> options) {
         return ask(
-                new Access(
+                new DatabaseAccess(
                         Optional.empty(),
                         Optional.empty(),
-                        Optional.of(new Access.Literal(keys.user())),
-                        Optional.of(new Access.Literal(keys.password())),
+                        Optional.of(new DatabaseAccess.Literal(keys.user())),
+                        Optional.of(new DatabaseAccess.Literal(keys.password())),
                         options));
     }
 
-    Asked ask(Access access) {
+    Asked ask(DatabaseAccess access) {
         Round round =
                 new Round(
                         (_, pod, _) -> route(pod.name()),

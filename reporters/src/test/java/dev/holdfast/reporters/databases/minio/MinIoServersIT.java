@@ -6,12 +6,12 @@ import static dev.holdfast.reporters.real.Truth.STOPS;
 import static dev.holdfast.reporters.real.Truth.WORKS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.reporters.ask.Database.Login;
+import dev.holdfast.reporters.ask.DatabaseConnection.Login;
 import dev.holdfast.reporters.real.Answer;
 import dev.holdfast.reporters.real.Score;
 import dev.holdfast.reporters.real.Truth;
 import dev.holdfast.reporters.real.Wait;
-import dev.holdfast.reporters.target.Access;
+import dev.holdfast.reporters.target.DatabaseAccess;
 import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -41,12 +41,12 @@ final class MinIoServersIT {
                                     .report()
                                     .failure())
                     .isPresent();
-            assertThat(cluster.ask(Access.PLAIN).report().failure().orElseThrow())
+            assertThat(cluster.ask(DatabaseAccess.PLAIN).report().failure().orElseThrow())
                     .contains("admin:StorageInfo");
 
             lose(cluster, "4 x 1", "c1", WORKS);
             lose(cluster, "4 x 1, one down", "b1", READS_ONLY);
-            assertThat(cluster.ask(Access.PLAIN).report().groups().getFirst().because())
+            assertThat(cluster.ask(DatabaseAccess.PLAIN).report().groups().getFirst().because())
                     .contains("MinIO says that it has no write quorum");
         }
     }

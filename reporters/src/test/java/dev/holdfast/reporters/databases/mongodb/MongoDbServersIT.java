@@ -17,7 +17,7 @@ import dev.holdfast.reporters.real.TlsFiles;
 import dev.holdfast.reporters.real.TlsMistakes;
 import dev.holdfast.reporters.real.Truth;
 import dev.holdfast.reporters.real.Wait;
-import dev.holdfast.reporters.target.Access;
+import dev.holdfast.reporters.target.DatabaseAccess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -215,7 +215,7 @@ final class MongoDbServersIT {
                 "--tlsMode=requireTLS",
                 "--tlsCAFile=" + files.authority(),
                 "--tlsCertificateKeyFile=" + files.member(cluster.layout, "rs-0").both());
-        Access.Tls tls = files.signedInAs("holdfast");
+        DatabaseAccess.Tls tls = files.signedInAs("holdfast");
         Wait.until(
                 "SCRAM works", () -> ask(tls, "monitor", "secret-1", Map.of()).failure().isEmpty());
 
@@ -233,7 +233,7 @@ final class MongoDbServersIT {
                         Asked.by(
                                         "mongodb",
                                         cluster.layout,
-                                        new Access(
+                                        new DatabaseAccess(
                                                 Optional.empty(),
                                                 it,
                                                 text("monitor"),
@@ -243,13 +243,14 @@ final class MongoDbServersIT {
     }
 
     private ReportSpec ask(
-            Access.Tls tls, String user, String password, Map<String, String> options) {
-        Access access =
-                new Access(Optional.empty(), Optional.of(tls), text(user), text(password), options);
+            DatabaseAccess.Tls tls, String user, String password, Map<String, String> options) {
+        DatabaseAccess access =
+                new DatabaseAccess(
+                        Optional.empty(), Optional.of(tls), text(user), text(password), options);
         return Asked.by("mongodb", cluster.layout, access).report();
     }
 
-    private static Optional<Access.Text> text(String text) {
-        return text.isEmpty() ? Optional.empty() : Optional.of(new Access.Literal(text));
+    private static Optional<DatabaseAccess.Text> text(String text) {
+        return text.isEmpty() ? Optional.empty() : Optional.of(new DatabaseAccess.Literal(text));
     }
 }

@@ -17,7 +17,7 @@ final class MongoDbTest {
     private final Replies replies = new Replies(getClass(), "replica-set.json");
 
     private ReportSpec report(int pods) {
-        Commands commands =
+        MongoCommands commands =
                 (_, pod, _, names) ->
                         names.stream()
                                 .<JsonNode>map(it ->

@@ -5,7 +5,7 @@ import dev.holdfast.reporters.real.Asked;
 import dev.holdfast.reporters.real.Layout;
 import dev.holdfast.reporters.real.Servers;
 import dev.holdfast.reporters.real.Wait;
-import dev.holdfast.reporters.target.Access;
+import dev.holdfast.reporters.target.DatabaseAccess;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -121,15 +121,15 @@ public abstract class MySqlServers extends Servers {
         }
     }
 
-    Asked ask(Optional<Access.Tls> tls, String password) {
+    Asked ask(Optional<DatabaseAccess.Tls> tls, String password) {
         return Asked.by(
                 "mysql",
                 layout,
-                new Access(
+                new DatabaseAccess(
                         Optional.empty(),
                         tls,
-                        Optional.of(new Access.Literal("holdfast")),
-                        Optional.of(new Access.Literal(password)),
+                        Optional.of(new DatabaseAccess.Literal("holdfast")),
+                        Optional.of(new DatabaseAccess.Literal(password)),
                         Map.of()));
     }
 

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.reporters.real.Score;
 import dev.holdfast.reporters.real.SideBySide;
-import dev.holdfast.reporters.target.Access;
+import dev.holdfast.reporters.target.DatabaseAccess;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -63,7 +63,7 @@ final class MySqlServersIT {
     }
 
     private static void logins(GroupServers servers) throws IOException {
-        Access.Tls tls = servers.tls.trusting();
+        DatabaseAccess.Tls tls = servers.tls.trusting();
         servers.sql("db-0", "SET GLOBAL log_output = 'TABLE', GLOBAL general_log = 1");
         assertThat(servers.ask(Optional.of(tls), MySqlServers.PASSWORD).report().failure())
                 .isEmpty();
@@ -75,8 +75,8 @@ final class MySqlServersIT {
                 .doesNotContain("Query");
         assertThat(servers.ask(Optional.empty(), "wrong-one").report().failure().orElse(""))
                 .contains("refuses the login");
-        Access.Tls misnamed =
-                new Access.Tls(
+        DatabaseAccess.Tls misnamed =
+                new DatabaseAccess.Tls(
                         tls.authority(),
                         Optional.of("other.example"),
                         Optional.empty(),

@@ -8,7 +8,7 @@ import dev.holdfast.reporters.Recorded;
 import dev.holdfast.reporters.databases.lag.Replies;
 import dev.holdfast.reporters.real.Asked;
 import dev.holdfast.reporters.real.Layout;
-import dev.holdfast.reporters.target.Access;
+import dev.holdfast.reporters.target.DatabaseAccess;
 import java.net.ConnectException;
 import java.util.HashMap;
 import java.util.List;
@@ -30,7 +30,7 @@ final class MySqlTest {
     private final Map<String, String> queued = new HashMap<>();
 
     private Asked ask() {
-        Session.Opener opener =
+        MySqlSession.Opener opener =
                 (_, pod) -> {
                     if (!variables.containsKey(pod.name())) {
                         throw new ConnectException();
@@ -38,7 +38,7 @@ final class MySqlTest {
                     return statement -> rows(pod.name(), statement);
                 };
         Recorded database =
-                new Recorded(Layout.NAMESPACE, LAYOUT.target("", "", Access.PLAIN).pods());
+                new Recorded(Layout.NAMESPACE, LAYOUT.target("", "", DatabaseAccess.PLAIN).pods());
         return new Asked(LAYOUT, database.report(new MySql(opener, Replies.AT_ONCE)));
     }
 

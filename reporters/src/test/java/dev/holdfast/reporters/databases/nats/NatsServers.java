@@ -70,7 +70,7 @@ final class NatsServers implements AutoCloseable {
     }
 
     /**
-     * A stream of three with a durable consumer of one, which is made anew until it is on a pod.
+     * A stream of three with a durable consumer of one, which is recreated until it is on a pod.
      */
     Data consumer(String stream, String pod) {
         Data data = stream(stream, "'num_replicas':3");

@@ -17,7 +17,7 @@ import dev.holdfast.reporters.real.TlsFiles;
 import dev.holdfast.reporters.real.Truth;
 import dev.holdfast.reporters.real.Wait;
 import dev.holdfast.reporters.run.Round;
-import dev.holdfast.reporters.target.Access;
+import dev.holdfast.reporters.target.DatabaseAccess;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
@@ -52,7 +52,7 @@ final class NatsServersIT {
             Data healthy = nats.stream("orders", "'num_replicas':3");
             healthy.make().run();
             Asked spread = loss.settled(WORKS, "");
-            Tape.record("nats", recipe + " spread", layout, Access.PLAIN);
+            Tape.record("nats", recipe + " spread", layout, DatabaseAccess.PLAIN);
             loss.add("a stream of one", nats.stream("one", on("nats-2")), STOPS, "stream one");
             loss.add(
                     "a stream of one elsewhere",
@@ -69,7 +69,7 @@ final class NatsServersIT {
                     nats.consumer("jobs", "nats-2"),
                     STOPS,
                     "consumer reader of stream jobs",
-                    () -> Tape.record("nats", recipe + " consumer", layout, Access.PLAIN));
+                    () -> Tape.record("nats", recipe + " consumer", layout, DatabaseAccess.PLAIN));
             loss.lose(healthy, () -> nats.processes.kill("nats-2"));
 
             // The stream of one is on the server that is down, and nobody else names it.
@@ -80,7 +80,7 @@ final class NatsServersIT {
                     new Asked(
                             down,
                             round.ask(
-                                            down.target("NATS", "nats", Access.PLAIN),
+                                            down.target("NATS", "nats", DatabaseAccess.PLAIN),
                                             Optional.of(
                                                     new DataReport(
                                                             Layout.NAMESPACE,
@@ -125,8 +125,8 @@ final class NatsServersIT {
                     "nats-0",
                     "https: \"%s:8222\"\ntls {cert_file: \"%s\", key_file: \"%s\"}\n"
                             .formatted(one.address("nats-0"), issued.certificate(), issued.key()));
-            Access access =
-                    new Access(
+            DatabaseAccess access =
+                    new DatabaseAccess(
                             Optional.empty(),
                             Optional.of(tls.trusting()),
                             Optional.empty(),

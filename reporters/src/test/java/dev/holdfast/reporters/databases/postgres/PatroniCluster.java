@@ -9,7 +9,7 @@ import dev.holdfast.reporters.real.Processes;
 import dev.holdfast.reporters.real.TlsFiles;
 import dev.holdfast.reporters.real.Truth;
 import dev.holdfast.reporters.real.Wait;
-import dev.holdfast.reporters.target.Access;
+import dev.holdfast.reporters.target.DatabaseAccess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +28,7 @@ final class PatroniCluster implements AutoCloseable {
     private final TlsFiles tls = new TlsFiles(processes);
     private final String etcd;
     private Layout layout;
-    private Access access = Access.PLAIN;
+    private DatabaseAccess access = DatabaseAccess.PLAIN;
 
     PatroniCluster(String network) {
         layout = Layout.of(network, "pay-0@a1", "pay-1@b1", "pay-2@c1");
@@ -37,8 +37,10 @@ final class PatroniCluster implements AutoCloseable {
 
     /** The REST API will need TLS and a client certificate. */
     PatroniCluster withTls() {
-        Optional<Access.Tls> client = Optional.of(tls.signedInAs("holdfast"));
-        access = new Access(Optional.empty(), client, Optional.empty(), Optional.empty(), Map.of());
+        Optional<DatabaseAccess.Tls> client = Optional.of(tls.signedInAs("holdfast"));
+        access =
+                new DatabaseAccess(
+                        Optional.empty(), client, Optional.empty(), Optional.empty(), Map.of());
         return this;
     }
 

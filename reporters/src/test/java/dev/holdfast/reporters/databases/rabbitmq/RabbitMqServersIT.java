@@ -14,7 +14,7 @@ import dev.holdfast.reporters.real.SharedLoss;
 import dev.holdfast.reporters.real.SharedLoss.Data;
 import dev.holdfast.reporters.real.Truth;
 import dev.holdfast.reporters.real.Wait;
-import dev.holdfast.reporters.target.Access;
+import dev.holdfast.reporters.target.DatabaseAccess;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -30,7 +30,7 @@ final class RabbitMqServersIT {
     static final Layout FOUR = Layout.of("127.41.0", "mq-0@a1", "mq-1@b1", "mq-2@c1");
     static final Layout THREE = Layout.of("127.42.0", "mq-0@a1", "mq-1@b1", "mq-2@c1");
 
-    private static final Access ADMIN = login("admin", PASSWORD, Optional.empty());
+    private static final DatabaseAccess ADMIN = login("admin", PASSWORD, Optional.empty());
 
     @Test
     void version4() throws Exception {
@@ -165,7 +165,7 @@ final class RabbitMqServersIT {
 
     private static void logins(RabbitMqServers mq, Layout layout) throws IOException {
         String nothing = "{'configure':'','write':'','read':''}";
-        Access monitor = login("monitor", PASSWORD, Optional.of(mq.tls.trusting()));
+        DatabaseAccess monitor = login("monitor", PASSWORD, Optional.of(mq.tls.trusting()));
         mq.api()
                 .send(
                         "PUT",
@@ -203,16 +203,17 @@ final class RabbitMqServersIT {
         return Asked.by("rabbitmq", layout, ADMIN);
     }
 
-    private static Optional<String> failure(Layout layout, Access access) {
+    private static Optional<String> failure(Layout layout, DatabaseAccess access) {
         return Asked.by("rabbitmq", layout, access).report().failure();
     }
 
-    private static Access login(String user, String password, Optional<Access.Tls> tls) {
-        return new Access(
+    private static DatabaseAccess login(
+            String user, String password, Optional<DatabaseAccess.Tls> tls) {
+        return new DatabaseAccess(
                 Optional.empty(),
                 tls,
-                Optional.of(new Access.Literal(user)),
-                Optional.of(new Access.Literal(password)),
+                Optional.of(new DatabaseAccess.Literal(user)),
+                Optional.of(new DatabaseAccess.Literal(password)),
                 Map.of());
     }
 }

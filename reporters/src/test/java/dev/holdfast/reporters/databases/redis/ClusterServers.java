@@ -15,7 +15,7 @@ final class ClusterServers extends RedisServers {
     private static final List<String> SLOTS = List.of("0 5460", "5461 10922", "10923 16383");
 
     ClusterServers(Path installed, String pods) {
-        super(installed, pods);
+        super(installed, "127.12.", pods);
     }
 
     /** Each replica follows the master with its number. */
@@ -40,7 +40,7 @@ final class ClusterServers extends RedisServers {
             send("m" + i, "CLUSTER ADDSLOTSRANGE " + SLOTS.get(i));
         }
         for (String pod : layout.pods().subList(1, layout.pods().size())) {
-            send("m0", "CLUSTER MEET %s %d".formatted(layout.address(pod), Server.PORT));
+            send("m0", "CLUSTER MEET %s %d".formatted(layout.address(pod), RedisServer.PORT));
         }
         for (int i = 0; i < followed.length; i++) {
             String replica = "r" + i;

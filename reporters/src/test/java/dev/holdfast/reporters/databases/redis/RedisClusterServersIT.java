@@ -12,7 +12,7 @@ import dev.holdfast.reporters.real.TlsFiles;
 import dev.holdfast.reporters.real.TlsMistakes;
 import dev.holdfast.reporters.real.Truth;
 import dev.holdfast.reporters.real.Wait;
-import dev.holdfast.reporters.target.Access;
+import dev.holdfast.reporters.target.DatabaseAccess;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -221,7 +221,7 @@ final class RedisClusterServersIT extends RedisScenarios {
                             Asked.by(
                                             "redis-cluster",
                                             cluster.layout(),
-                                            new Access(
+                                            new DatabaseAccess(
                                                     Optional.empty(),
                                                     it,
                                                     Optional.empty(),

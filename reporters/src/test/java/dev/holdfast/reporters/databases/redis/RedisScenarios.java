@@ -9,7 +9,7 @@ import dev.holdfast.reporters.real.Installed;
 import dev.holdfast.reporters.real.SideBySide;
 import dev.holdfast.reporters.real.TlsFiles;
 import dev.holdfast.reporters.real.Wait;
-import dev.holdfast.reporters.target.Access;
+import dev.holdfast.reporters.target.DatabaseAccess;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -21,8 +21,8 @@ import org.junit.jupiter.api.TestFactory;
 /** Runs the scenarios of one way to set up Valkey and Redis. */
 abstract class RedisScenarios {
     final SideBySide all = new SideBySide(7);
-    Path installed;
-    String software;
+    Path installed = Path.of("");
+    String software = "";
 
     /** Adds the scenarios that run in each build. */
     abstract void hidden();
@@ -88,12 +88,14 @@ abstract class RedisScenarios {
             String user,
             String password,
             Map<String, String> options) {
-        Access access =
-                new Access(
+        DatabaseAccess access =
+                new DatabaseAccess(
                         Optional.empty(),
                         Optional.of(tls.signedInAs("holdfast")),
-                        user.isEmpty() ? Optional.empty() : Optional.of(new Access.Literal(user)),
-                        Optional.of(new Access.Literal(password)),
+                        user.isEmpty()
+                                ? Optional.empty()
+                                : Optional.of(new DatabaseAccess.Literal(user)),
+                        Optional.of(new DatabaseAccess.Literal(password)),
                         options);
         return Asked.by(
                 reporter,

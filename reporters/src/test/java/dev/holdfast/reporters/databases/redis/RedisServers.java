@@ -2,7 +2,7 @@ package dev.holdfast.reporters.databases.redis;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.holdfast.reporters.ask.Database;
+import dev.holdfast.reporters.ask.DatabaseConnection;
 import dev.holdfast.reporters.real.Layout;
 import dev.holdfast.reporters.real.Servers;
 import dev.holdfast.reporters.real.TlsFiles;
@@ -40,14 +40,16 @@ abstract class RedisServers extends Servers {
     private SocketFactory sockets = SocketFactory.getDefault();
 
     /**
+     * @param network the start of the addresses. Test classes may run side by side, so each has its
+     *     own
      * @param pods such as {@code m0@a1 r0@b1}
      */
-    RedisServers(Path installed, String pods) {
-        this(installed, pods, CLUSTERS.incrementAndGet());
+    RedisServers(Path installed, String network, String pods) {
+        this(installed, network, pods, CLUSTERS.incrementAndGet());
     }
 
-    private RedisServers(Path installed, String pods, int number) {
-        super("redis-" + number, Layout.of("127.12." + number, pods.split(" ", -1)));
+    private RedisServers(Path installed, String network, String pods, int number) {
+        super("redis-" + network + number, Layout.of(network + number, pods.split(" ", -1)));
         this.program = installed.resolve("bin/redis-server");
     }
 
@@ -85,7 +87,7 @@ abstract class RedisServers extends Servers {
             all.add("masterauth " + PASSWORD);
             all.add("user holdfast on >sesame-2 +info +config|get +cluster|info +cluster|nodes");
         }
-        launch(pod, pod, Server.PORT, all, List.of());
+        launch(pod, pod, RedisServer.PORT, all, List.of());
     }
 
     void launch(String name, String pod, int port, List<String> settings, List<String> flags) {
@@ -123,7 +125,7 @@ abstract class RedisServers extends Servers {
     }
 
     String send(String pod, String command) throws IOException {
-        return send(pod, Server.PORT, command);
+        return send(pod, RedisServer.PORT, command);
     }
 
     String send(String pod, int port, String command) throws IOException {
@@ -133,7 +135,7 @@ abstract class RedisServers extends Servers {
             connection.signIn(
                     tls.map(_ -> password(port))
                             .or(() -> password)
-                            .map(it -> new Database.Login("", it)));
+                            .map(it -> new DatabaseConnection.Login("", it)));
             return text(connection.send(List.of(command.split(" ", -1))));
         }
     }

@@ -7,7 +7,7 @@ import dev.holdfast.reporters.Recorded;
 import dev.holdfast.reporters.ask.Reporter;
 import dev.holdfast.reporters.real.Asked;
 import dev.holdfast.reporters.real.Layout;
-import dev.holdfast.reporters.target.Access;
+import dev.holdfast.reporters.target.DatabaseAccess;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -60,11 +60,11 @@ final class Replies {
 
     Asked ask(Reporter reporter, Layout layout) {
         Recorded database =
-                new Recorded(Layout.NAMESPACE, layout.target("", "", Access.PLAIN).pods());
+                new Recorded(Layout.NAMESPACE, layout.target("", "", DatabaseAccess.PLAIN).pods());
         options.forEach(database::option);
         byPod.forEach((pod, replies) ->
                 database.server(
-                        pod.contains(":") ? pod : pod + ":" + Server.PORT,
+                        pod.contains(":") ? pod : pod + ":" + RedisServer.PORT,
                         request -> reply(JSON.readTree(replies), request)));
         return new Asked(layout, database.report(reporter));
     }

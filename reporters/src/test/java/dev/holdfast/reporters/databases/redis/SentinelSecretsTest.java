@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.reporters.Recorded;
 import dev.holdfast.reporters.run.Round;
-import dev.holdfast.reporters.target.Access;
+import dev.holdfast.reporters.target.DatabaseAccess;
 import dev.holdfast.reporters.target.Pod;
 import dev.holdfast.reporters.target.Target;
 import java.io.IOException;
@@ -33,10 +33,11 @@ final class SentinelSecretsTest {
     }
 
     private static Optional<String> failure(
-            Optional<Access.Text> password, Map<String, String> options) throws IOException {
+            Optional<DatabaseAccess.Text> password, Map<String, String> options)
+            throws IOException {
         try (ServerSocket server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
-            Access access =
-                    new Access(
+            DatabaseAccess access =
+                    new DatabaseAccess(
                             Optional.empty(),
                             Optional.empty(),
                             Optional.empty(),
@@ -57,7 +58,8 @@ final class SentinelSecretsTest {
 
     @Test
     void theSecretOfTheServersIsNamed() throws IOException {
-        Access.Text password = new Access.InSecret("servers", "password", Optional.empty());
+        DatabaseAccess.Text password =
+                new DatabaseAccess.InSecret("servers", "password", Optional.empty());
 
         assertThat(failure(Optional.of(password), Map.of()))
                 .contains("Secret servers may not be read");

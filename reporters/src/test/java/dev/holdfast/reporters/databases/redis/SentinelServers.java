@@ -2,7 +2,7 @@ package dev.holdfast.reporters.databases.redis;
 
 import dev.holdfast.reporters.real.Asked;
 import dev.holdfast.reporters.real.Wait;
-import dev.holdfast.reporters.target.Access;
+import dev.holdfast.reporters.target.DatabaseAccess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ final class SentinelServers extends RedisServers {
     private List<String> ofSentinels = List.of();
 
     SentinelServers(Path installed, String pods) {
-        super(installed, pods);
+        super(installed, "127.13.", pods);
     }
 
     private List<String> named(String letter) {
@@ -41,7 +41,8 @@ final class SentinelServers extends RedisServers {
                 .forEach(pod ->
                         startServer(
                                 pod,
-                                "replicaof %s %d".formatted(layout.address("m0"), Server.PORT)));
+                                "replicaof %s %d"
+                                        .formatted(layout.address("m0"), RedisServer.PORT)));
         fill(named("r"));
     }
 
@@ -86,7 +87,7 @@ final class SentinelServers extends RedisServers {
         List<String> settings = new ArrayList<>();
         settings.add(
                 "sentinel monitor shop %s %d %d"
-                        .formatted(layout.address("m0"), Server.PORT, quorum));
+                        .formatted(layout.address("m0"), RedisServer.PORT, quorum));
         settings.add("sentinel failover-timeout shop 3000");
         settings.add("sentinel announce-ip " + layout.address(pod));
         if (isSecured()) {
@@ -167,12 +168,12 @@ final class SentinelServers extends RedisServers {
 
     @Override
     public Asked ask() {
-        Access access =
-                new Access(
+        DatabaseAccess access =
+                new DatabaseAccess(
                         Optional.empty(),
                         Optional.empty(),
                         Optional.empty(),
-                        password.map(Access.Literal::new),
+                        password.map(DatabaseAccess.Literal::new),
                         options);
         return Asked.by("redis-sentinel", layout, access);
     }

@@ -9,7 +9,7 @@ import dev.holdfast.reporters.Recorded;
 import dev.holdfast.reporters.databases.lag.Replies;
 import dev.holdfast.reporters.real.Asked;
 import dev.holdfast.reporters.real.Layout;
-import dev.holdfast.reporters.target.Access;
+import dev.holdfast.reporters.target.DatabaseAccess;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -28,7 +28,7 @@ final class ZooKeeperTest {
 
     private Asked ask() {
         Recorded database =
-                new Recorded(Layout.NAMESPACE, LAYOUT.target("", "", Access.PLAIN).pods());
+                new Recorded(Layout.NAMESPACE, LAYOUT.target("", "", DatabaseAccess.PLAIN).pods());
         modes.keySet()
                 .forEach(pod ->
                         database.server(

@@ -1,0 +1,129 @@
+package dev.holdfast.admission;
+
+import dev.holdfast.guard.MemberOwners;
+import dev.holdfast.reason.ReasonCode;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.PolicyWait;
+import dev.holdfast.view.Schedulers;
+import dev.holdfast.view.StatefulSetState;
+import dev.holdfast.view.ViewState;
+import java.io.IOException;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The mutating webhook for new pods in protected namespaces: marks those that may get a policy, so
+ * that they {@linkplain PolicyWait wait for it}. It refuses nothing. Where the API server already
+ * asks about the pod's policy, {@link PodWebhook} comes next and takes the mark away.
+ *
+ * <p>The entry's selector says which namespaces are protected: the view may not have seen one that
+ * was made with the pod. A call may block for one read.
+ */
+public final class FirstPodWebhook {
+    private static final Pattern NAME = Pattern.compile("[a-z0-9][-a-z0-9.]*");
+
+    private final Supplier<ViewState> views;
+    private final Function<Map<?, ?>, PodState> reader;
+    private final Supplier<Schedulers> schedulers;
+    private final Optional<MemberOwners> owners;
+    private final BiPredicate<PodState, Optional<StatefulSetState>> mayGetPolicy;
+    private final InstantSource time;
+
+    /**
+     * @param reader as that of {@link PodWebhook}, and reads what the pod runs
+     * @param owners is asked for a StatefulSet that the view lacks
+     * @param mayGetPolicy about a pod and its StatefulSet
+     */
+    public FirstPodWebhook(
+            Supplier<ViewState> views,
+            Function<Map<?, ?>, PodState> reader,
+            Supplier<Schedulers> schedulers,
+            Optional<MemberOwners> owners,
+            BiPredicate<PodState, Optional<StatefulSetState>> mayGetPolicy,
+            InstantSource time) {
+        this.views = views;
+        this.reader = reader;
+        this.schedulers = schedulers;
+        this.owners = owners;
+        this.mayGetPolicy = mayGetPolicy;
+        this.time = time;
+    }
+
+    /** From the body of an AdmissionReview to the answer. */
+    public WebhookAnswer review(byte[] body) {
+        try {
+            AdmissionReview review = AdmissionReview.read(body, PodWebhook.RULE);
+            PodState pod = PodWebhook.pod(review, review.object(), reader);
+            return switch (views.get()) {
+                case ViewState.Ready(ClusterView view) -> review(review, pod, view);
+                case ViewState.Incomplete(String reason) ->
+                        WebhookAnswer.notReady(
+                                review, ReasonCode.VIEW_INCOMPLETE.text() + ": " + reason);
+                case ViewState.Stale(String reason, var _) ->
+                        WebhookAnswer.notReady(
+                                review, ReasonCode.VIEW_STALE.text() + ": " + reason);
+            };
+        } catch (BadReview e) {
+            return WebhookAnswer.badRequest(e);
+        }
+    }
+
+    private WebhookAnswer review(AdmissionReview review, PodState pod, ClusterView view)
+            throws BadReview {
+        Schedulers now = schedulers.get();
+        // Holdfast that cannot list namespaces makes no policies.
+        boolean blind =
+                view.isHalfRead(pod.namespace()) && view.protection(pod.namespace()).isEmpty();
+        if (blind
+                || now.state() == Schedulers.State.MISSING
+                || !pod.isPending()
+                || !mayGetPolicy.test(pod, owner(view, pod))) {
+            return untouched(review);
+        }
+        PreparedPod prepared = new PreparedPod(review.object(), now);
+        prepared.awaitPolicy(
+                time.instant().plus(PolicyWait.LONGEST).truncatedTo(ChronoUnit.SECONDS));
+        // Nothing would hold the pod of a scheduler that does not ask.
+        return now.asksAbout(PodWebhook.pod(review, prepared.tree(), reader))
+                ? WebhookAnswer.allowed(
+                        review, JsonPatch.between(review.object(), prepared.tree()), List.of())
+                : untouched(review);
+    }
+
+    private static WebhookAnswer untouched(AdmissionReview review) {
+        return WebhookAnswer.allowed(review, AdmissionJson.MAPPER.createArrayNode(), List.of());
+    }
+
+    /** Without it the pod speaks for itself. */
+    private Optional<StatefulSetState> owner(ClusterView view, PodState pod) {
+        // Tenants write owner references, so nothing else than a name goes into a request.
+        Optional<String> name =
+                pod.owner()
+                        .filter(owner -> owner.kind().equals("StatefulSet"))
+                        .map(PodState.Owner::name)
+                        .filter(NAME.asMatchPredicate());
+        if (name.isEmpty()) {
+            return Optional.empty();
+        }
+        @Nullable StatefulSetState known = view.owner(pod.namespace(), name.get());
+        if (known != null || owners.isEmpty()) {
+            return Optional.ofNullable(known);
+        }
+        try {
+            return owners.get()
+                    .statefulSet(pod.namespace(), name.get())
+                    .map(MemberOwners.Owner::statefulSet);
+        } catch (IOException _) {
+            return Optional.empty();
+        }
+    }
+}

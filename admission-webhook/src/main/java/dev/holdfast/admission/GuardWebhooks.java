@@ -1,0 +1,186 @@
+package dev.holdfast.admission;
+
+import dev.holdfast.guard.Guard;
+import dev.holdfast.guard.Refusal;
+import dev.holdfast.guard.Verdict;
+import dev.holdfast.guard.VolumeChoice;
+import dev.holdfast.reason.ReasonCode;
+import dev.holdfast.view.ClaimState;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.DomainLabels;
+import dev.holdfast.view.PodState;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The webhooks for bindings, for the choice of a volume's place, and for evictions: from the body
+ * of an AdmissionReview to the answer. A call may block for one read.
+ *
+ * <p>The API server does not validate the labels of a Binding, and a pod with an invalid one can
+ * never be changed again: so only valid ones are written.
+ */
+public final class GuardWebhooks {
+    private static final AdmissionReview.Rule BINDING =
+            new AdmissionReview.Rule("Binding", "binding", Set.of("CREATE"));
+    private static final AdmissionReview.Rule CLAIM =
+            new AdmissionReview.Rule("PersistentVolumeClaim", Set.of("UPDATE"));
+    private static final AdmissionReview.Rule VOLUME =
+            new AdmissionReview.Rule("PersistentVolume", Set.of("UPDATE"));
+    private static final AdmissionReview.Rule EVICTION =
+            new AdmissionReview.Rule("Eviction.policy", "eviction", Set.of("CREATE"));
+
+    private final GuardCalls calls;
+    private final Guard guard;
+
+    /** Asks this guard. */
+    public GuardWebhooks(GuardCalls calls, Guard guard) {
+        this.calls = calls;
+        this.guard = guard;
+    }
+
+    /** For CREATE of pods/binding. */
+    public CompletableFuture<WebhookAnswer> binding(byte[] body) {
+        return calls.ask(body, BINDING, this::binding);
+    }
+
+    /** For UPDATE of a claim that gets a selected node. */
+    public CompletableFuture<WebhookAnswer> claim(byte[] body) {
+        return calls.ask(body, CLAIM, (review, view) -> choice(review, view, ofNode(review)));
+    }
+
+    /** For UPDATE of a PersistentVolume that gets a claim. */
+    public CompletableFuture<WebhookAnswer> volume(byte[] body) {
+        return calls.ask(body, VOLUME, (review, view) -> choice(review, view, ofVolume(review)));
+    }
+
+    /**
+     * For CREATE of pods/eviction.
+     *
+     * @param patience how long the API server waits from now
+     */
+    public CompletableFuture<WebhookAnswer> eviction(byte[] body, Duration patience) {
+        return calls.ask(
+                body,
+                EVICTION,
+                (review, view) -> {
+                    JsonNode options = review.object().path("deleteOptions");
+                    // kubectl drain --dry-run=server says so in the object only.
+                    boolean dryRun = review.dryRun() || !options.path("dryRun").isEmpty();
+                    String uid = options.path("preconditions").path("uid").asString("");
+                    return calls.departure(
+                            review,
+                            Refusal.Action.EVICTION,
+                            dryRun,
+                            () -> guard.evict(view, review.namespace(), review.name(), uid, dryRun),
+                            patience,
+                            GuardCalls.TOO_MANY_REQUESTS);
+                });
+    }
+
+    private CompletableFuture<WebhookAnswer> binding(AdmissionReview review, ClusterView view)
+            throws IOException {
+        String uid = review.object().path("metadata").path("uid").asString("");
+        String node = review.object().path("target").path("name").asString("");
+        @Nullable PodState seen = view.pod(review.namespace(), review.name());
+        if (seen == null
+                ? !view.pending(review.namespace()).isEmpty()
+                : view.policiesOf(seen).isEmpty() && view.awaitsPolicy(seen)) {
+
+            return GuardCalls.notReady(
+                    review,
+                    ReasonCode.POLICY_PENDING,
+                    "a policy of this namespace is not fully loaded yet");
+        }
+        // A dry run binds nothing, and is to leave no trace in the ledger.
+        return GuardCalls.then(
+                review,
+                review.dryRun()
+                        ? notAsked()
+                        : guard.bind(view, review.namespace(), review.name(), uid, node),
+                verdict -> {
+                    ObjectNode changed = review.object().deepCopy();
+                    if (verdict
+                            instanceof
+                            Verdict.Allowed(PodState pod, String version, List<String> _)) {
+                        if (!version.isEmpty()) {
+                            changed.withObjectProperty("metadata").put("resourceVersion", version);
+                        }
+                        label(changed, view, pod, node);
+                    }
+
+                    return GuardCalls.answer(review, changed, verdict, GuardCalls.FORBIDDEN);
+                });
+    }
+
+    private CompletableFuture<WebhookAnswer> choice(
+            AdmissionReview review, ClusterView view, Optional<VolumeChoice> choice)
+            throws IOException {
+        return GuardCalls.then(
+                review,
+                review.dryRun() || choice.isEmpty() ? notAsked() : guard.choose(view, choice.get()),
+                verdict ->
+                        GuardCalls.answer(review, review.object(), verdict, GuardCalls.FORBIDDEN));
+    }
+
+    private static CompletableFuture<Verdict> notAsked() {
+        return CompletableFuture.completedFuture(new Verdict.NotAsked());
+    }
+
+    private static Optional<VolumeChoice> ofNode(AdmissionReview review) {
+        JsonNode metadata = review.object().path("metadata");
+        String node = metadata.path("annotations").path(ClaimState.SELECTED_NODE).asString("");
+        return node.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new VolumeChoice(
+                                review.namespace(),
+                                review.name(),
+                                metadata.path("uid").asString(""),
+                                new VolumeChoice.OfNode(node),
+                                version(review)));
+    }
+
+    /** A person reserves a volume by the name of a claim. A scheduler also writes its uid. */
+    private static Optional<VolumeChoice> ofVolume(AdmissionReview review) {
+        JsonNode claim = review.object().path("spec").path("claimRef");
+        String uid = claim.path("uid").asString("");
+        return uid.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new VolumeChoice(
+                                claim.path("namespace").asString(""),
+                                claim.path("name").asString(""),
+                                uid,
+                                new VolumeChoice.OfVolume(review.name()),
+                                version(review)));
+    }
+
+    /** If the object has another version by the time of the write, the API server asks again. */
+    private static String version(AdmissionReview review) {
+        return review.oldObject()
+                .orElse(review.object())
+                .path("metadata")
+                .path("resourceVersion")
+                .asString("");
+    }
+
+    /**
+     * Says on the pod in which domains of its policies it runs. Before Kubernetes 1.35 only the
+     * annotations reach the pod.
+     */
+    private static void label(ObjectNode binding, ClusterView view, PodState pod, String name) {
+        ObjectNode metadata = binding.withObjectProperty("metadata");
+        DomainLabels.of(view, pod, name)
+                .forEach((key, value) -> {
+                    metadata.withObjectProperty("labels").put(key, value);
+                    metadata.withObjectProperty("annotations").put(key, value);
+                });
+    }
+}

@@ -1,0 +1,109 @@
+package dev.holdfast.admission;
+
+import dev.holdfast.policy.DataPlacementPolicy;
+import dev.holdfast.policy.PolicySpec;
+import dev.holdfast.policy.check.ClusterFacts;
+import dev.holdfast.policy.check.PolicyFinding;
+import dev.holdfast.policy.check.PolicyValidator;
+import dev.holdfast.policy.document.DecodedPolicy;
+import dev.holdfast.policy.document.PolicyDecoder;
+import dev.holdfast.policy.document.Problem;
+import dev.holdfast.reason.Severity;
+import dev.holdfast.status.PolicyReview;
+import dev.holdfast.view.Change;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PolicyMembers;
+import dev.holdfast.view.ViewState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The validating webhook for policies: refuses what {@code holdfast lint} calls an error. */
+public final class PolicyWebhook {
+    private static final AdmissionReview.Rule RULE =
+            new AdmissionReview.Rule(
+                    DataPlacementPolicy.KIND + "." + DataPlacementPolicy.GROUP,
+                    Set.of("CREATE", "UPDATE"));
+    private static final TypeReference<Map<String, Object>> TREE = new TypeReference<>() {};
+
+    private final Supplier<ViewState> views;
+
+    /**
+     * @param views the cluster as it is known when a call comes; without it a policy is judged
+     *     alone
+     */
+    public PolicyWebhook(Supplier<ViewState> views) {
+        this.views = views;
+    }
+
+    /** From the body of an AdmissionReview to the answer. */
+    public WebhookAnswer review(byte[] body) {
+        try {
+            return review(AdmissionReview.read(body, RULE));
+        } catch (BadReview e) {
+            return WebhookAnswer.badRequest(e);
+        }
+    }
+
+    /** A policy that is stored already may keep the errors that it has. */
+    private WebhookAnswer review(AdmissionReview review) {
+        List<PolicyFinding> before = review.oldObject().map(this::findings).orElse(List.of());
+        boolean onlyShows = onlyShows(review.object());
+        List<String> errors = new ArrayList<>();
+        List<String> warnings = new ArrayList<>();
+        for (PolicyFinding finding : findings(review.object())) {
+            boolean isNew = before.stream().noneMatch(old -> isSame(old, finding));
+            (finding.severity() == Severity.Refused && isNew && !onlyShows ? errors : warnings)
+                    .add(finding.toString());
+        }
+        if (!(views.get() instanceof ViewState.Ready)) {
+            warnings.addFirst(
+                    "the cluster is not known yet, so only the policy itself was checked");
+        }
+        return errors.isEmpty()
+                ? WebhookAnswer.allowed(review, AdmissionJson.MAPPER.createArrayNode(), warnings)
+                : WebhookAnswer.denied(review, String.join("\n", errors));
+    }
+
+    /** The leader's policy for a database with odd settings refuses nothing, and shows them. */
+    private static boolean onlyShows(ObjectNode object) {
+        return PolicyDecoder.decode(AdmissionJson.MAPPER.convertValue(object, TREE))
+                        instanceof DecodedPolicy.Ok(DataPlacementPolicy policy)
+                && policy.kept().isPresent()
+                && policy.spec().enforcement() == PolicySpec.Enforcement.Warn;
+    }
+
+    private static boolean isSame(PolicyFinding one, PolicyFinding other) {
+        return one.code().equals(other.code()) && one.path().equals(other.path());
+    }
+
+    private List<PolicyFinding> findings(ObjectNode object) {
+        return switch (PolicyDecoder.decode(AdmissionJson.MAPPER.convertValue(object, TREE))) {
+            case DecodedPolicy.Refused(List<Problem> problems) ->
+                    problems.stream()
+                            .map(problem ->
+                                    PolicyFinding.unreadable(problem.path(), problem.message()))
+                            .toList();
+            case DecodedPolicy.Ok(DataPlacementPolicy policy) -> findings(policy);
+        };
+    }
+
+    private List<PolicyFinding> findings(DataPlacementPolicy policy) {
+        List<PolicyFinding> findings = new ArrayList<>();
+        if (views.get() instanceof ViewState.Ready(ClusterView known)) {
+            ClusterView view = known.apply(new Change.PolicyPut(policy));
+            @Nullable PolicyMembers members = view.policy(policy.namespace(), policy.name());
+            if (members != null) {
+                findings.addAll(new PolicyReview(view).of(members));
+            }
+        } else {
+            findings.addAll(PolicyValidator.validate(policy, ClusterFacts.NONE));
+        }
+        return findings;
+    }
+}

@@ -1,0 +1,162 @@
+package dev.holdfast.admission;
+
+import dev.holdfast.eviction.EvictionCaller;
+import dev.holdfast.eviction.Parking;
+import dev.holdfast.guard.Guard;
+import dev.holdfast.guard.Refusal;
+import dev.holdfast.guard.Restarts;
+import dev.holdfast.guard.ScaleDowns;
+import dev.holdfast.guard.Verdict;
+import dev.holdfast.policy.WellKnown;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.StatefulSetState;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The webhooks for what the owners of members do: restarts, scale-downs and parking. Each goes from
+ * the body of an AdmissionReview to the answer, and may block.
+ */
+public final class WorkloadWebhooks {
+    private static final AdmissionReview.Rule RESTART =
+            new AdmissionReview.Rule("Pod", Set.of("DELETE"));
+    private static final AdmissionReview.Rule SCALE =
+            new AdmissionReview.Rule("Scale.autoscaling", "scale", Set.of("UPDATE"));
+    private static final AdmissionReview.Rule STATEFUL_SET =
+            new AdmissionReview.Rule("StatefulSet.apps", Set.of("UPDATE"));
+
+    private final GuardCalls calls;
+    private final Guard guard;
+    private final Restarts restarts;
+    private final ScaleDowns scaleDowns;
+    private final Set<String> operators;
+    private final InstantSource time;
+
+    /**
+     * Asks these.
+     *
+     * @param operators the users that the installation names as operators of all policies
+     */
+    public WorkloadWebhooks(
+            GuardCalls calls,
+            Guard guard,
+            Restarts restarts,
+            ScaleDowns scaleDowns,
+            Set<String> operators,
+            InstantSource time) {
+        this.calls = calls;
+        this.guard = guard;
+        this.restarts = restarts;
+        this.scaleDowns = scaleDowns;
+        this.operators = Set.copyOf(operators);
+        this.time = time;
+    }
+
+    /**
+     * For DELETE of pods by the StatefulSet controller or an operator. Each of them shows a 403 to
+     * people and backs off; ECK would take a 409 for its own stale cache, and say nothing.
+     *
+     * @param patience how long the API server waits from now
+     */
+    public CompletableFuture<WebhookAnswer> restart(byte[] body, Duration patience) {
+        return calls.ask(
+                body,
+                RESTART,
+                (review, view) ->
+                        calls.departure(
+                                review,
+                                Refusal.Action.RESTART,
+                                review.dryRun(),
+                                () ->
+                                        restarts.judge(
+                                                view,
+                                                review.namespace(),
+                                                review.name(),
+                                                caller(review),
+                                                review.dryRun()),
+                                patience,
+                                GuardCalls.FORBIDDEN));
+    }
+
+    /** For UPDATE of statefulsets/scale with fewer replicas. */
+    public CompletableFuture<WebhookAnswer> scale(byte[] body) {
+        return calls.ask(
+                body,
+                SCALE,
+                (review, view) ->
+                        scaleDown(review, view, stored -> stored.withReplicas(replicas(review))));
+    }
+
+    /** For UPDATE of StatefulSets that lose ordinals. */
+    public CompletableFuture<WebhookAnswer> statefulSet(byte[] body) {
+        return calls.ask(
+                body,
+                STATEFUL_SET,
+                (review, view) -> scaleDown(review, view, stored -> edited(stored, review)));
+    }
+
+    /** For UPDATE of StatefulSets whose annotation says that other members are to stay away. */
+    public CompletableFuture<WebhookAnswer> parking(byte[] body) {
+        return calls.ask(
+                body,
+                STATEFUL_SET,
+                (review, view) -> CompletableFuture.completedFuture(park(review, view)));
+    }
+
+    private EvictionCaller caller(AdmissionReview review) {
+        return new EvictionCaller(review.user(), operators);
+    }
+
+    private static int replicas(AdmissionReview review) {
+        return review.object().path("spec").path("replicas").asInt(0);
+    }
+
+    private static StatefulSetState edited(StatefulSetState stored, AdmissionReview review) {
+        JsonNode spec = review.object().path("spec");
+        JsonNode whenScaled = spec.path("persistentVolumeClaimRetentionPolicy").path("whenScaled");
+        return stored.scaled(
+                spec.path("ordinals").path("start").asInt(0),
+                replicas(review),
+                whenScaled.asString("").equals("Delete"));
+    }
+
+    private CompletableFuture<WebhookAnswer> scaleDown(
+            AdmissionReview review, ClusterView view, UnaryOperator<StatefulSetState> edit)
+            throws IOException {
+        Verdict verdict =
+                scaleDowns.judge(
+                        view,
+                        review.namespace(),
+                        review.name(),
+                        edit,
+                        caller(review),
+                        time.instant());
+        return CompletableFuture.completedFuture(
+                calls.departure(
+                        review,
+                        Refusal.Action.SCALE_DOWN,
+                        review.dryRun(),
+                        verdict,
+                        GuardCalls.FORBIDDEN));
+    }
+
+    private WebhookAnswer park(AdmissionReview review, ClusterView view) throws IOException {
+        ObjectNode statefulSet = review.object();
+        JsonNode annotations = statefulSet.path("metadata").path("annotations");
+        String order = statefulSet.path("spec").path("podManagementPolicy").asString("");
+        Parking.Request request =
+                new Parking.Request(
+                        review.namespace(),
+                        review.name(),
+                        annotations.path(WellKnown.PARKED).asString(""),
+                        order.equals("Parallel"));
+        return GuardCalls.answer(
+                review, statefulSet, guard.park(view, request), GuardCalls.FORBIDDEN);
+    }
+}

@@ -1,0 +1,271 @@
+package dev.holdfast.app.act;
+
+import dev.holdfast.app.ask.ClusterReaderOptions;
+import dev.holdfast.app.ask.NodeSelection;
+import dev.holdfast.dryrun.NodeChoice;
+import dev.holdfast.dryrun.OutputFormat;
+import dev.holdfast.dryrun.Unanswerable;
+import dev.holdfast.dryrun.waves.WaveOptions;
+import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.exit.ExitCode;
+import dev.holdfast.operations.drain.DrainOptions;
+import dev.holdfast.operations.drain.DrainOptions.Flag;
+import dev.holdfast.operations.drain.DrainSession;
+import dev.holdfast.operations.drain.NodeProcesses;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+import picocli.CommandLine.TypeConversionException;
+
+/** {@code holdfast drain}. */
+@Command(
+        name = "drain",
+        header = "Reboot or replace nodes in waves",
+        description =
+                "Takes nodes through an upgrade in waves: cordons them, evicts their pods, runs your command for each, waits for the node, uncordons it, and waits until the databases are back. After an interruption the same command goes on.",
+        footerHeading =
+                "%nEnds with 0 when all nodes are done, and with 1 when it stops before.%n%nExamples:%n",
+        footer = {
+            "  holdfast drain --all --dry-run",
+            "  holdfast drain --all -- ./reboot.sh {}",
+            "  holdfast drain -l pool=old --replace --max 3 -- ./terminate.sh {}"
+        },
+        mixinStandardHelpOptions = true)
+public final class DrainCommand implements Callable<Integer> {
+    private static final Duration TIMEOUT = Duration.ofMinutes(30);
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration RESTART_WAIT = Duration.ofSeconds(90);
+
+    private enum Printed {
+        text,
+        json
+    }
+
+    @Spec private CommandSpec spec;
+    @Mixin private ClusterReaderOptions reader = new ClusterReaderOptions();
+    @Mixin private NodeSelection.Selector selector = new NodeSelection.Selector();
+
+    @Parameters(
+            paramLabel = "NODE",
+            arity = "0..*",
+            description =
+                    "the nodes; after --, the command for each. It gets the node in HOLDFAST_NODE, and in place of each argument {}")
+    private List<String> words = new ArrayList<>();
+
+    @Option(names = "--all", description = "all nodes")
+    private boolean all;
+
+    @Option(
+            names = "--max",
+            paramLabel = "N",
+            description = "at most so many nodes in one wave (default: no limit)")
+    private int max = WaveOptions.UNLIMITED;
+
+    @Option(
+            names = "--parallel",
+            paramLabel = "N",
+            description = "run at most so many commands at a time (default: those of a whole wave)")
+    private int parallel = Integer.MAX_VALUE;
+
+    @Option(
+            names = "--replace",
+            description = "the command replaces each node, and the data on its disks is lost")
+    private boolean replace;
+
+    @Option(names = "--dry-run", description = "print the waves, and change nothing")
+    private boolean dryRun;
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "DURATION",
+            converter = Time.class,
+            description =
+                    "the longest wait of each step (default: 30m, and 1m for nodes that cannot go)")
+    private Optional<Duration> timeout = Optional.empty();
+
+    @Option(
+            names = "--restart-wait",
+            paramLabel = "DURATION",
+            converter = Time.class,
+            description =
+                    "how long a node may take to go down after its command has ended; 0s if the command restarts nothing, or waits for the node itself (default: 90s)")
+    private Optional<Duration> restartWait = Optional.empty();
+
+    @Option(names = "--force", description = "also evict pods that have no controller")
+    private boolean force;
+
+    @Option(names = "--delete-emptydir-data", description = "also evict pods that have an emptyDir")
+    private boolean deleteEmptyDir;
+
+    @Option(
+            names = "--accept-pause",
+            description =
+                    "also evict pods that no other node can take; they are down until their node is back")
+    private boolean acceptPause;
+
+    @Option(
+            names = "--accept-data-loss",
+            paramLabel = "NAMESPACE/NAME",
+            split = ",",
+            description =
+                    "with --replace: these pods or Deployments may lose the last copy of their data for good")
+    private Set<String> lossOf = new TreeSet<>();
+
+    /** People type it for kubectl drain. */
+    @Option(names = "--ignore-daemonsets", hidden = true)
+    @SuppressWarnings("unused")
+    private boolean ignoreDaemonSets;
+
+    @Option(
+            names = "--resume",
+            description =
+                    "skip the nodes that an unfinished drain has done, whatever its command and age")
+    private boolean resume;
+
+    @Option(
+            names = "--start-over",
+            description = "also take the nodes that an unfinished drain has done")
+    private boolean startOver;
+
+    @Option(
+            names = "--skip-recovery",
+            description = "do not wait for the members of the wave in which a drain stopped")
+    private boolean skipRecovery;
+
+    @Option(
+            names = "--allow-worse-placement",
+            description = "only warn of a database that cannot be placed as well as before")
+    private boolean allowWorse;
+
+    @Option(
+            names = {"-o", "--output"},
+            paramLabel = "FORMAT",
+            description = "text, or json with one object a line (default: text)")
+    private Printed printed = Printed.text;
+
+    /** Reads a duration as kubectl does, in whole hours, minutes and seconds. */
+    static final class Time implements ITypeConverter<Duration> {
+        @Override
+        public Duration convert(String text) {
+            if (text.equals("0")) {
+                return Duration.ZERO;
+            }
+            if (text.isEmpty() || !text.matches("([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?")) {
+                throw new TypeConversionException(
+                        "'" + text + "' is no duration such as 90s, 10m or 1h30m");
+            }
+            return Duration.parse("PT" + text);
+        }
+    }
+
+    @Override
+    public Integer call() throws CommandFailed, Unanswerable {
+        var parsed = spec.commandLine().getParseResult();
+        // picocli puts the contents of a file in place of @FILE, also in the user's command.
+        List<String> command = afterDashes(parsed.originalArgs());
+        List<String> names =
+                words.subList(0, words.size() - afterDashes(parsed.expandedArgs()).size());
+        NodeChoice choice = selector.with(names);
+        check(choice, command, parsed.originalArgs().contains("--"));
+        NodeProcesses.misplacedNode(command)
+                .ifPresent(
+                        text -> spec.commandLine().getErr().println("holdfast: warning: " + text));
+        DrainSession session =
+                new DrainSession(
+                        reader,
+                        choice,
+                        options(choice, command),
+                        printed == Printed.json ? OutputFormat.json : OutputFormat.table,
+                        spec.commandLine().getOut(),
+                        spec.commandLine().getErr());
+        if (dryRun) {
+            return session.dryRun();
+        }
+        session.run();
+        return ExitCode.OK;
+    }
+
+    private static List<String> afterDashes(List<String> arguments) {
+        return arguments.stream().dropWhile(word -> !word.equals("--")).skip(1).toList();
+    }
+
+    private void check(NodeChoice choice, List<String> command, boolean dashes)
+            throws CommandFailed {
+        reader.check();
+        refuseIf(choice.isAll() && !all, "say which nodes: their names, -l SELECTOR or --all");
+        refuseIf(
+                !choice.isAll() && all,
+                "--all does not go with names or -l; a command needs -- before it");
+        refuseIf(dashes && command.isEmpty(), "there is no command after --");
+        refuseIf(max < 1 || parallel < 1, "--max and --parallel must be at least 1");
+        refuseIf(timeout.filter(Duration::isZero).isPresent(), "--timeout must be above 0");
+        refuseIf(!lossOf.isEmpty() && !replace, "--accept-data-loss needs --replace");
+        refuseIf(
+                !lossOf.stream().allMatch(pod -> pod.matches("[^/]+/[^/]+")),
+                "--accept-data-loss names a pod or a Deployment as NAMESPACE/NAME");
+        refuseIf(resume && startOver, "--resume and --start-over do not go together");
+        refuseIf(reader.namespace().isPresent(), "a node has pods of any namespace; leave out -n");
+        refuseIf(
+                !dryRun && !reader.isLive(),
+                "a dump cannot be drained; add --dry-run, or leave out --state");
+        refuseIf(
+                !dryRun && reader.hasTime(),
+                "a drain judges the cluster as it is now; add --dry-run, or leave out --now");
+        if (!command.isEmpty()) {
+            NodeProcesses.require(command.getFirst());
+        }
+    }
+
+    private static void refuseIf(boolean wrong, String message) throws CommandFailed {
+        if (wrong) {
+            throw new CommandFailed(ExitCode.USAGE, message);
+        }
+    }
+
+    private DrainOptions options(NodeChoice choice, List<String> command) {
+        Map<Flag, Boolean> given =
+                Map.of(
+                        Flag.REPLACE,
+                        replace,
+                        Flag.FORCE,
+                        force,
+                        Flag.DELETE_EMPTYDIR_DATA,
+                        deleteEmptyDir,
+                        Flag.RESUME,
+                        resume,
+                        Flag.START_OVER,
+                        startOver,
+                        Flag.SKIP_RECOVERY,
+                        skipRecovery,
+                        Flag.ALLOW_WORSE_PLACEMENT,
+                        allowWorse,
+                        Flag.ACCEPT_PAUSE,
+                        acceptPause);
+        return new DrainOptions(
+                choice.toString(),
+                command,
+                max,
+                parallel,
+                timeout.orElse(TIMEOUT),
+                timeout.orElse(PATIENCE),
+                restartWait.orElse(
+                        NodeProcesses.isHarmless(command) && !(replace && command.isEmpty())
+                                ? Duration.ZERO
+                                : RESTART_WAIT),
+                given.keySet().stream().filter(given::get).collect(Collectors.toSet()),
+                lossOf);
+    }
+}

@@ -1,0 +1,52 @@
+package dev.holdfast.app.act;
+
+import dev.holdfast.app.config.DurationSyntax;
+import dev.holdfast.operations.move.MemberApi;
+import dev.holdfast.operations.move.MemberSteps;
+import dev.holdfast.operations.move.MoveDeadline;
+import dev.holdfast.policy.document.Printable;
+import java.io.PrintWriter;
+import java.time.Duration;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.TypeConversionException;
+
+/** The member that a command is about, and the options that all three commands have. */
+final class MemberOptions {
+    @Parameters(
+            paramLabel = "NAMESPACE/POD",
+            description = "the member; POD alone is one of -n or of the context")
+    String pod = "";
+
+    @Option(names = "--dry-run", description = "only say what would be done")
+    boolean dryRun;
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "DURATION",
+            converter = Timeout.class,
+            description = "how long to wait in all, for example 90s or 2h (default: 30m)")
+    private Duration timeout = Duration.ofMinutes(30);
+
+    static final class Timeout implements ITypeConverter<Duration> {
+        @Override
+        public Duration convert(String text) {
+            try {
+                return DurationSyntax.positive(text);
+            } catch (IllegalArgumentException e) {
+                throw new TypeConversionException(String.valueOf(e.getMessage()));
+            }
+        }
+    }
+
+    MemberSteps steps(MemberApi member, PrintWriter out) {
+        return new MemberSteps(
+                member,
+                new MoveDeadline(timeout, System::nanoTime, Thread::sleep),
+                line -> {
+                    out.println(Printable.escape(line));
+                    out.flush();
+                });
+    }
+}

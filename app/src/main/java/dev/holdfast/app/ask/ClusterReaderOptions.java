@@ -1,0 +1,85 @@
+package dev.holdfast.app.ask;
+
+import dev.holdfast.dryrun.PodName;
+import dev.holdfast.dryrun.Questions;
+import dev.holdfast.dryrun.Unanswerable;
+import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.exit.ExitCode;
+import dev.holdfast.kube.config.Kubeconfig;
+import dev.holdfast.operations.ClusterReader;
+import dev.holdfast.view.PodState;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import picocli.CommandLine.Mixin;
+
+/**
+ * The options by which {@code drain-check} reads a cluster and asks its databases, for commands of
+ * other packages.
+ */
+public final class ClusterReaderOptions implements ClusterReader {
+    @Mixin private ClusterOptions source = new ClusterOptions();
+    @Mixin private RequireOption required = new RequireOption();
+    @Mixin private AskOptions ask = new AskOptions();
+
+    /**
+     * Checks that the options go together.
+     *
+     * @throws CommandFailed when they do not
+     */
+    public void check() throws CommandFailed {
+        ask.check(source, List.of(), new ServerOptions());
+    }
+
+    @Override
+    public boolean isLive() {
+        return source.isLive(List.of());
+    }
+
+    /** Whether {@code --now} was given. */
+    public boolean hasTime() {
+        return source.hasTime();
+    }
+
+    /** The namespace of {@code -n}. */
+    public Optional<String> namespace() {
+        return source.namespace();
+    }
+
+    @Override
+    public Kubeconfig kubeconfig() throws CommandFailed {
+        return source.kubeconfig().orElseThrow();
+    }
+
+    /** The running cluster, before it has been read. */
+    public Kubeconfig cluster() throws CommandFailed {
+        return source.runningCluster();
+    }
+
+    /** Whether {@code --policy} was given. */
+    public boolean hasPolicies() {
+        return source.hasPolicies();
+    }
+
+    /** The pod that an argument names: NAMESPACE/POD, or POD of {@code -n} or of the context. */
+    public PodName podName(String argument) throws CommandFailed, Unanswerable {
+        return source.podName(argument);
+    }
+
+    @Override
+    public Questions read(String namespace, PrintWriter err) throws CommandFailed {
+        return source.cluster(List.of(), Optional.of(namespace), ExitCode.CANNOT_TELL, err);
+    }
+
+    @Override
+    public Questions read(PrintWriter err) throws CommandFailed {
+        return source.cluster(List.of(), Optional.of(""), ExitCode.CANNOT_TELL, err);
+    }
+
+    @Override
+    public Questions asked(Questions read, Predicate<PodState> about, PrintWriter err)
+            throws CommandFailed {
+        return ask.of(read, source, about, err).requiring(required.evidence());
+    }
+}

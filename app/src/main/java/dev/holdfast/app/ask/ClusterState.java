@@ -1,0 +1,46 @@
+package dev.holdfast.app.ask;
+
+import dev.holdfast.cluster.Dump;
+import dev.holdfast.dryrun.situation.NamespaceScope;
+import dev.holdfast.dryrun.situation.Situation.Unread;
+import dev.holdfast.eviction.DisruptionBudgets;
+import dev.holdfast.exit.CommandFailed;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A cluster as it was read.
+ *
+ * @param resources what operators say about the databases that presets judge
+ * @param now when, for a running cluster
+ * @param everyPod whether it has the pods of all namespaces
+ * @param unusable why nothing can be judged; empty when something can
+ */
+record ClusterState(
+        Dump read,
+        OperatorResources resources,
+        Optional<Instant> now,
+        List<Unread> unread,
+        boolean everyPod,
+        DisruptionBudgets budgets,
+        NamespaceScope coverage,
+        Optional<String> unusable) {
+    /** What makes a state that every question can be asked of. */
+    static final String HOW_TO_GET_ONE =
+            "run: holdfast dump, or: kubectl get nodes,pods,pv,pvc,storageclasses,statefulsets,deployments,pdb -A -o yaml";
+
+    /** Without nodes nobody can tell what a failure takes. */
+    static final String NO_NODES = "the state has no nodes, so nothing can be judged; ";
+
+    /**
+     * Checks that something can be judged.
+     *
+     * @throws CommandFailed when nothing can
+     */
+    void requireUsable(int exitCode) throws CommandFailed {
+        if (unusable.isPresent()) {
+            throw new CommandFailed(exitCode, unusable.get());
+        }
+    }
+}

@@ -1,0 +1,263 @@
+package dev.holdfast.app.ask;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.holdfast.dryrun.OutputFormat;
+import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.exit.ExitCode;
+import dev.holdfast.kube.ApiErrors;
+import dev.holdfast.kube.ClusterClient;
+import dev.holdfast.kube.config.Kubeconfig;
+import dev.holdfast.serving.ListenAt;
+import dev.holdfast.web.api.AnswerEndpoints;
+import dev.holdfast.web.api.StricterOptions;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.http.HttpClient;
+import io.fabric8.kubernetes.client.http.HttpRequest;
+import io.fabric8.kubernetes.client.http.HttpResponse;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Option;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+
+/** {@code --server}: a running Holdfast that is asked instead of the cluster. */
+final class ServerOptions {
+    private static final Duration LIMIT = Duration.ofSeconds(30);
+
+    @Option(
+            names = "--server",
+            paramLabel = "URL",
+            description =
+                    "ask this Holdfast instead of the cluster, for example http://localhost:9445")
+    private Optional<URI> server = Optional.empty();
+
+    @Option(
+            names = "--token-file",
+            paramLabel = "FILE",
+            description = "the token for --server (default: that of the kubeconfig's context)")
+    private Optional<Path> tokenFile = Optional.empty();
+
+    @Option(
+            names = "--certificate-authority",
+            paramLabel = "FILE",
+            description = "PEM; trust this authority of --server, too")
+    private Optional<Path> authority = Optional.empty();
+
+    /** Whether there is one. */
+    boolean isAsked() {
+        return server.isPresent();
+    }
+
+    /**
+     * Prints what the server answers, and returns its exit code.
+     *
+     * @throws CommandFailed when it has no answer
+     */
+    int ask(
+            ClusterOptions source,
+            List<Path> files,
+            String path,
+            Map<String, String> query,
+            OutputOptions output,
+            PrintWriter out)
+            throws CommandFailed {
+        HttpResponse<String> answer =
+                answer(
+                        source,
+                        files,
+                        path
+                                + "?"
+                                + encoded(query)
+                                + (output.coloured() ? "&color=true" : "")
+                                + (output.isVerbose() ? "&verbose=true" : ""),
+                        request -> request.header("Accept", output.format().mediaType()));
+        requireApplied(query, answer);
+        if (output.format() == OutputFormat.junit
+                && !String.valueOf(answer.header("Content-Type")).contains("junit")) {
+            throw older("-o junit");
+        }
+        try {
+            int exitCode =
+                    Integer.parseInt(String.valueOf(answer.header(AnswerEndpoints.EXIT_CODE)));
+            out.print(answer.body());
+            out.flush();
+            return exitCode;
+        } catch (NumberFormatException _) {
+            throw otherVersion();
+        }
+    }
+
+    /**
+     * What the server answers to a document.
+     *
+     * @param answers reads the tree of the answer; empty when it is none
+     * @throws CommandFailed when it has no answer
+     */
+    <R> R ask(
+            ClusterOptions source,
+            String path,
+            Map<String, String> query,
+            Map<String, Object> document,
+            Function<Object, Optional<R>> answers)
+            throws CommandFailed {
+        HttpResponse<String> answer =
+                answer(
+                        source,
+                        List.of(),
+                        path + "?" + encoded(query),
+                        request ->
+                                request.post(
+                                        "application/json", OutputFormat.json.write(document)));
+        requireApplied(query, answer);
+        try {
+            return Optional.ofNullable(new JsonMapper().readValue(answer.body(), Object.class))
+                    .flatMap(answers)
+                    .orElseThrow(this::otherVersion);
+        } catch (JacksonException _) {
+            throw otherVersion();
+        }
+    }
+
+    private static String encoded(Map<String, String> query) {
+        return query.entrySet().stream()
+                .map(each -> each.getKey() + "=" + URLEncoder.encode(each.getValue(), UTF_8))
+                .collect(Collectors.joining("&"));
+    }
+
+    /** An older server skips what it does not know, and may then say yes. */
+    private static void requireApplied(Map<String, String> query, HttpResponse<String> answer)
+            throws CommandFailed {
+        List<String> applied =
+                List.of(String.valueOf(answer.header(StricterOptions.APPLIED)).split(",", -1));
+        for (String name : List.of(StricterOptions.REQUIRE, StricterOptions.FAIL_ON)) {
+            if (query.containsKey(name) && !applied.contains(name + "=" + query.get(name))) {
+                throw older(name.equals(StricterOptions.REQUIRE) ? "--require" : "--fail-on");
+            }
+        }
+    }
+
+    /** The failure for an option or an object that the server skips. */
+    static CommandFailed older(String skipped) {
+        return new CommandFailed(
+                ExitCode.DATA,
+                "the server is older than this command and does not know %s; upgrade it, or ask without --server"
+                        .formatted(skipped));
+    }
+
+    private CommandFailed otherVersion() {
+        return new CommandFailed(
+                ExitCode.DATA, server.orElseThrow() + " is no Holdfast of this version");
+    }
+
+    private HttpResponse<String> answer(
+            ClusterOptions source,
+            List<Path> files,
+            String path,
+            UnaryOperator<HttpRequest.Builder> asking)
+            throws CommandFailed {
+        source.checkForServer(files);
+        URI url = server.orElseThrow();
+        try (KubernetesClient client = ClusterClient.of(config(url, source))) {
+            HttpClient http = client.getHttpClient();
+            HttpRequest request =
+                    asking.apply(
+                                    http.newHttpRequestBuilder()
+                                            .uri(url.toString().replaceFirst("/+$", "") + path))
+                            .build();
+            HttpResponse<String> answer =
+                    http.sendAsync(request, String.class).get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+            if (!answer.isSuccessful()) {
+                throw refused(url, answer);
+            }
+            return answer;
+        } catch (KubernetesClientException e) {
+            throw new CommandFailed(
+                    ExitCode.DATA, "a certificate cannot be read: " + ApiErrors.of(e));
+        } catch (ExecutionException e) {
+            throw new CommandFailed(
+                    ExitCode.UNAVAILABLE, url + " cannot be asked: " + ApiErrors.of(e));
+        } catch (TimeoutException _) {
+            throw new CommandFailed(
+                    ExitCode.UNAVAILABLE,
+                    url + " did not answer within " + LIMIT.toSeconds() + " seconds");
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new CommandFailed(ExitCode.UNAVAILABLE, url + " was interrupted");
+        }
+    }
+
+    /** The kubeconfig gives a token and an authority, and is read only if no option does. */
+    private Config config(URI url, ClusterOptions source) throws CommandFailed {
+        boolean local = url.getHost() != null && ListenAt.isLoopback(url.getHost());
+        if (!"https".equals(url.getScheme()) && !(local && "http".equals(url.getScheme()))) {
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    "--server must begin with https://, so that nobody reads your token on its way;"
+                            + " http:// is for this machine, as with kubectl port-forward");
+        }
+        Config config = Config.empty();
+        config.setMasterUrl(url.toString());
+        config.setRequestRetryBackoffLimit(0);
+        if (authority.isPresent()) {
+            config.setCaCertData(read(authority.get()));
+        } else if ("https".equals(url.getScheme())) {
+            source.kubeconfig().flatMap(Kubeconfig::authority).ifPresent(config::setCaCertData);
+        }
+        if (tokenFile.isPresent()) {
+            config.setOauthToken(read(tokenFile.get()).strip());
+        } else {
+            Optional<Kubeconfig> kubeconfig = source.kubeconfig();
+            if (kubeconfig.isPresent()) {
+                kubeconfig.get().token().ifPresent(config::setOauthToken);
+            }
+        }
+        return config;
+    }
+
+    private static String read(Path file) throws CommandFailed {
+        try {
+            return Files.readString(file);
+        } catch (IOException e) {
+            throw new CommandFailed(ExitCode.DATA, file + " cannot be read: " + e);
+        }
+    }
+
+    private static CommandFailed refused(URI url, HttpResponse<String> answer) {
+        String message;
+        try {
+            message = new JsonMapper().readTree(answer.body()).path("message").asString("");
+        } catch (JacksonException _) {
+            message = "it may be older than this command";
+        }
+        return new CommandFailed(
+                answer.code() >= HttpURLConnection.HTTP_INTERNAL_ERROR
+                        ? ExitCode.UNAVAILABLE
+                        : ExitCode.DATA,
+                url
+                        + " answered "
+                        + answer.code()
+                        + ": "
+                        + message
+                        + (answer.code() == HttpURLConnection.HTTP_UNAUTHORIZED
+                                ? "; give one with --token-file FILE"
+                                : ""));
+    }
+}

@@ -1,5 +1,0 @@
-/** How a command ends: its exit code, and the reason when it fails. */
-@NullMarked
-package dev.holdfast.app.exit;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * How the API server is reached: kubeconfigs, credential plugins and proxies, by the rules of
- * kubectl. fabric8's own rules differ in all three. No message or log line has a credential.
- */
-@NullMarked
-package dev.holdfast.app.kubeconfig;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,130 @@
+package dev.holdfast.app.service;
+
+import dev.holdfast.admission.GuardCalls;
+import dev.holdfast.admission.GuardWebhooks;
+import dev.holdfast.admission.WebhookAnswer;
+import dev.holdfast.admission.WorkloadWebhooks;
+import dev.holdfast.app.config.AdmissionConfig;
+import dev.holdfast.app.config.Configuration;
+import dev.holdfast.cluster.storage.StorageProfiles;
+import dev.holdfast.controller.event.RefusalEvents;
+import dev.holdfast.controller.ledger.ApiServerOwners;
+import dev.holdfast.controller.ledger.ApiServerState;
+import dev.holdfast.controller.ledger.LedgerWatch;
+import dev.holdfast.controller.ledger.Ledgers;
+import dev.holdfast.controller.ledger.RefusedRestarts;
+import dev.holdfast.controller.metrics.RefusedEvictions;
+import dev.holdfast.guard.CurrentState;
+import dev.holdfast.guard.Guard;
+import dev.holdfast.guard.MemberOwners;
+import dev.holdfast.guard.RecentBindings;
+import dev.holdfast.guard.Refusal;
+import dev.holdfast.guard.Restarts;
+import dev.holdfast.guard.ScaleDowns;
+import dev.holdfast.kube.ClusterClient;
+import dev.holdfast.serving.Request;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.ViewState;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Clock;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** The guard of a service that watches a cluster, with what runs beside it. */
+final class GuardService implements AutoCloseable {
+    private final Supplier<ViewState> views;
+    private final RecentBindings let = new RecentBindings(InstantSource.system());
+    private final LedgerWatch watch;
+    private final RefusedRestarts restarts;
+    private final RefusalEvents events;
+    private final MemberOwners owners;
+    private final GuardWebhooks hooks;
+    private final WorkloadWebhooks workloads;
+
+    /** Begins to watch the ledgers. The client stays the caller's. */
+    GuardService(LiveSource source, Configuration configuration, MeterRegistry registry) {
+        KubernetesClient client = source.apiServer();
+        Supplier<ViewState> states = source::state;
+        KubernetesClient impatient = ClusterClient.impatient(client);
+        Ledgers ledgers = new Ledgers(impatient);
+        CurrentState current =
+                new ApiServerState(
+                        impatient,
+                        ledgers,
+                        StorageProfiles.with(configuration.source().profiles()),
+                        source::resources);
+        Guard guard =
+                new Guard(
+                        current,
+                        seen ->
+                                states.get() instanceof ViewState.Ready(ClusterView view)
+                                        ? view
+                                        : seen,
+                        InstantSource.system(),
+                        Thread::startVirtualThread);
+        this.views = states;
+        this.watch = new LedgerWatch(client, ledgers, source.cluster()::restores, let::written);
+        this.restarts = RefusedRestarts.start(states, client, guard);
+        this.events =
+                new RefusalEvents(
+                        states,
+                        impatient,
+                        InstanceName.NAME,
+                        Clock.systemUTC(),
+                        new RefusedEvictions(registry, Clock.systemUTC())::note);
+        Consumer<Refusal> refusals = restarts::note;
+        GuardCalls calls = new GuardCalls(states, refusals.andThen(events::tell));
+        this.hooks = new GuardWebhooks(calls, guard);
+        this.owners = new ApiServerOwners(impatient);
+        this.workloads =
+                new WorkloadWebhooks(
+                        calls,
+                        guard,
+                        new Restarts(guard, current, owners),
+                        new ScaleDowns(current, owners),
+                        configuration
+                                .admission()
+                                .map(AdmissionConfig::operatorUsers)
+                                .orElse(Set.of()),
+                        InstantSource.system());
+    }
+
+    /** The webhooks by the last part of their paths. */
+    Map<String, Function<Request, CompletableFuture<WebhookAnswer>>> hooks() {
+        return Map.of(
+                "bindings", request -> hooks.binding(request.body()),
+                "claims", request -> hooks.claim(request.body()),
+                "volumes", request -> hooks.volume(request.body()),
+                "evictions", request -> hooks.eviction(request.body(), request.patience()),
+                "restarts", request -> workloads.restart(request.body(), request.patience()),
+                "scales", request -> workloads.scale(request.body()),
+                "statefulsets", request -> workloads.statefulSet(request.body()),
+                "parking", request -> workloads.parking(request.body()));
+    }
+
+    /** StatefulSets as the API server has them now. */
+    MemberOwners owners() {
+        return owners;
+    }
+
+    /** What the extender knows: also whom the binding webhook of any instance has just let. */
+    ViewState withRecentBindings() {
+        watch.look();
+        ViewState state = views.get();
+        return state instanceof ViewState.Ready(ClusterView view)
+                ? new ViewState.Ready(let.apply(view))
+                : state;
+    }
+
+    @Override
+    public void close() {
+        restarts.close();
+        events.close();
+    }
+}

@@ -1,0 +1,50 @@
+package dev.holdfast.operations.drain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.app.Release;
+import dev.holdfast.cluster.object.Field;
+import dev.holdfast.policy.WellKnown;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.util.Base64;
+import java.util.Map;
+import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** It is here because the files of the releases are. */
+final class ReleasedDrainTest {
+    private static final JsonMapper JSON = new JsonMapper();
+
+    @Test
+    void whatTheDrainOfAReleaseStoredIsReadWhole() {
+        assertThat(Release.stored("drain.yaml"))
+                .isNotEmpty()
+                .allSatisfy(stored -> {
+                    JsonNode notes = stored.at("/metadata/annotations");
+                    if (stored.path("kind").asString().equals("Lease")) {
+                        String journal = notes.path(WellKnown.DRAIN).asString();
+                        assertThat(unzipped(LeaseJournal.encode(LeaseJournal.decode(journal))))
+                                .isEqualTo(unzipped(journal));
+                    } else {
+                        DrainNode node =
+                                DrainObjects.node(
+                                        Field.root(JSON.treeToValue(stored, Map.class)), 0);
+                        JsonNode patch =
+                                JSON.valueToTree(
+                                        DrainObjects.patch(
+                                                Field.root(Map.of()), node, node, false));
+                        assertThat(notes.properties())
+                                .filteredOn(note -> note.getKey().startsWith("holdfast.dev/"))
+                                .hasSameElementsAs(patch.at("/metadata/annotations").properties());
+                    }
+                });
+    }
+
+    private static JsonNode unzipped(String text) throws IOException {
+        return JSON.readTree(
+                new GZIPInputStream(new ByteArrayInputStream(Base64.getDecoder().decode(text))));
+    }
+}

@@ -1,0 +1,185 @@
+package dev.holdfast.certs;
+
+import dev.holdfast.certs.CertificateIssuer.Validity;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.bouncycastle.asn1.x509.GeneralName;
+
+/** When which certificate is made. All of it depends on arguments only, but for the random keys. */
+public final class RotationRules {
+    /** For so long nobody touches a damaged Secret: its owner may be at work on it. */
+    static final Duration HANDS_OFF = Duration.ofMinutes(10);
+
+    private final CertificateLifetimes terms;
+    private final List<GeneralName> names;
+
+    /**
+     * @param names DNS names and IP addresses by which we are called, a DNS name first
+     */
+    public RotationRules(CertificateLifetimes terms, List<String> names) {
+        this.terms = terms;
+        this.names = CertificateIssuer.names(names);
+        if (names.isEmpty() || this.names.getFirst().getTagNo() != GeneralName.dNSName) {
+            throw new IllegalArgumentException("a DNS name must come first in " + names);
+        }
+    }
+
+    /**
+     * What the leader is to do now.
+     *
+     * @param trusted the roots that our callers were last seen to trust, PEM
+     */
+    public RotationStep next(ObservedAuthority seen, Instant now, Optional<String> trusted) {
+        return switch (seen.stored()) {
+            case StoredAuthority.Sound(Authority authority, boolean rotate) ->
+                    next(authority, rotate, now, trusted);
+            case StoredAuthority.Absent() ->
+                    restored(seen, now, "the Secret was gone", "there was no authority");
+            case StoredAuthority.GivenUp() ->
+                    new RotationStep.Write(
+                            created(seen.good(), now), "a new authority was asked for");
+            case StoredAuthority.Damaged(String why) ->
+                    Duration.between(seen.since(), now).abs().compareTo(HANDS_OFF) < 0
+                            ? new RotationStep.Wait(
+                                    "the Secret is damaged: "
+                                            + why
+                                            + "; it is written again after "
+                                            + HANDS_OFF.toMinutes()
+                                            + " minutes")
+                            : restored(seen, now, "the Secret was damaged", "it was damaged");
+        };
+    }
+
+    private RotationStep restored(
+            ObservedAuthority seen, Instant now, String known, String unknown) {
+        return seen.good()
+                .map(good -> new RotationStep.Write(good, known + "; this is the same authority"))
+                .orElseGet(() -> new RotationStep.Write(created(seen.good(), now), unknown));
+    }
+
+    private Authority created(Optional<Authority> before, Instant now) {
+        return created(before.map(Authority::epoch).orElse(0) + 1, now);
+    }
+
+    /** A new authority, which nobody trusts yet. */
+    public Authority created(int epoch, Instant now) {
+        return new Authority(
+                epoch,
+                // As if it had been the next one for as long as any other.
+                root(now.minus(terms.signing())),
+                root(now),
+                List.of());
+    }
+
+    private CertifiedKey root(Instant made) {
+        return CertificateIssuer.root(
+                names, new Validity(made.minus(terms.early()), made.plus(terms.rootValid())));
+    }
+
+    private RotationStep next(
+            Authority authority, boolean rotate, Instant now, Optional<String> trusted) {
+        X509Certificate current = authority.current().certificate();
+        X509Certificate next = authority.next().certificate();
+        if (!now.isBefore(end(next))) {
+            return new RotationStep.Write(
+                    created(Optional.of(authority), now), "all roots had expired");
+        }
+        if (now.isBefore(begin(current))) {
+            return new RotationStep.Wait(
+                    "the root is not valid before "
+                            + begin(current)
+                            + ": the clock here is wrong, or the clock was wrong where it was made");
+        }
+        if (!permits(next)) {
+            return new RotationStep.Write(
+                    new Authority(
+                            authority.epoch(),
+                            authority.current(),
+                            root(now),
+                            authority.previous()),
+                    "the names have changed");
+        }
+        boolean urgent = rotate || !permits(current);
+        if (!now.isBefore(end(current))) {
+            return promoted(authority, now, "the root had expired");
+        }
+        if (urgent || !now.isBefore(authority.signsUntil(terms))) {
+            if (trusted.filter(pem -> CertifiedKey.holds(pem, next)).isEmpty()) {
+                return new RotationStep.Wait(
+                        "the next root cannot sign yet: the webhook configurations do not have it");
+            }
+            Instant settled = made(next).plus(terms.settling());
+            return urgent || !now.isBefore(settled)
+                    ? promoted(authority, now, "it was time for the next root")
+                    : new RotationStep.Wait("the next root cannot sign before " + settled);
+        }
+        return authority.previous().isEmpty() || now.isBefore(forgets(authority))
+                ? new RotationStep.Nothing()
+                : new RotationStep.Write(
+                        new Authority(
+                                authority.epoch(),
+                                authority.current(),
+                                authority.next(),
+                                List.of()),
+                        "no certificate of the previous root is valid any more");
+    }
+
+    private RotationStep promoted(Authority authority, Instant now, String why) {
+        List<X509Certificate> previous = new ArrayList<>(authority.previous());
+        previous.addFirst(authority.current().certificate());
+        return new RotationStep.Write(
+                new Authority(authority.epoch() + 1, authority.next(), root(now), previous), why);
+    }
+
+    /** When the last certificate of previous roots has ended; an instance may sign a bit longer. */
+    private Instant forgets(Authority authority) {
+        return authority.since(terms).plus(terms.client().valid()).plus(terms.settling());
+    }
+
+    private boolean permits(X509Certificate root) {
+        return CertificateIssuer.permitted(root).containsAll(names);
+    }
+
+    /**
+     * The certificate to use now: the one from before while it is good, else a new one of the
+     * current root.
+     */
+    public CertifiedKey leaf(
+            CertificateUsage use, Optional<CertifiedKey> before, Authority authority, Instant now) {
+        X509Certificate root = authority.current().certificate();
+        return before.filter(leaf -> isGood(leaf.certificate(), use, root, now))
+                .orElseGet(() -> {
+                    Instant end = now.plus(terms.of(use).valid());
+                    return CertificateIssuer.leaf(
+                            authority.current(),
+                            use,
+                            CertificateIssuer.subjects(authority.current(), use),
+                            new Validity(
+                                    now.minus(terms.early()),
+                                    end.isBefore(end(root)) ? end : end(root)));
+                });
+    }
+
+    private boolean isGood(
+            X509Certificate leaf, CertificateUsage use, X509Certificate root, Instant now) {
+        return leaf.getIssuerX500Principal().equals(root.getSubjectX500Principal())
+                && !now.isBefore(begin(leaf))
+                && now.isBefore(made(leaf).plus(terms.of(use).renewed()));
+    }
+
+    private Instant made(X509Certificate certificate) {
+        return terms.made(certificate);
+    }
+
+    private static Instant begin(X509Certificate certificate) {
+        return certificate.getNotBefore().toInstant();
+    }
+
+    private static Instant end(X509Certificate certificate) {
+        return certificate.getNotAfter().toInstant();
+    }
+}

@@ -1,9 +1,0 @@
-package dev.holdfast.certs;
-
-/** What a certificate is good for; never for both. */
-public enum Use {
-    /** Of a listener. */
-    SERVER,
-    /** Of a caller. */
-    CLIENT
-}

@@ -1,0 +1,182 @@
+package dev.holdfast.cluster;
+
+import dev.holdfast.cluster.document.ObjectSink;
+import dev.holdfast.cluster.object.Field;
+import dev.holdfast.cluster.object.MalformedObjectException;
+import dev.holdfast.cluster.object.ObjectId;
+import dev.holdfast.cluster.object.ObjectReader;
+import dev.holdfast.cluster.object.ObservedObject;
+import dev.holdfast.cluster.operator.Operators;
+import dev.holdfast.cluster.storage.StorageReader;
+import dev.holdfast.policy.document.Problem;
+import dev.holdfast.view.Change;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.Rollout;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Objects that are taken as applied to a cluster, as changes of its view: StatefulSets, policies,
+ * reports, nodes, StorageClasses, claims and pods. ConfigMaps and custom resources are kept for
+ * operators and presets. Others, as a Helm chart has them, change nothing.
+ */
+public final class AppliedObjects implements ObjectSink {
+    private final ObjectReader reader = new ObjectReader(new StorageReader(List.of()), true);
+    private final String namespace;
+    private final List<Change> changes = new ArrayList<>();
+    private final List<Map<String, Object>> objects = new ArrayList<>();
+    private final Map<ObjectId, Map<?, ?>> resources = new TreeMap<>();
+    private final Map<ObjectId, Database> databases = new TreeMap<>();
+    private final Set<String> otherKinds = new TreeSet<>();
+    private final List<DumpFinding> errors = new ArrayList<>();
+
+    /** The resources of one database, and where the first of them stands. */
+    private record Database(String file, int line, Map<ObjectId, Map<?, ?>> resources) {}
+
+    /**
+     * Nothing yet.
+     *
+     * @param namespace of objects that name none
+     */
+    public AppliedObjects(String namespace) {
+        this.namespace = namespace;
+    }
+
+    @Override
+    public void accept(Map<String, Object> object, String file, int line) {
+        ObjectId id = ObjectId.of(object);
+        if (id.kind().isEmpty()) {
+            errors.add(
+                    new DumpFinding(
+                            file, line, "", "kind", "is needed; this is no Kubernetes object"));
+            return;
+        }
+        try {
+            Map<String, Object> placed = placed(object, id);
+            Optional<Change> change = reader.read(placed).flatMap(AppliedObjects::change);
+            if (change.isPresent()) {
+                changes.add(change.get());
+                objects.add(placed);
+            } else {
+                keep(placed, file, line);
+            }
+        } catch (MalformedObjectException e) {
+            report(e, file, line, id);
+        }
+    }
+
+    private void report(MalformedObjectException e, String file, int line, ObjectId id) {
+        for (Problem problem : e.problems()) {
+            errors.add(new DumpFinding(file, line, id, problem.path(), problem.message()));
+        }
+    }
+
+    private void keep(Map<String, Object> object, String file, int line) {
+        ObjectId id = ObjectId.of(object);
+        if (id.type().equals("ConfigMap") || id.group().contains(".")) {
+            resources.put(id, object);
+        }
+        Operators.databaseOf(object)
+                .ifPresentOrElse(
+                        database -> {
+                            var _ = Field.root(object).at("metadata").at("name").requiredText();
+                            databases
+                                    .computeIfAbsent(
+                                            database,
+                                            _ -> new Database(file, line, new TreeMap<>()))
+                                    .resources
+                                    .put(id, object);
+                        },
+                        () -> otherKinds.add(id.kind()));
+    }
+
+    @Override
+    public void skipped(String file) {
+        errors.add(new DumpFinding(file, 0, "", "", "has no Kubernetes objects"));
+    }
+
+    private Map<String, Object> placed(Map<String, Object> object, ObjectId id) {
+        if (!id.namespace().isEmpty() || !(object.get("metadata") instanceof Map<?, ?> given)) {
+            return object;
+        }
+        Map<String, Object> metadata = new LinkedHashMap<>();
+        given.forEach((key, value) -> metadata.put(String.valueOf(key), value));
+        metadata.put("namespace", namespace);
+        Map<String, Object> placed = new LinkedHashMap<>(object);
+        placed.put("metadata", metadata);
+        return placed;
+    }
+
+    private static Optional<Change> change(ObservedObject fact) {
+        return switch (fact) {
+            case ObservedObject.OfNode(var node) -> Optional.of(new Change.NodePut(node));
+            case ObservedObject.OfPod(var pod) -> Optional.of(new Change.PodPut(pod));
+            case ObservedObject.OfClaim(var claim) -> Optional.of(new Change.ClaimPut(claim));
+            case ObservedObject.OfStorageClass(var it) ->
+                    Optional.of(new Change.StorageClassPut(it));
+            case ObservedObject.OfStatefulSet(var owner) ->
+                    Optional.of(new Change.StatefulSetPut(owner));
+            case ObservedObject.OfPolicy(var policy) -> Optional.of(new Change.PolicyPut(policy));
+            case ObservedObject.OfReport(var report) -> Optional.of(new Change.ReportPut(report));
+            case ObservedObject.OfVolume _,
+                    ObservedObject.OfStorage _,
+                    ObservedObject.OfNamespace _,
+                    ObservedObject.OfOther _ ->
+                    Optional.empty();
+        };
+    }
+
+    /** The changes, in the order of the objects. */
+    public List<Change> changes() {
+        return List.copyOf(changes);
+    }
+
+    /** The objects of the changes, each with its namespace. */
+    public List<Map<String, Object>> objects() {
+        return List.copyOf(objects);
+    }
+
+    /** The ConfigMaps and the custom resources, each with its namespace. */
+    public Map<ObjectId, Map<?, ?>> resources() {
+        return Collections.unmodifiableMap(resources);
+    }
+
+    /** The databases that operators make of these resources. */
+    public Set<ObjectId> databases() {
+        return Collections.unmodifiableSet(databases.keySet());
+    }
+
+    /** The kinds of the objects that are neither changes nor such databases, sorted. */
+    public List<String> otherKinds() {
+        return List.copyOf(otherKinds);
+    }
+
+    /**
+     * What the operators do to a cluster. A resource that is wrong adds to {@link #errors}.
+     *
+     * @param present the resources of the cluster, as far as they were read
+     */
+    public List<Rollout> rollouts(ClusterView view, Map<ObjectId, Map<?, ?>> present) {
+        List<Rollout> rollouts = new ArrayList<>();
+        databases.forEach((id, database) -> {
+            try {
+                rollouts.add(Operators.rollout(id, database.resources, present, view));
+            } catch (MalformedObjectException e) {
+                report(e, database.file, database.line, id);
+            }
+        });
+        return rollouts;
+    }
+
+    /** What could not be read. */
+    public List<DumpFinding> errors() {
+        return List.copyOf(errors);
+    }
+}

@@ -1,0 +1,93 @@
+package dev.holdfast.cluster;
+
+import dev.holdfast.cluster.object.ObjectId;
+import dev.holdfast.cluster.object.ObservedObject;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/**
+ * Chooses among the versions of an object that a dump has more than once. The order of the files
+ * does not decide.
+ *
+ * @param ofBundle whether a file is of a bundle, in which objects often stand twice
+ */
+record ObjectVersions(
+        Predicate<String> ofBundle, Consumer<DumpFinding> errors, Consumer<DumpFinding> warnings) {
+    private static final Pattern VERSION = Pattern.compile("[0-9]{1,18}");
+
+    /**
+     * An object where it was read.
+     *
+     * @param version 0 if it states none
+     * @param copy what was read of it, if somebody wants that
+     */
+    record Seen(
+            ObjectId id,
+            ObservedObject fact,
+            long version,
+            String file,
+            int line,
+            Map<String, Object> copy) {
+        private DumpFinding finding(String message) {
+            return new DumpFinding(file, line, id, "", message);
+        }
+    }
+
+    /** The resourceVersion of an object; 0 if it states none. */
+    static long of(Map<String, Object> object) {
+        if (object.get("metadata") instanceof Map<?, ?> metadata
+                && metadata.get("resourceVersion") instanceof String version
+                && VERSION.matcher(version).matches()) {
+            return Long.parseLong(version);
+        }
+        return 0;
+    }
+
+    /** Each object once, in the order of identities; none whose newest versions differ. */
+    List<Seen> newest(List<Seen> all) {
+        List<Seen> ordered = new ArrayList<>(all);
+        ordered.sort(Comparator.comparing(Seen::id).thenComparingLong(each -> -each.version));
+        List<Seen> chosen = new ArrayList<>();
+        for (int from = 0, to = 0; from < ordered.size(); from = to) {
+            while (to < ordered.size() && ordered.get(to).id.equals(ordered.get(from).id)) {
+                to++;
+            }
+            choose(ordered.subList(from, to)).ifPresent(chosen::add);
+        }
+        return chosen;
+    }
+
+    private Optional<Seen> choose(List<Seen> newestFirst) {
+        Seen newest = newestFirst.getFirst();
+        for (Seen other : newestFirst.subList(1, newestFirst.size())) {
+            if (other.fact.equals(newest.fact)) {
+                continue;
+            }
+            boolean bundled = ofBundle.test(newest.file) && ofBundle.test(other.file);
+            if (other.version < newest.version) {
+                if (!bundled) {
+                    warnings.accept(
+                            newest.finding(
+                                    "is there in two versions; this one is newer and is taken"));
+                }
+                break;
+            }
+            if (!bundled || other.version == 0) {
+                errors.accept(
+                        other.finding(
+                                "is also at %s:%d with other contents, and no resourceVersion says which is newer: remove one"
+                                        .formatted(newest.file, newest.line)));
+                return Optional.empty();
+            }
+            // One state of the object, in two API versions or formats.
+            newest = other.file.compareTo(newest.file) < 0 ? other : newest;
+        }
+        return Optional.of(newest);
+    }
+}

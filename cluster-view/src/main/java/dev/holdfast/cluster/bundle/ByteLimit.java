@@ -1,0 +1,53 @@
+package dev.holdfast.cluster.bundle;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Optional;
+
+/**
+ * Counts the bytes of a stream and fails past a limit. It keeps the first failure, which a parser
+ * would hide in its own. Closing it leaves the stream open.
+ */
+final class ByteLimit extends InputStream {
+    private final InputStream in;
+    private long count;
+    private long limit;
+    private Optional<IOException> failure = Optional.empty();
+
+    ByteLimit(InputStream in, long limit) {
+        this.in = in;
+        this.limit = limit;
+    }
+
+    long count() {
+        return count;
+    }
+
+    void limit(long bytes) {
+        limit = bytes;
+    }
+
+    @Override
+    public int read() throws IOException {
+        byte[] one = new byte[1];
+        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
+    }
+
+    @Override
+    public int read(byte[] bytes, int offset, int length) throws IOException {
+        if (failure.isPresent()) {
+            throw failure.get();
+        }
+        try {
+            int read = in.read(bytes, offset, length);
+            count += Math.max(0, read);
+            if (count > limit) {
+                throw new IOException("has more than the allowed " + limit + " bytes");
+            }
+            return read;
+        } catch (IOException e) {
+            failure = Optional.of(e);
+            throw e;
+        }
+    }
+}

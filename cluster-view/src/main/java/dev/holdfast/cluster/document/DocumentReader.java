@@ -1,0 +1,219 @@
+package dev.holdfast.cluster.document;
+
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.zip.GZIPInputStream;
+import org.jspecify.annotations.Nullable;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+import org.tukaani.xz.XZInputStream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.TSFBuilder;
+import tools.jackson.core.TokenStreamFactory;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.dataformat.yaml.YAMLFactory;
+
+/**
+ * Reads the objects of YAML or JSON files, plain, gzip or xz, one at a time: single objects,
+ * several documents, bare lists, and lists as {@code kubectl get -o yaml} or {@code -o json} writes
+ * them. JSON is three to six times as fast as YAML.
+ */
+public final class DocumentReader {
+    /** How deep objects may nest; custom resources stay far below. */
+    public static final int DEEPEST = 200;
+
+    private static final int SNIFFED = 4096;
+    private static final String GZIP_START = "\u001F\u008B";
+    private static final String XZ_START = "\u00FD7zXZ\0";
+
+    private static final String BYTE_ORDER_MARKS = "\u00EF\u00BB\u00BF\u00FE\u00FF";
+
+    /**
+     * The library copies all that it has read of a text whenever it reads on. With its own buffer
+     * of 1024 characters a text of 50 MB took 40 seconds.
+     */
+    private static final int YAML_BUFFER = 1 << 17;
+
+    /** An API server takes no object that is longer. */
+    private static final int LONGEST_LINE = 4 << 20;
+
+    /**
+     * Our own limit of bytes is the guard; the library's own would refuse every dump above 3 MB.
+     */
+    private static final TokenStreamFactory YAML =
+            strict(
+                            YAMLFactory.builder()
+                                    .loadSettings(
+                                            LoadSettings.builder()
+                                                    .setCodePointLimit(Integer.MAX_VALUE)
+                                                    .setBufferSize(YAML_BUFFER)
+                                                    .build()))
+                    .build();
+
+    private static final TokenStreamFactory JSON = strict(JsonFactory.builder()).build();
+
+    private DocumentReader() {}
+
+    private static <B extends TSFBuilder<?, B>> B strict(B builder) {
+        // YAML's has it unless told otherwise; Trees finds duplicates for less.
+        return builder.disable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+                .streamReadConstraints(
+                        StreamReadConstraints.builder().maxNestingDepth(DEEPEST).build());
+    }
+
+    /**
+     * Reads one file; what it holds is told by its first bytes, not by its name.
+     *
+     * @param maxBytes the most that it may expand to
+     * @throws UnreadableDocumentException when it cannot be read to its end; the sink has seen the
+     *     objects before
+     */
+    public static void read(Path file, long maxBytes, ObjectSink sink)
+            throws UnreadableDocumentException {
+        String name = file.toString();
+        try (InputStream in = Files.newInputStream(file)) {
+            read(in, name, maxBytes, sink);
+        } catch (UnreadableDocumentException e) {
+            throw e;
+        } catch (IOException e) {
+            throw new UnreadableDocumentException(name, e);
+        }
+    }
+
+    /**
+     * Reads a stream; does not close it.
+     *
+     * @param name what messages call it
+     * @param maxBytes the most that it may expand to
+     * @throws UnreadableDocumentException when it cannot be read to its end; the sink has seen the
+     *     objects before
+     */
+    public static void read(InputStream in, String name, long maxBytes, ObjectSink sink)
+            throws UnreadableDocumentException {
+        try {
+            InputStream plain = new LimitedStream(unpacked(buffered(in)), maxBytes);
+            ListParts.read(
+                    buffered(plain),
+                    (text, before, to) -> parse(text, name, before, sink.unread(), to),
+                    sink);
+        } catch (UnreadableDocumentException e) {
+            throw e;
+        } catch (IOException e) {
+            throw ParserFailures.of(name).explain(e);
+        }
+    }
+
+    private static void parse(
+            InputStream in, String name, int linesBefore, UnreadFields unread, ObjectSink sink)
+            throws IOException {
+        InputStream text = in.markSupported() ? in : buffered(in);
+        boolean json = looksLikeJson(text);
+        Charset charset = isUtf16(text) ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
+        ParserFailures failures =
+                new ParserFailures(
+                        name, linesBefore, Optional.of(TextStart.of(text, charset, json)));
+        try (JsonParser parser =
+                json ? JSON.createParser(ObjectReadContext.empty(), text) : yaml(text, charset)) {
+            new ListReader(new TreeParser(parser, failures, sink), name, unread, sink).readAll();
+        } catch (JacksonException | YamlEngineException e) {
+            throw failures.explain(e);
+        }
+    }
+
+    /** The same bytes without gzip or xz, in a stream that supports {@link InputStream#mark}. */
+    public static InputStream plain(InputStream in) throws IOException {
+        return buffered(unpacked(buffered(in)));
+    }
+
+    private static JsonParser yaml(InputStream text, Charset charset) {
+        InputStream lines = new ShortLines(text, LONGEST_LINE);
+        return charset.equals(StandardCharsets.UTF_16)
+                ? YAML.createParser(
+                        ObjectReadContext.empty(), new InputStreamReader(lines, charset))
+                : YAML.createParser(ObjectReadContext.empty(), lines);
+    }
+
+    /** As PowerShell's {@code >} writes it. JSON's parser sees this itself. */
+    private static boolean isUtf16(InputStream in) throws IOException {
+        in.mark(2);
+        int mark = (in.read() << 8) | in.read();
+        in.reset();
+        return mark == 0xFFFE || mark == 0xFEFF;
+    }
+
+    /**
+     * Reads one JSON value of any kind; does not close the stream.
+     *
+     * @param name what messages call it
+     * @return a map, list, text, number or truth value, null for null
+     * @throws UnreadableDocumentException when it is not one JSON value
+     */
+    public static @Nullable Object value(InputStream in, String name)
+            throws UnreadableDocumentException {
+        try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), in)) {
+            TreeParser trees = new TreeParser(parser, ParserFailures.of(name), (_, _, _) -> {});
+            @Nullable Object value = trees.value(trees.next());
+            if (trees.next() != null) {
+                throw trees.refused("goes on after its end");
+            }
+            return value;
+        } catch (UnreadableDocumentException e) {
+            throw e;
+        } catch (JacksonException | IOException e) {
+            throw ParserFailures.of(name).explain(e);
+        }
+    }
+
+    private static InputStream buffered(InputStream in) {
+        return new BufferedInputStream(in, 1 << 16);
+    }
+
+    private static InputStream unpacked(InputStream in) throws IOException {
+        in.mark(XZ_START.length());
+        String start = new String(in.readNBytes(XZ_START.length()), StandardCharsets.ISO_8859_1);
+        in.reset();
+        if (start.equals(XZ_START)) {
+            return Xz.unpacked(in);
+        }
+        return start.startsWith(GZIP_START) ? new GZIPInputStream(in, 1 << 16) : in;
+    }
+
+    private static boolean looksLikeJson(InputStream in) throws IOException {
+        in.mark(SNIFFED);
+        boolean json = false;
+        for (int i = 0; i < SNIFFED; i++) {
+            int next = in.read();
+            // A byte order mark may stand ahead, and a zero in UTF-16.
+            if (next < 0 || (next > ' ' && BYTE_ORDER_MARKS.indexOf(next) < 0)) {
+                json = next == '{' || next == '[';
+                break;
+            }
+        }
+        in.reset();
+        return json;
+    }
+
+    /**
+     * A class of its own keeps the library out of the JVM's cache for a quick start, which cannot
+     * load its sealed package.
+     */
+    private static final class Xz {
+        /** Enough for {@code xz -9}. A header may ask for gigabytes. */
+        private static final int MEMORY_KIB = 80 << 10;
+
+        static InputStream unpacked(InputStream in) throws IOException {
+            return new XZInputStream(in, MEMORY_KIB);
+        }
+    }
+}

@@ -1,0 +1,196 @@
+package dev.holdfast.cluster.document;
+
+import dev.holdfast.policy.document.ValuePath;
+import java.util.AbstractList;
+import java.util.AbstractMap;
+import java.util.AbstractSet;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A plain tree that notes what is read of it. A reader finds the same in its {@link #copy} as in
+ * the tree, and the copy has nothing else. For one thread.
+ */
+public final class TracedTree {
+    private final @Nullable Object value;
+
+    /** The fields, or the items by their numbers, of which a reader knows that they are there. */
+    private final Map<Object, TracedTree> known = new HashMap<>();
+
+    /** What stands for the value in the copy; null while a text or number was not read. */
+    private @Nullable Object kept;
+
+    public TracedTree(@Nullable Object value) {
+        this.value = value;
+    }
+
+    /** The object, for a reader. */
+    public Map<String, Object> object() {
+        return new Fields(value instanceof Map<?, ?> fields ? fields : Map.of());
+    }
+
+    /** The value itself. This does not count as read. */
+    public @Nullable Object peek() {
+        return value;
+    }
+
+    /** Counts all of the value as read. */
+    public void keep() {
+        kept = value;
+    }
+
+    /** Puts a text in the place of a value that nobody has read whole. */
+    public void keepAs(String text) {
+        if (kept == null) {
+            kept = text;
+        }
+    }
+
+    /** All values on a path, as {@link ValuePath#readAll} finds them. Only the way is read. */
+    public List<TracedTree> at(ValuePath path) {
+        Stream<TracedTree> found = Stream.of(this);
+        for (ValuePath.Step step : path.steps()) {
+            found =
+                    step instanceof ValuePath.Step.Name(String name)
+                            ? found.flatMap(each -> Stream.ofNullable(each.field(name)))
+                            : found.flatMap(TracedTree::items)
+                                    .filter(each -> step.read(each.object()) != null);
+        }
+        return found.flatMap(TracedTree::items).toList();
+    }
+
+    private Stream<TracedTree> items() {
+        return value instanceof List<?> list
+                ? IntStream.range(0, list.size()).mapToObj(i -> part(i, list.get(i)))
+                : Stream.of(this);
+    }
+
+    private @Nullable TracedTree field(Object name) {
+        return value instanceof Map<?, ?> fields && fields.get(name) != null
+                ? part(name, fields.get(name))
+                : null;
+    }
+
+    private TracedTree part(Object key, @Nullable Object inner) {
+        return known.computeIfAbsent(key, _ -> new TracedTree(inner));
+    }
+
+    private @Nullable Object read() {
+        if (value instanceof Map<?, ?> fields) {
+            return new Fields(fields);
+        }
+        if (value instanceof List<?> list) {
+            return new Items(list);
+        }
+        keep();
+        return value;
+    }
+
+    /** What was read of the object, with sorted fields. The caller may change it. */
+    public Map<String, Object> copy() {
+        Map<String, Object> copy = new TreeMap<>();
+        known.forEach((name, field) -> {
+            @Nullable Object inner = field.copied();
+            if (inner != null) {
+                copy.put(name.toString(), inner);
+            }
+        });
+        return copy;
+    }
+
+    /** A value of which only the presence was read is empty. */
+    private @Nullable Object copied() {
+        if (kept != null || value == null) {
+            return kept;
+        }
+        if (value instanceof List<?> list) {
+            List<@Nullable Object> items = new ArrayList<>();
+            for (int i = 0; !known.isEmpty() && i < list.size(); i++) {
+                items.add(part(i, list.get(i)).copied());
+            }
+            return items;
+        }
+        return value instanceof Map ? copy() : "";
+    }
+
+    private final class Items extends AbstractList<@Nullable Object> {
+        private final List<?> list;
+
+        Items(List<?> list) {
+            this.list = list;
+        }
+
+        @Override
+        public @Nullable Object get(int index) {
+            return part(index, list.get(index)).read();
+        }
+
+        @Override
+        public int size() {
+            if (!list.isEmpty()) {
+                part(0, list.getFirst());
+            }
+            return list.size();
+        }
+    }
+
+    private final class Fields extends AbstractMap<String, Object> {
+        private final Map<?, ?> fields;
+
+        Fields(Map<?, ?> fields) {
+            this.fields = fields;
+        }
+
+        @Override
+        public @Nullable Object get(Object name) {
+            @Nullable TracedTree field = field(name);
+            return field == null ? null : field.read();
+        }
+
+        @Override
+        public boolean containsKey(Object name) {
+            return field(name) != null;
+        }
+
+        @Override
+        public boolean isEmpty() {
+            return names().sorted().findFirst().map(TracedTree.this::field).isEmpty();
+        }
+
+        private Stream<String> names() {
+            return fields.keySet().stream()
+                    .filter(name -> fields.get(name) != null)
+                    .map(String::valueOf);
+        }
+
+        @Override
+        public Set<String> keySet() {
+            return Set.copyOf(names().filter(this::containsKey).toList());
+        }
+
+        @Override
+        public Set<Entry<String, Object>> entrySet() {
+            return new AbstractSet<>() {
+                @Override
+                public Iterator<Entry<String, Object>> iterator() {
+                    return names().<Entry<String, Object>>map(
+                                    name -> new SimpleImmutableEntry<>(name, get(name)))
+                            .iterator();
+                }
+
+                @Override
+                public int size() {
+                    return (int) names().count();
+                }
+            };
+        }
+    }
+}

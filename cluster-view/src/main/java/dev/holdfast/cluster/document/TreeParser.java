@@ -1,0 +1,189 @@
+package dev.holdfast.cluster.document;
+
+import dev.holdfast.policy.document.Printable;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.TokenStreamContext;
+import tools.jackson.dataformat.yaml.YAMLParser;
+
+/**
+ * Plain trees from a token stream. YAML anchors, aliases and merge keys are refused: Jackson gives
+ * an alias as the anchor's name, which would silently be a wrong value.
+ */
+final class TreeParser {
+    /** Fields that hold what people write, in which any character may stand. */
+    private static final Set<String> FREE_TEXT =
+            Set.of("annotations", "data", "stringData", "message", "description");
+
+    private final JsonParser parser;
+    private final ParserFailures failures;
+    private final ObjectSink sink;
+
+    /**
+     * @param sink is told of invisible characters
+     */
+    TreeParser(JsonParser parser, ParserFailures failures, ObjectSink sink) {
+        this.parser = parser;
+        this.failures = failures;
+        this.sink = sink;
+    }
+
+    /** JSON has a closing bracket, so that a text that parses is whole. */
+    boolean isJson() {
+        return !(parser instanceof YAMLParser);
+    }
+
+    /** The line of the current token. */
+    int line() {
+        return failures.linesBefore() + parser.currentTokenLocation().getLineNr();
+    }
+
+    UnreadableDocumentException refused(String message) {
+        return new UnreadableDocumentException(failures.file(), line(), message, null);
+    }
+
+    /** The current token has the wrong form. Its line may show a better cause than this message. */
+    UnreadableDocumentException misread(String message) {
+        return failures.syntax(parser.currentTokenLocation().getLineNr(), message, null);
+    }
+
+    /** A name or value with an invisible character is valid, but is not what it looks like. */
+    private String checked(String text) {
+        Optional<String> invisible = Printable.invisible(text);
+        if (invisible.isPresent() && !isInFreeText()) {
+            sink.suspicious(failures.file(), line(), "has " + invisible.get());
+        }
+        return text;
+    }
+
+    private boolean isInFreeText() {
+        for (TokenStreamContext at = parser.streamReadContext(); at != null; at = at.getParent()) {
+            if (at.hasCurrentName() && FREE_TEXT.contains(at.currentName())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** The next token, null at the end. */
+    @Nullable JsonToken next() throws IOException {
+        @Nullable JsonToken token = parser.nextToken();
+        if (token != null && parser instanceof YAMLParser yaml) {
+            refuseReferences(yaml);
+        }
+        return token;
+    }
+
+    private void refuseReferences(YAMLParser yaml) throws IOException {
+        if (yaml.isCurrentAlias()) {
+            throw refused("aliases (*name) are not read here: write the value out");
+        }
+        if (yaml.getObjectId() != null) {
+            throw refused(
+                    "anchors (&"
+                            + yaml.getObjectId()
+                            + ") are not read here: write the values out");
+        }
+    }
+
+    /** The name that the parser stands at. */
+    String name() throws IOException {
+        String name = parser.currentName();
+        if (name.equals("<<")) {
+            throw refused("merge keys (<<) are not read here: write the fields out");
+        }
+        return checked(name);
+    }
+
+    /** The Kubernetes object that the parser stands at the beginning of. */
+    Map<String, Object> item(UnreadFields kinds) throws IOException {
+        Map<String, Object> object = new LinkedHashMap<>();
+        while (next() == JsonToken.PROPERTY_NAME) {
+            field(
+                    object,
+                    "v1".equals(object.get("apiVersion"))
+                                    && object.get("kind") instanceof String kind
+                            ? kinds.at(kind)
+                            : UnreadFields.NOTHING);
+        }
+        return object;
+    }
+
+    private Map<String, Object> object(UnreadFields unread) throws IOException {
+        Map<String, Object> object = new LinkedHashMap<>();
+        while (next() == JsonToken.PROPERTY_NAME) {
+            field(object, unread);
+        }
+        return object;
+    }
+
+    private void field(Map<String, Object> object, UnreadFields unread) throws IOException {
+        String name = name();
+        UnreadFields inner = unread.at(name);
+        @Nullable JsonToken token = next();
+        if (inner.isAll()) {
+            parser.skipChildren();
+        } else {
+            put(object, name, value(token, inner));
+        }
+    }
+
+    /**
+     * Adds a field to an object. The parser could refuse a second one of the same name itself, but
+     * keeps another set of all names for that.
+     *
+     * @param value null is an absent field, as the API server has it
+     */
+    void put(Map<String, Object> object, String name, @Nullable Object value) throws IOException {
+        if (value != null && object.put(name, value) != null) {
+            // Two outputs of kubectl in one file, as >> makes them.
+            throw refused(
+                    "has "
+                            + name
+                            + " twice"
+                            + (name.equals("apiVersion") ? ": write --- between objects" : ""));
+        }
+    }
+
+    private List<@Nullable Object> list(UnreadFields unread) throws IOException {
+        List<@Nullable Object> list = new ArrayList<>();
+        while (true) {
+            @Nullable JsonToken token = next();
+            if (token == JsonToken.END_ARRAY) {
+                return list;
+            }
+            list.add(value(token, unread));
+        }
+    }
+
+    /** The value that begins with this token, which the parser stands at. */
+    @Nullable Object value(@Nullable JsonToken token) throws IOException {
+        return value(token, UnreadFields.NOTHING);
+    }
+
+    private @Nullable Object value(@Nullable JsonToken token, UnreadFields unread)
+            throws IOException {
+        if (token == null) {
+            throw refused("ends in the middle of an object");
+        }
+        return switch (token) {
+            case START_OBJECT -> object(unread);
+            case START_ARRAY -> list(unread);
+            case VALUE_STRING -> checked(parser.getString());
+            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> parser.getNumberValue();
+            case VALUE_TRUE -> true;
+            case VALUE_FALSE -> false;
+            case VALUE_NULL -> null;
+            case END_OBJECT, END_ARRAY, PROPERTY_NAME, NOT_AVAILABLE, VALUE_EMBEDDED_OBJECT ->
+                    throw refused("unexpected " + token);
+        };
+    }
+}

@@ -1,0 +1,242 @@
+package dev.holdfast.cluster.live;
+
+import dev.holdfast.cluster.Dump;
+import dev.holdfast.cluster.document.ObjectSink;
+import dev.holdfast.cluster.object.BudgetReader;
+import dev.holdfast.cluster.object.Field;
+import dev.holdfast.cluster.object.MalformedObjectException;
+import dev.holdfast.cluster.object.ObjectReader;
+import dev.holdfast.cluster.object.ObservedObject;
+import dev.holdfast.cluster.storage.StorageProfile;
+import dev.holdfast.cluster.storage.StorageReader;
+import dev.holdfast.eviction.DisruptionBudgets;
+import dev.holdfast.kube.ApiErrors;
+import dev.holdfast.kube.ApiLists;
+import dev.holdfast.kube.ApiResource;
+import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.net.HttpURLConnection;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * A running cluster as it is now, read once with the permissions of whoever asks.
+ *
+ * @param read as from a dump
+ * @param refused the resources that the API server did not let them list, and what it said
+ * @param namespaces those that were read; one empty name for all
+ */
+public record ClusterListing(Dump read, Map<String, String> refused, List<String> namespaces) {
+
+    private static final Pattern NAMESPACE = Pattern.compile("[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?");
+
+    /**
+     * Lists all that rules read. A resource that the API server does not know is left out.
+     *
+     * @param asked where pods, claims, StatefulSets and policies are looked for; empty: everywhere.
+     *     The namespaces of the Ceph clusters that keep their volumes are read, too, as far as the
+     *     user may.
+     * @param copies whether {@link Dump#copies} are wanted
+     * @throws KubernetesClientException when the API server cannot be reached, or fails
+     */
+    public static ClusterListing of(
+            KubernetesClient client,
+            List<String> asked,
+            List<StorageProfile> profiles,
+            boolean copies) {
+        List<String> namespaces = new ArrayList<>(asked.isEmpty() ? List.of("") : asked);
+        Map<String, String> refused = new TreeMap<>();
+        Dump read =
+                Dump.of(
+                        sink -> new Reader(client, profiles, sink, refused).all(namespaces),
+                        new Dump.Options(
+                                profiles, Set.of(Dump.CONFIG_MAP), Dump.MAX_BYTES, copies));
+        return new ClusterListing(read, Map.copyOf(refused), List.copyOf(namespaces));
+    }
+
+    /**
+     * Whether an object is known to exist; false when that cannot be found out.
+     *
+     * @param namespace empty for a resource that has none
+     */
+    public static boolean has(
+            KubernetesClient client, ApiResource resource, String namespace, String name) {
+        var all = client.genericKubernetesResources(resource.context());
+        var some = namespace.isEmpty() ? all.inAnyNamespace() : all.inNamespace(namespace);
+        try {
+            return !some.withField("metadata.name", name).list().getItems().isEmpty();
+        } catch (KubernetesClientException _) {
+            return false;
+        }
+    }
+
+    /**
+     * Lists the PodDisruptionBudgets. No yes or no depends on them, so a failure is only noted.
+     *
+     * @param namespaces where they are looked for; an empty name: everywhere
+     * @param objects gets each as it is
+     */
+    public static DisruptionBudgets budgets(
+            KubernetesClient client,
+            List<String> namespaces,
+            Consumer<Map<String, Object>> objects) {
+        List<Map<String, Object>> found = new ArrayList<>();
+        try {
+            namespaces.forEach(
+                    each -> ApiLists.pages(client, BudgetReader.RESOURCE, each, found::add));
+            found.forEach(objects);
+            return BudgetReader.among(found);
+        } catch (KubernetesClientException e) {
+            return DisruptionBudgets.notRead(
+                    e.getCode() == HttpURLConnection.HTTP_FORBIDDEN
+                            ? "you may not list them"
+                            : ApiErrors.of(e));
+        }
+    }
+
+    private static boolean isServed(KubernetesClient client, ApiResource resource) {
+        try {
+            return client.supports(resource.group() + "/" + resource.version(), resource.kind());
+        } catch (KubernetesClientException _) {
+            return true;
+        }
+    }
+
+    private static final class Reader {
+        private final KubernetesClient client;
+        private final List<StorageProfile> profiles;
+        private final ObjectReader reader;
+        private final ObjectSink sink;
+        private final Map<String, String> refused;
+        private final Set<StorageProfile> used = new LinkedHashSet<>();
+
+        /** The namespaces of Ceph clusters, by the namespaces that have volumes there. */
+        private final Map<String, Set<String>> cephOf = new HashMap<>();
+
+        Reader(
+                KubernetesClient client,
+                List<StorageProfile> profiles,
+                ObjectSink sink,
+                Map<String, String> refused) {
+            this.client = client;
+            this.profiles = profiles;
+            this.reader = new ObjectReader(new StorageReader(profiles));
+            this.sink = sink;
+            this.refused = refused;
+        }
+
+        /** Adds the further namespaces that it reads to these. */
+        void all(List<String> namespaces) {
+            Kinds.EVERYWHERE.stream()
+                    .filter(each -> !each.namespaced())
+                    .forEach(each -> list(each, "", refused::put));
+            Set<String> needed = new TreeSet<>();
+            for (String namespace : namespaces) {
+                within(namespace, refused::put);
+                needed.addAll(cephOf.getOrDefault(namespace, Set.of()));
+            }
+            needed.removeAll(namespaces);
+            // Without its pods the volumes of a Ceph cluster are unknown, and said to be.
+            needed.forEach(namespace -> within(namespace, (_, _) -> {}));
+            namespaces.addAll(needed);
+            used.stream()
+                    .flatMap(profile -> profile.resources().stream())
+                    .distinct()
+                    .forEach(resource -> list(resource, "", refused::put));
+            // Without it the system's default counts.
+            used.stream()
+                    .flatMap(profile -> profile.liftsAlways().stream())
+                    .forEach(setting -> list(setting.resource(), "", (_, _) -> {}));
+        }
+
+        private void within(String namespace, BiConsumer<String, String> forbidden) {
+            Stream.of(Kinds.EVERYWHERE, List.of(Kinds.POD), Kinds.WITH_POLICY)
+                    .flatMap(List::stream)
+                    .filter(ApiResource::namespaced)
+                    .forEach(resource -> list(resource, namespace, forbidden));
+            // The API server also forbids what it does not serve.
+            list(
+                    Kinds.REPORT,
+                    namespace,
+                    (name, cause) -> {
+                        if (isServed(client, Kinds.REPORT)) {
+                            forbidden.accept(name, cause);
+                        }
+                    });
+        }
+
+        private void list(
+                ApiResource resource, String namespace, BiConsumer<String, String> forbidden) {
+            try {
+                ApiLists.pages(
+                        client,
+                        resource,
+                        namespace,
+                        object -> {
+                            if (resource.kind().equals("PersistentVolume")) {
+                                storage(object);
+                                ceph(Field.root(object).at("spec"));
+                            }
+                            sink.accept(object, "the cluster", 0);
+                        });
+            } catch (KubernetesClientException e) {
+                if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
+                    throw e;
+                }
+                forbidden.accept(Kinds.name(resource), ApiErrors.of(e));
+            }
+        }
+
+        /** Rook names a Ceph cluster after its namespace. */
+        private void ceph(Field volume) {
+            Field csi = volume.at("csi");
+            String cluster = csi.at("volumeAttributes").at("clusterID").text();
+            String user = volume.at("claimRef").at("namespace").text();
+            if (csi.at("driver").text().endsWith("csi.ceph.com")
+                    && !user.isEmpty()
+                    && NAMESPACE.matcher(cluster).matches()) {
+                cephOf.computeIfAbsent(user, _ -> new HashSet<>()).add(cluster);
+            }
+        }
+
+        /** Only the objects of storage systems that are in use are asked for. */
+        private void storage(Map<String, Object> object) {
+            try {
+                if (reader.read(object).orElseThrow()
+                        instanceof ObservedObject.OfVolume(var volume)) {
+                    profiles.stream()
+                            .filter(profile -> profile.speaksFor(volume))
+                            .forEach(used::add);
+                }
+            } catch (MalformedObjectException _) {
+                // The sink says what is wrong with it.
+            }
+        }
+    }
+
+    /** Whether a namespace is known to have a pod; false when that cannot be found out. */
+    public static boolean hasPods(KubernetesClient client, String namespace) {
+        try {
+            return NAMESPACE.matcher(namespace).matches()
+                    && !client.genericKubernetesResources(Kinds.POD.context())
+                            .inNamespace(namespace)
+                            .list(new ListOptionsBuilder().withLimit(1L).build())
+                            .getItems()
+                            .isEmpty();
+        } catch (KubernetesClientException _) {
+            return false;
+        }
+    }
+}

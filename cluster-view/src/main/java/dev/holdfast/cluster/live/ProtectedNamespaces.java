@@ -1,0 +1,50 @@
+package dev.holdfast.cluster.live;
+
+import dev.holdfast.policy.PolicySpec.Enforcement;
+import dev.holdfast.policy.WellKnown;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Which namespaces are protected. The label {@link WellKnown#PROTECT} wins over what this says.
+ *
+ * @param all how namespaces without the label are protected; empty: not at all
+ * @param except those that only the label protects
+ */
+public record ProtectedNamespaces(Optional<Enforcement> all, Set<String> except) {
+    /** Only the label protects. */
+    public static final ProtectedNamespaces BY_LABEL =
+            new ProtectedNamespaces(Optional.empty(), Set.of());
+
+    private static final String OFF = "Off";
+
+    public ProtectedNamespaces {
+        except = Set.copyOf(except);
+    }
+
+    /** For all namespaces but those of Kubernetes, and Holdfast's own. */
+    public static ProtectedNamespaces of(Optional<Enforcement> all, String own) {
+        return new ProtectedNamespaces(
+                all, Set.copyOf(List.of("kube-system", "kube-public", "kube-node-lease", own)));
+    }
+
+    /** How a namespace with this value of the label is protected. */
+    public Optional<Enforcement> in(String namespace, Optional<String> label) {
+        return label.isPresent()
+                ? named(label.get())
+                : all.filter(_ -> !except.contains(namespace));
+    }
+
+    /** Whether the label may have this value. Any other protects nothing. */
+    static boolean isKnown(String value) {
+        return value.equalsIgnoreCase(OFF) || named(value).isPresent();
+    }
+
+    private static Optional<Enforcement> named(String value) {
+        return Arrays.stream(Enforcement.values())
+                .filter(each -> each.name().equalsIgnoreCase(value))
+                .findFirst();
+    }
+}

@@ -1,0 +1,186 @@
+package dev.holdfast.cluster.operator;
+
+import dev.holdfast.cluster.object.Field;
+import dev.holdfast.cluster.operator.PodTemplate.Claim;
+import dev.holdfast.policy.Domain;
+import dev.holdfast.view.PodState;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+
+/**
+ * The nodes of an Elasticsearch (elastic/cloud-on-k8s, {@code
+ * pkg/controller/elasticsearch/nodespec}). By default they only prefer to be apart.
+ */
+final class EckPods {
+    static final String ELASTICSEARCH = "Elasticsearch.elasticsearch.k8s.elastic.co";
+
+    private static final String PREFIX = "elasticsearch.k8s.elastic.co/";
+    private static final String CONTAINER = "elasticsearch";
+    private static final String DATA = "elasticsearch-data";
+    private static final Object DEFAULT_RESOURCES = Map.of("requests", Map.of("memory", "2Gi"));
+    private static final List<String> TIERS =
+            List.of("data_content", "data_hot", "data_warm", "data_cold", "data_frozen");
+
+    private EckPods() {}
+
+    static void reconcile(Map<?, ?> resource, OperatorPlan reconciler) {
+        Map<String, String> all = Map.of(PREFIX + "cluster-name", reconciler.name());
+        Set<String> removed = new TreeSet<>();
+        reconciler.pods(all).forEach(pod -> pod.owner().ifPresent(its -> removed.add(its.name())));
+        Set<String> served = new TreeSet<>();
+        for (Field nodeSet : Field.root(resource).at("spec").at("nodeSets").items()) {
+            String name = reconciler.name() + "-es-" + nodeSet.at("name").requiredText();
+            int count = reconciler.count(nodeSet.at("count"), 0);
+            PodTemplate pod = template(name, nodeSet, all);
+            if (nodeSet.at("resources").isPresent()) {
+                reconciler.unknown(nodeSet.at("resources").path() + " is not checked");
+            }
+            removed.remove(name);
+            pool(reconciler, name, all, count, pod);
+            if (count > 0) {
+                served.addAll(duties(pod.labels()));
+            }
+        }
+        removed.forEach(name -> pool(reconciler, name, all, 0, new PodTemplate()));
+        if (!served.contains("master")) {
+            reconciler.unknown("no node would have the role master");
+        }
+        for (PodState pod : reconciler.leaving()) {
+            reconciler.assume("ECK moves the shards off a node before it removes the node.");
+            duties(pod.labels()).stream()
+                    .filter(duty -> !served.contains(duty))
+                    .forEach(duty -> reconciler.unknown("no node would have the role " + duty));
+        }
+    }
+
+    private static void pool(
+            OperatorPlan reconciler,
+            String name,
+            Map<String, String> labels,
+            int count,
+            PodTemplate pod) {
+        reconciler.pool(
+                new PodState.Owner("StatefulSet", name),
+                reconciler.numbered(name, labels),
+                IntStream.range(0, count).boxed().toList(),
+                pod);
+    }
+
+    /** What others must take over when a node goes. Shards fall back from one tier to another. */
+    private static List<String> duties(Map<String, String> labels) {
+        List<String> duties = new ArrayList<>();
+        if (has(labels, "master")) {
+            duties.add("master");
+        }
+        if (has(labels, "data") || TIERS.stream().anyMatch(tier -> has(labels, tier))) {
+            duties.add("data");
+        }
+        return duties;
+    }
+
+    private static boolean has(Map<String, String> labels, String role) {
+        return "true".equals(labels.get(PREFIX + "node-" + role));
+    }
+
+    private static PodTemplate template(String name, Field nodeSet, Map<String, String> labels) {
+        PodTemplate pod = new PodTemplate();
+        Field given = nodeSet.at("podTemplate");
+        pod.labels().putAll(labels);
+        pod.labels().put("common.k8s.elastic.co/type", "elasticsearch");
+        pod.labels().put(PREFIX + "statefulset-name", name);
+        roles(nodeSet.at("config"))
+                .forEach((role, has) -> pod.labels().put(PREFIX + "node-" + role, has.toString()));
+        pod.labels().putAll(given.at("metadata").at("labels").texts());
+        PodTemplate.fields(given.at("spec"))
+                .keySet()
+                .forEach(field -> pod.copy(given.at("spec"), String.valueOf(field)));
+        pod.set(containers(given.at("spec").at("containers")), "containers");
+        if (nodeSet.at("zoneAwareness").isPresent()) {
+            Map<String, String> own = new HashMap<>(labels);
+            own.put(PREFIX + "statefulset-name", name);
+            spread(pod, nodeSet.at("zoneAwareness"), own);
+        }
+        for (Field claim : nodeSet.at("volumeClaimTemplates").items()) {
+            claim(pod, claim.at("metadata").at("name").requiredText(), claim.at("spec"));
+        }
+        if (pod.claims().isEmpty()
+                && given.at("spec").at("volumes").items().stream()
+                        .noneMatch(volume -> volume.at("name").text().equals(DATA))) {
+            claim(pod, DATA, Field.root(Map.of()));
+        }
+        return pod;
+    }
+
+    /** A constraint of the pod template for the same key takes the place of ECK's. */
+    private static void spread(PodTemplate pod, Field aware, Map<String, String> own) {
+        String key = aware.at("topologyKey").nonEmptyText().orElse(Domain.ZONE.key());
+        if (!aware.at("zones").items().isEmpty()) {
+            pod.requireNodeLabel(key, aware.at("zones").textItems());
+        }
+        if (pod.spec().at("topologySpreadConstraints").items().stream()
+                .noneMatch(one -> one.at("topologyKey").text().equals(key))) {
+            Map<Object, Object> constraint = PodTemplate.fields(aware);
+            constraint.put("topologyKey", key);
+            constraint.put("labelSelector", Map.of("matchLabels", own));
+            pod.add(constraint, "topologySpreadConstraints");
+        }
+    }
+
+    private static void claim(PodTemplate pod, String volume, Field spec) {
+        pod.claims()
+                .add(
+                        Claim.of(
+                                volume,
+                                name -> volume + "-" + name,
+                                spec.at("storageClassName"),
+                                spec));
+    }
+
+    private static List<Object> containers(Field given) {
+        List<Object> containers = new ArrayList<>();
+        Map<Object, Object> main = new HashMap<>(Map.of("name", CONTAINER));
+        for (Field container : given.items()) {
+            if (container.at("name").text().equals(CONTAINER)) {
+                main.putAll(PodTemplate.fields(container));
+            } else {
+                containers.add(PodTemplate.fields(container));
+            }
+        }
+        if (PodTemplate.fields(Field.root(main).at("resources")).isEmpty()) {
+            main.put("resources", DEFAULT_RESOURCES);
+        }
+        containers.addFirst(main);
+        return containers;
+    }
+
+    /** {@code node.roles} counts before the older flags. The role data includes every tier. */
+    private static Map<String, Boolean> roles(Field config) {
+        Field listed = setting(config, "roles");
+        List<String> named =
+                listed.value() instanceof String text
+                        ? List.of(text.strip().split("\\s*,\\s*", -1))
+                        : listed.textItems();
+        Map<String, Boolean> roles = new HashMap<>();
+        for (String role : List.of("master", "data", "ingest", "ml", "voting_only")) {
+            Field flag = setting(config, role);
+            boolean older =
+                    flag.isPresent()
+                            ? String.valueOf(flag.value()).equals("true")
+                            : !role.equals("voting_only");
+            roles.put(role, listed.isPresent() ? named.contains(role) : older);
+        }
+        boolean data = roles.getOrDefault("data", false);
+        TIERS.forEach(tier -> roles.put(tier, data || named.contains(tier)));
+        return roles;
+    }
+
+    private static Field setting(Field config, String name) {
+        Field flat = config.at("node." + name);
+        return flat.isPresent() ? flat : config.at("node").at(name);
+    }
+}

@@ -1,0 +1,258 @@
+package dev.holdfast.cluster.operator;
+
+import dev.holdfast.cluster.object.Field;
+import dev.holdfast.cluster.object.MalformedObjectException;
+import dev.holdfast.cluster.object.ObjectId;
+import dev.holdfast.cluster.object.ObjectReader;
+import dev.holdfast.cluster.object.ObservedObject;
+import dev.holdfast.cluster.storage.StorageReader;
+import dev.holdfast.view.Change;
+import dev.holdfast.view.ClaimState;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PodNeeds;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.PolicyMembers;
+import dev.holdfast.view.Rollout;
+import dev.holdfast.view.StatefulSetState;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Compares the pods that an operator wants with those that there are. For one thread. */
+final class OperatorPlan {
+    /** As many as a plan places. */
+    private static final int MOST_PODS = 1000;
+
+    private final ObjectReader reader = new ObjectReader(new StorageReader(List.of()), true);
+    private final ObjectId database;
+    private final ClusterView view;
+    private final Set<String> owners = new LinkedHashSet<>();
+    private final List<Change> changes = new ArrayList<>();
+    private final List<PodState> leaving = new ArrayList<>();
+    private final Set<String> unknown = new LinkedHashSet<>();
+    private final Set<String> assumed = new LinkedHashSet<>();
+    private int counted;
+
+    OperatorPlan(ObjectId database, ClusterView view) {
+        this.database = database;
+        this.view = view;
+    }
+
+    /** The name of the database. */
+    String name() {
+        return database.name();
+    }
+
+    /** A number of pods that a resource asks for. */
+    int count(Field field, int whenAbsent) {
+        int count = field.number(whenAbsent);
+        if (count < 0 || count > MOST_PODS - counted) {
+            throw new MalformedObjectException(
+                    field.path(),
+                    "must be between 0 and %d for a plan, not %d"
+                            .formatted(MOST_PODS - counted, count));
+        }
+        counted += count;
+        return count;
+    }
+
+    /** The pods with these labels, sorted by name; not those of Jobs. */
+    List<PodState> pods(Map<String, String> labels) {
+        return view.pods(database.namespace()).stream()
+                .filter(PolicyMembers::counts)
+                .filter(pod -> pod.labels().entrySet().containsAll(labels.entrySet()))
+                .sorted(Comparator.comparing(PodState::name))
+                .toList();
+    }
+
+    /** The pods with these labels that are called {@code STEM-NUMBER}, by their numbers. */
+    SortedMap<Integer, PodState> numbered(String stem, Map<String, String> labels) {
+        SortedMap<Integer, PodState> found = new TreeMap<>();
+        pods(labels).forEach(pod -> number(stem, pod.name()).ifPresent(n -> found.put(n, pod)));
+        return found;
+    }
+
+    /** The numbers of the claims without a pod that are called {@code STEM-NUMBER}, sorted. */
+    List<Integer> idleClaims(String stem) {
+        return view.idleClaims(database.namespace()).stream()
+                .flatMap(claim -> number(stem, claim.name()).stream())
+                .sorted()
+                .toList();
+    }
+
+    /** The number of a name {@code STEM-NUMBER}. */
+    static Optional<Integer> number(String stem, String name) {
+        String rest = name.startsWith(stem + "-") ? name.substring(stem.length() + 1) : "";
+        return rest.matches("[0-9]{1,9}") ? Optional.of(Integer.parseInt(rest)) : Optional.empty();
+    }
+
+    /** Something that the resource does not tell, as a clause. */
+    void unknown(String clause) {
+        unknown.add(clause);
+    }
+
+    /** Something that is taken for granted. */
+    void assume(String sentence) {
+        assumed.add(sentence);
+    }
+
+    /** Counts pods as members of the database, whatever becomes of them. */
+    void include(Collection<PodState> pods) {
+        pods.forEach(pod -> pod.owner().ifPresent(owner -> owners.add(owner.name())));
+    }
+
+    /**
+     * Makes a set of pods as the operator wants it.
+     *
+     * @param owner controls the pods, which are named after it
+     * @param running its pods now
+     * @param wanted the numbers of its pods afterwards
+     */
+    void pool(
+            PodState.Owner owner,
+            SortedMap<Integer, PodState> running,
+            Collection<Integer> wanted,
+            PodTemplate template) {
+        owners.add(owner.name());
+        include(running.values());
+        @Nullable StatefulSetState statefulSet = view.owner(database.namespace(), owner.name());
+        if (statefulSet != null) {
+            Map<String, String> labels = new HashMap<>(statefulSet.templateLabels());
+            labels.putAll(template.labels());
+            changes.add(
+                    new Change.StatefulSetPut(
+                            statefulSet
+                                    .withReplicas(wanted.size())
+                                    .withTemplate(pod -> pod.labels = labels)));
+        }
+        running.forEach((number, pod) -> {
+            if (!wanted.contains(number)) {
+                leaving.add(pod);
+            }
+        });
+        for (int number : wanted) {
+            PodState made = pod(owner, owner.name() + "-" + number, template);
+            @Nullable PodState now = running.get(number);
+            if (now == null) {
+                template.claims().forEach(claim -> make(claim, made.name()));
+                changes.add(new Change.PodPut(made));
+            } else {
+                Map<String, String> labels = new HashMap<>(now.labels());
+                labels.putAll(made.labels());
+                PodState kept = differs(now, made) ? recreated(now, made) : now;
+                changes.add(new Change.PodPut(kept.with(pod -> pod.labels = labels)));
+            }
+        }
+    }
+
+    /** Admission adds labels, tolerations and sidecars, so a pod may have more than was made. */
+    private static boolean differs(PodState now, PodState made) {
+        PodNeeds has = now.needs();
+        PodNeeds needs = made.needs();
+        return made.labels().entrySet().stream()
+                        .anyMatch(label ->
+                                !now.labels()
+                                        .getOrDefault(label.getKey(), label.getValue())
+                                        .equals(label.getValue()))
+                || needs.requests().entrySet().stream()
+                        .anyMatch(one ->
+                                one.getValue() > has.requests().getOrDefault(one.getKey(), 0L))
+                || !needs.apart().equals(has.apart())
+                || !has.spread().containsAll(needs.spread())
+                || !has.notModelled().containsAll(needs.notModelled())
+                || !made.constraints().affinity().equals(now.constraints().affinity())
+                || !now.constraints().tolerations().containsAll(made.constraints().tolerations());
+    }
+
+    /** A pod that is recreated keeps its claims. */
+    private static PodState recreated(PodState now, PodState made) {
+        return now.with(pod -> {
+            pod.constraints = made.constraints();
+            pod.needs = made.needs();
+            pod.node = Optional.empty();
+            pod.reservedNode = Optional.empty();
+            pod.ready = false;
+            pod.terminating = false;
+            pod.created = 0;
+        });
+    }
+
+    private void make(PodTemplate.Claim claim, String pod) {
+        String name = claim.name().apply(pod);
+        if (view.claim(database.namespace(), name) != null) {
+            return;
+        }
+        if (claim.chooses()) {
+            unknown("nothing tells which of the existing volumes claim " + name + " gets");
+        }
+        changes.add(
+                new Change.ClaimPut(
+                        new ClaimState(
+                                database.namespace(),
+                                name,
+                                Map.of(),
+                                Optional.empty(),
+                                claim.storageClass().nonEmptyText(),
+                                false)));
+    }
+
+    private PodState pod(PodState.Owner owner, String name, PodTemplate template) {
+        List<Object> volumes = new ArrayList<>();
+        for (Field volume : template.spec().at("volumes").items()) {
+            String called = volume.at("name").text();
+            if (template.claims().stream().noneMatch(claim -> claim.volume().equals(called))) {
+                volumes.add(PodTemplate.fields(volume));
+            }
+        }
+        for (PodTemplate.Claim claim : template.claims()) {
+            Object source = Map.of("claimName", claim.name().apply(name));
+            volumes.add(Map.of("name", claim.volume(), "persistentVolumeClaim", source));
+        }
+        Map<Object, Object> spec = PodTemplate.fields(template.spec());
+        spec.put("volumes", volumes);
+        Object controller = Map.of("kind", owner.kind(), "name", owner.name(), "controller", true);
+        Object metadata =
+                Map.of(
+                        "name",
+                        name,
+                        "namespace",
+                        database.namespace(),
+                        "labels",
+                        template.labels(),
+                        "ownerReferences",
+                        List.of(controller));
+        Map<String, Object> pod =
+                Map.of("apiVersion", "v1", "kind", "Pod", "metadata", metadata, "spec", spec);
+        try {
+            return ((ObservedObject.OfPod) reader.read(pod).orElseThrow()).pod();
+        } catch (MalformedObjectException e) {
+            throw new MalformedObjectException(
+                    "spec", "makes a wrong pod: " + e.problems().getFirst());
+        }
+    }
+
+    /** The pods that go so far. */
+    List<PodState> leaving() {
+        return leaving;
+    }
+
+    Rollout rollout() {
+        return new Rollout(
+                database.namespace(),
+                database.name(),
+                owners,
+                changes,
+                leaving,
+                List.copyOf(unknown),
+                List.copyOf(assumed));
+    }
+}

@@ -1,0 +1,169 @@
+package dev.holdfast.cluster.rest;
+
+import dev.holdfast.cluster.storage.RestRequests;
+import dev.holdfast.cluster.storage.StorageProfile;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+
+/** One round of all requests of a profile: the objects that there are, by request and id. */
+final class RestRound {
+    /** Pages of one answer; far beyond any storage system. */
+    private static final int MAX_PAGES = 10_000;
+
+    private static final int MAX_OBJECTS = 1_000_000;
+
+    /** What a gRPC gateway answers where a message is too large. */
+    private static final int RESOURCE_EXHAUSTED = 429;
+
+    private final RestClient client;
+    private final StorageProfile profile;
+
+    RestRound(RestClient client, StorageProfile profile) {
+        this.client = client;
+        this.profile = profile;
+    }
+
+    /**
+     * Asks everything.
+     *
+     * @throws IOException when any answer is not to be had: half of the truth is none
+     */
+    Map<String, Map<String, Map<?, ?>>> ask() throws IOException, InterruptedException {
+        Map<String, Map<String, Map<?, ?>>> answers = new HashMap<>();
+        for (RestRequests.Request request : profile.rest().orElseThrow().requests()) {
+            Map<String, Map<?, ?>> objects = new LinkedHashMap<>();
+            if (request.paging().isPresent()) {
+                pages(request, request.paging().get(), objects);
+            } else {
+                objects.putAll(whole(request));
+            }
+            answers.put(request.name(), objects);
+        }
+        return answers;
+    }
+
+    private Map<String, Map<?, ?>> whole(RestRequests.Request request)
+            throws IOException, InterruptedException {
+        try {
+            return objects(request, client.ask(request, ""));
+        } catch (RestFailure e) {
+            if (e.status() != RESOURCE_EXHAUSTED || request.oneByOne().isEmpty()) {
+                throw e;
+            }
+            return oneByOne(request, request.oneByOne().get());
+        }
+    }
+
+    private Map<String, Map<?, ?>> oneByOne(RestRequests.Request request, RestRequests.OneByOne how)
+            throws IOException, InterruptedException {
+        if (!(how.ids().read(client.get(how.path())) instanceof List<?> ids)
+                || ids.size() > MAX_OBJECTS) {
+            throw new RestFailure(
+                    how.path() + " answered no list of at most " + MAX_OBJECTS + " ids");
+        }
+        Map<String, Map<?, ?>> objects = new LinkedHashMap<>();
+        for (Object each : ids) {
+            String id = String.valueOf(each);
+            String path =
+                    how.each() + URLEncoder.encode(id, StandardCharsets.UTF_8).replace("+", "%20");
+            try {
+                if (!(client.get(path) instanceof Map<?, ?> object)
+                        || !request.id().text(object).equals(id)) {
+                    throw new RestFailure(path + " answered something else than " + id);
+                }
+                objects.put(id, object);
+            } catch (RestFailure e) {
+                // An object may be deleted after it was listed.
+                if (e.status() != HttpURLConnection.HTTP_NOT_FOUND) {
+                    throw e;
+                }
+            }
+        }
+        return objects;
+    }
+
+    private void pages(
+            RestRequests.Request request,
+            RestRequests.Paging paging,
+            Map<String, Map<?, ?>> objects)
+            throws IOException, InterruptedException {
+        String start = paging.next().isPresent() ? "" : "0";
+        String last = "";
+        for (int page = 0; page < MAX_PAGES; page++) {
+            Object answer = client.ask(request, query(paging, start));
+            SequencedMap<String, Map<?, ?>> items = objects(request, answer);
+            check(request, paging, objects, items, last);
+            objects.putAll(items);
+            String next = next(paging, answer, objects.size(), items.size());
+            if (next.isEmpty()) {
+                return;
+            }
+            if (next.equals(start)) {
+                throw new RestFailure(request.path() + " has a page that leads to itself");
+            }
+            start = next;
+            last = items.isEmpty() ? "" : items.lastEntry().getKey();
+        }
+        throw new RestFailure(request.path() + " has more than " + MAX_PAGES + " pages");
+    }
+
+    /**
+     * Pages by number begin with the last object of the page before: what came or went between two
+     * requests moves it, and an object would be missed.
+     */
+    private static void check(
+            RestRequests.Request request,
+            RestRequests.Paging paging,
+            Map<String, Map<?, ?>> before,
+            SequencedMap<String, Map<?, ?>> items,
+            String last)
+            throws RestFailure {
+        int twice = (int) items.keySet().stream().filter(before::containsKey).count();
+        boolean overlaps = paging.next().isEmpty() && !before.isEmpty();
+        boolean fits =
+                overlaps ? twice == 1 && items.firstEntry().getKey().equals(last) : twice == 0;
+        if (!fits) {
+            throw new RestFailure(
+                    request.path()
+                            + " changed between two pages, or does not know the parameter "
+                            + paging.start());
+        }
+        if (before.size() + items.size() > MAX_OBJECTS) {
+            throw new RestFailure(request.path() + " has more than " + MAX_OBJECTS + " objects");
+        }
+    }
+
+    private static String next(RestRequests.Paging paging, Object answer, int objects, int items) {
+        if (paging.next().isPresent()) {
+            return paging.next().get().text(answer);
+        }
+        return items == paging.size() ? String.valueOf(objects - 1) : "";
+    }
+
+    private static String query(RestRequests.Paging paging, String start) {
+        String size = paging.limit() + "=" + paging.size();
+        return start.isEmpty()
+                ? size
+                : size
+                        + "&"
+                        + paging.start()
+                        + "="
+                        + URLEncoder.encode(start, StandardCharsets.UTF_8);
+    }
+
+    private static SequencedMap<String, Map<?, ?>> objects(
+            RestRequests.Request request, Object answer) throws RestFailure {
+        try {
+            return request.objects(answer);
+        } catch (IllegalArgumentException e) {
+            throw new RestFailure(String.valueOf(e.getMessage()), e);
+        }
+    }
+}

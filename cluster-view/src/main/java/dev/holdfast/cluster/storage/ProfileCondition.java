@@ -1,0 +1,106 @@
+package dev.holdfast.cluster.storage;
+
+import dev.holdfast.policy.document.ValuePath;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A test of one value of an object; exactly one of {@code is}, {@code in}, {@code notIn}, {@code
+ * has}, {@code hasNone}, {@code startsWith} is given.
+ *
+ * @param in holds when the value is there and, written as text, one of these
+ * @param notIn holds when the value is there and none of these
+ * @param has holds when the value is a list with one of these
+ * @param hasNone holds when the value is absent, or a list with none of these
+ * @param startsWith holds when the value is there and, written as text, begins with one of these
+ */
+public record ProfileCondition(
+        ValuePath path,
+        Optional<Is> is,
+        Optional<List<String>> in,
+        Optional<List<String>> notIn,
+        Optional<List<String>> has,
+        Optional<List<String>> hasNone,
+        Optional<List<String>> startsWith) {
+    /** Tests without an operand. Empty: absent, null, or without characters, items or fields. */
+    public enum Is {
+        Absent,
+        Present,
+        Empty,
+        NotEmpty
+    }
+
+    public ProfileCondition {
+        long given =
+                Stream.of(is, in, notIn, has, hasNone, startsWith)
+                        .filter(Optional::isPresent)
+                        .count();
+        if (given != 1) {
+            throw new IllegalArgumentException(
+                    "a condition needs exactly one of is, in, notIn, has, hasNone and startsWith, not "
+                            + given);
+        }
+    }
+
+    /** Whether all hold. */
+    static boolean all(List<ProfileCondition> conditions, Object tree) {
+        for (ProfileCondition condition : conditions) {
+            if (!condition.holds(tree)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Whether one holds. */
+    static boolean any(List<ProfileCondition> conditions, Object tree) {
+        return conditions.stream().anyMatch(condition -> condition.holds(tree));
+    }
+
+    /** Whether it holds for an object. */
+    public boolean holds(Object tree) {
+        @Nullable Object value = path.read(tree);
+        if (is.isPresent()) {
+            return switch (is.get()) {
+                case Absent -> value == null;
+                case Present -> value != null;
+                case Empty -> empty(value);
+                case NotEmpty -> !empty(value);
+            };
+        }
+        if (value == null) {
+            return hasNone.isPresent();
+        }
+        if (in.isPresent()) {
+            return in.get().contains(path.text(tree));
+        }
+        if (notIn.isPresent()) {
+            return !notIn.get().contains(path.text(tree));
+        }
+        if (startsWith.isPresent()) {
+            return startsWith.get().stream().anyMatch(path.text(tree)::startsWith);
+        }
+        if (!(value instanceof List<?> items)) {
+            return false;
+        }
+        return has.isPresent() ? hasAny(items, has.get()) : !hasAny(items, hasNone.orElseThrow());
+    }
+
+    private static boolean hasAny(List<?> items, List<String> words) {
+        return items.stream().map(String::valueOf).anyMatch(words::contains);
+    }
+
+    private static boolean empty(@Nullable Object value) {
+        return switch (value) {
+            case null -> true;
+            case String text -> text.isEmpty();
+            case Collection<?> items -> items.isEmpty();
+            case Map<?, ?> fields -> fields.isEmpty();
+            default -> false;
+        };
+    }
+}

@@ -1,0 +1,185 @@
+package dev.holdfast.cluster.storage;
+
+import dev.holdfast.cluster.document.UnreadableDocumentException;
+import dev.holdfast.policy.document.RecordDocument;
+import dev.holdfast.policy.document.ValuePath;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.snakeyaml.engine.v2.api.Load;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+import org.snakeyaml.engine.v2.nodes.ScalarNode;
+import org.snakeyaml.engine.v2.nodes.Tag;
+
+/**
+ * The profiles of storage systems: those that are built in, and those of an administrator's files.
+ */
+public final class StorageProfiles {
+    /** The built-in ones, by the names of their files. */
+    private static final List<String> BUILT_IN =
+            List.of(
+                    "longhorn",
+                    "hwameistor",
+                    "deckhouse-replicated",
+                    "topolvm",
+                    "carina",
+                    "openebs-lvm",
+                    "openebs-zfs",
+                    "directpv",
+                    "azure-disk-v2");
+
+    /** Those that need to be told where their REST server is. */
+    private static final List<String> BUILT_IN_REST = List.of("linstor", "mayastor", "portworx");
+
+    private static final RecordDocument<StorageProfile> DOCUMENT =
+            new RecordDocument<>(
+                    StorageProfile.class,
+                    Map.of(
+                            String.class,
+                            text -> text,
+                            int.class,
+                            Integer::valueOf,
+                            boolean.class,
+                            StorageProfiles::flag,
+                            ProfileTemplate.class,
+                            ProfileTemplate::of,
+                            ValuePath.class,
+                            ValuePath::of,
+                            UsableCopies.class,
+                            UsableCopies::of,
+                            Duration.class,
+                            StorageProfiles::duration));
+
+    private static final List<StorageProfile> OF_RESOURCES = builtIn(BUILT_IN);
+    private static final List<StorageProfile> OF_SERVERS = builtIn(BUILT_IN_REST);
+
+    private StorageProfiles() {}
+
+    /** The profiles of custom resources that come with Holdfast. */
+    public static List<StorageProfile> builtIn() {
+        return OF_RESOURCES;
+    }
+
+    /**
+     * The profiles of REST servers that come with Holdfast; each is of use with an address only.
+     */
+    public static List<StorageProfile> builtInRest() {
+        return OF_SERVERS;
+    }
+
+    private static List<StorageProfile> builtIn(List<String> names) {
+        List<StorageProfile> profiles = new ArrayList<>();
+        for (String name : names) {
+            try (InputStream in = StorageProfiles.class.getResourceAsStream(name + ".yaml")) {
+                profiles.add(read(Objects.requireNonNull(in, name)));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+        return List.copyOf(profiles);
+    }
+
+    /**
+     * An administrator's profiles, then the built-in ones of both kinds; the first that names a
+     * driver speaks for it, and one with a built-in name takes its place.
+     *
+     * @param files one profile each
+     * @throws InvalidProfileException when a file cannot be read as a profile
+     */
+    public static List<StorageProfile> with(List<Path> files) {
+        List<StorageProfile> profiles = new ArrayList<>();
+        Set<String> names = new HashSet<>();
+        for (Path file : files) {
+            StorageProfile profile = read(file);
+            if (!names.add(profile.name())) {
+                throw new InvalidProfileException(
+                        file + ": there is another profile of the name " + profile.name(), null);
+            }
+            profiles.add(profile);
+        }
+        Stream.concat(builtIn().stream(), builtInRest().stream())
+                .filter(p -> names.add(p.name()))
+                .forEach(profiles::add);
+        return List.copyOf(profiles);
+    }
+
+    private static StorageProfile read(InputStream yaml) {
+        // A decimal stays as it is written: 1.10 is not 1.1.
+        LoadSettings settings =
+                LoadSettings.builder()
+                        .setTagConstructors(
+                                Map.of(Tag.FLOAT, node -> ((ScalarNode) node).getValue()))
+                        .build();
+        @Nullable Object tree = new Load(settings).loadFromInputStream(yaml);
+        if (!(tree instanceof Map<?, ?> given)) {
+            return DOCUMENT.read(tree);
+        }
+        Map<Object, Object> profile = new LinkedHashMap<>(given);
+        for (String section : List.of("copies", "volume", "nodes")) {
+            if (given.containsKey("rest")
+                    && given.get(section) instanceof Map<?, ?> rules
+                    && !rules.containsKey("request")) {
+                throw new IllegalArgumentException(
+                        section + ": a profile with rest needs request in place of resource");
+            }
+            profile.computeIfPresent(section, (_, rules) -> withResource(rules));
+        }
+        return DOCUMENT.read(profile);
+    }
+
+    private static boolean flag(String text) {
+        if (!text.equals("true") && !text.equals("false")) {
+            throw new IllegalArgumentException("must be true or false, not " + text);
+        }
+        return Boolean.parseBoolean(text);
+    }
+
+    /** A section may name a request in place of its resource. */
+    private static Object withResource(Object section) {
+        if (section instanceof Map<?, ?> given
+                && given.get("request") instanceof String request
+                && !given.containsKey("resource")) {
+            Map<Object, Object> rules = new LinkedHashMap<>(given);
+            rules.remove("request");
+            rules.put("resource", RestResources.fieldsOf(request));
+            return rules;
+        }
+        return section;
+    }
+
+    private static Duration duration(String text) {
+        try {
+            return Duration.parse(text);
+        } catch (DateTimeParseException e) {
+            throw new IllegalArgumentException("\"" + text + "\" is no duration such as PT2M", e);
+        }
+    }
+
+    private static StorageProfile read(Path file) {
+        try (InputStream in = Files.newInputStream(file)) {
+            return read(in);
+        } catch (IllegalArgumentException | YamlEngineException e) {
+            throw new InvalidProfileException(
+                    file + ": not a profile of a storage system: " + e.getMessage(), e);
+        } catch (IOException e) {
+            throw new InvalidProfileException(
+                    String.valueOf(
+                            new UnreadableDocumentException(file.toString(), e).getMessage()),
+                    e);
+        }
+    }
+}

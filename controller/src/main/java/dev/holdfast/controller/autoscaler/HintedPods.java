@@ -1,0 +1,143 @@
+package dev.holdfast.controller.autoscaler;
+
+import dev.holdfast.kube.ClusterClient;
+import dev.holdfast.kube.PodPatch;
+import dev.holdfast.kube.PodRef;
+import dev.holdfast.policy.WellKnown;
+import dev.holdfast.view.PodState;
+import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The hints in the cluster. The view lacks some annotations, so each write reads the pod first and
+ * is conditional on that version.
+ */
+final class HintedPods implements AutoscalerHints.Pods {
+    /** The client's own drops managedFields, which tell who wrote an annotation. */
+    private static final JsonMapper JSON = JsonMapper.builderWithJackson2Defaults().build();
+
+    private final KubernetesClient client;
+
+    /** The client stays the caller's. */
+    HintedPods(KubernetesClient client) {
+        this.client = ClusterClient.impatient(client);
+    }
+
+    @Override
+    public List<PodState> marked(Optional<String> namespace) throws IOException {
+        try {
+            var pods =
+                    namespace.isPresent()
+                            ? client.pods().inNamespace(namespace.get())
+                            : client.pods().inAnyNamespace();
+            return pods.withLabel(WellKnown.MARKS).list().getItems().stream()
+                    .map(Pod::getMetadata)
+                    .map(pod ->
+                            PodState.pending(pod.getNamespace(), pod.getName())
+                                    .with(fields -> fields.uid = pod.getUid()))
+                    .toList();
+        } catch (KubernetesClientException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public boolean mark(PodState pod, boolean wanted) throws IOException {
+        Function<ObjectMeta, Optional<ObjectMeta>> change =
+                wanted ? HintedPods::adding : HintedPods::removing;
+        try {
+            @Nullable String read =
+                    client.raw(
+                            "/api/v1/namespaces/%s/pods/%s".formatted(pod.namespace(), pod.name()));
+            Optional<ObjectMeta> patch =
+                    Optional.ofNullable(read)
+                            .map(json -> JSON.readTree(json).path("metadata"))
+                            .map(metadata -> JSON.treeToValue(metadata, ObjectMeta.class))
+                            .filter(has -> has.getUid().equals(pod.uid()))
+                            .flatMap(change);
+            return patch.isPresent() && apply(pod, patch.get());
+        } catch (KubernetesClientException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    private boolean apply(PodState pod, ObjectMeta change) throws IOException {
+        PodPatch patch = new PodPatch(PodRef.of(pod)).ifVersion(change.getResourceVersion());
+        change.getLabels().forEach((key, value) -> patch.label(key, Optional.ofNullable(value)));
+        change.getAnnotations()
+                .forEach((key, value) -> patch.annotation(key, Optional.ofNullable(value)));
+        return switch (patch.apply(client)) {
+            case WRITTEN -> true;
+            case GONE -> false;
+            case CHANGED -> throw new IOException("pod " + pod.key() + " has changed meanwhile");
+        };
+    }
+
+    /** The patch that adds the hints which a pod has no value for; empty if it is marked. */
+    static Optional<ObjectMeta> adding(ObjectMeta has) {
+        if (has.getLabels().containsKey(WellKnown.MARKS)) {
+            return Optional.empty();
+        }
+        List<AutoscalerHint> lacking =
+                Arrays.stream(AutoscalerHint.values())
+                        .filter(mark -> !has.getAnnotations().containsKey(mark.key))
+                        .toList();
+        Map<String, String> annotations = new HashMap<>();
+        lacking.forEach(mark -> annotations.put(mark.key, mark.value));
+        return Optional.of(patch(has, AutoscalerHint.label(lacking), annotations));
+    }
+
+    /** The patch that removes the hints which are still Holdfast's; empty if it is not marked. */
+    static Optional<ObjectMeta> removing(ObjectMeta has) {
+        @Nullable String label = has.getLabels().get(WellKnown.MARKS);
+        if (label == null) {
+            return Optional.empty();
+        }
+        Map<String, String> annotations = new HashMap<>();
+        for (AutoscalerHint mark : AutoscalerHint.of(label)) {
+            if (mark.value.equals(has.getAnnotations().get(mark.key)) && !isClaimed(has, mark)) {
+                annotations.put(mark.key, null);
+            }
+        }
+        return Optional.of(patch(has, null, annotations));
+    }
+
+    /** Whether somebody else wrote the same value. Whoever owns the label wrote as Holdfast. */
+    private static boolean isClaimed(ObjectMeta has, AutoscalerHint mark) {
+        return has.getManagedFields().stream()
+                .anyMatch(writer ->
+                        owns(writer, "annotations", mark.key)
+                                && !owns(writer, "labels", WellKnown.MARKS));
+    }
+
+    private static boolean owns(ManagedFieldsEntry writer, String map, String key) {
+        return writer.getFieldsV1() != null
+                && writer.getFieldsV1().getAdditionalProperties().get("f:metadata")
+                        instanceof Map<?, ?> metadata
+                && metadata.get("f:" + map) instanceof Map<?, ?> keys
+                && keys.containsKey("f:" + key);
+    }
+
+    private static ObjectMeta patch(
+            ObjectMeta has, @Nullable String label, Map<String, String> annotations) {
+        return new ObjectMetaBuilder()
+                .withResourceVersion(has.getResourceVersion())
+                .withLabels(Collections.singletonMap(WellKnown.MARKS, label))
+                .withAnnotations(annotations)
+                .build();
+    }
+}

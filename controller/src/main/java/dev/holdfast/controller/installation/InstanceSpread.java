@@ -1,0 +1,177 @@
+package dev.holdfast.controller.installation;
+
+import dev.holdfast.controller.LeaderTask;
+import dev.holdfast.controller.installation.OwnDeployment.NodeLease;
+import dev.holdfast.controller.installation.OwnDeployment.Pods;
+import dev.holdfast.fit.NodeFit;
+import dev.holdfast.kube.ApiErrors;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.NodeState;
+import dev.holdfast.view.PodState;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps Holdfast able to lose a node. The leader evicts an instance whose node has gone silent,
+ * which takes it out of the Service before Kubernetes notices. And it evicts one when all share a
+ * node or a zone, as they may after a drain. Another instance is ready in both cases, and the
+ * PodDisruptionBudget holds that against a drain at the same moment.
+ */
+public final class InstanceSpread implements LeaderTask {
+    /** Between two looks. */
+    static final Duration PERIOD = Duration.ofSeconds(3);
+
+    /** So long all must have been ready in one place, and so long is it between two searches. */
+    static final Duration CALM = Duration.ofSeconds(15);
+
+    /** After an eviction that did not help. It doubles with each further one. */
+    static final Duration FIRST_PAUSE = Duration.ofMinutes(10);
+
+    /** The pods of so many nodes are listed in one search for room. */
+    private static final int SAMPLE = 5;
+
+    private static final Logger LOG = LoggerFactory.getLogger(InstanceSpread.class);
+
+    private final OwnDeployment deployment;
+    private final LongSupplier nanos;
+
+    private final NodeHeartbeats heartbeats = new NodeHeartbeats();
+    private long nextLook;
+    private boolean failing;
+
+    /** Where all were when they were last settled. */
+    private Optional<SharedDomain> crowd = Optional.empty();
+
+    private long nextSearch;
+    private Duration pause = FIRST_PAUSE;
+
+    InstanceSpread(OwnDeployment deployment, LongSupplier nanos) {
+        this.deployment = deployment;
+        this.nanos = nanos;
+        this.nextLook = nanos.getAsLong();
+    }
+
+    /** The pods of a Deployment; the client stays the caller's. */
+    public static InstanceSpread of(KubernetesClient client, String namespace, String deployment) {
+        return new InstanceSpread(
+                new DeploymentObjects(client, namespace, deployment), System::nanoTime);
+    }
+
+    /** It looks, too: the node that dies may be the leader's. */
+    @Override
+    public void follow(ClusterView view) {
+        look(view, false);
+    }
+
+    @Override
+    public void lead(ClusterView view) {
+        look(view, true);
+    }
+
+    private void look(ClusterView view, boolean leads) {
+        long now = nanos.getAsLong();
+        if (now - nextLook < 0) {
+            return;
+        }
+        nextLook = now + PERIOD.toNanos();
+        try {
+            Pods pods = deployment.pods();
+            Optional<PodState> dead = onSilentNode(pods, now);
+            if (leads && dead.isPresent()) {
+                evict(dead.get(), "its node does not renew its Lease");
+            } else if (leads && pods.settled()) {
+                bringApart(pods.all(), view, now);
+            }
+            failing = false;
+        } catch (KubernetesClientException e) {
+            heartbeats.sawNothing(now);
+            if (!failing) {
+                LOG.atWarn().log("cannot keep the instances apart: {}", ApiErrors.of(e));
+            }
+            failing = true;
+        }
+    }
+
+    /** Only nodes of ready instances are heard, so there is a ready one on a node that lives. */
+    private Optional<PodState> onSilentNode(Pods pods, long now) {
+        List<PodState> ready = pods.all().stream().filter(PodState::ready).toList();
+        Map<String, NodeLease> leases = new HashMap<>();
+        for (PodState pod : ready) {
+            pod.node()
+                    .ifPresent(node ->
+                            deployment.lease(node).ifPresent(lease -> leases.put(node, lease)));
+        }
+        heartbeats.saw(leases, now);
+        return heartbeats
+                .silent(now)
+                .flatMap(node ->
+                        ready.stream()
+                                .filter(pod -> pod.node().equals(Optional.of(node)))
+                                .findFirst());
+    }
+
+    private void bringApart(List<PodState> pods, ClusterView view, long now) {
+        Optional<SharedDomain> found = SharedDomain.of(pods, view);
+        if (!found.equals(crowd)) {
+            crowd = found;
+            pause = FIRST_PAUSE;
+            nextSearch = now + CALM.toNanos();
+        }
+        if (found.isEmpty() || now - nextSearch < 0) {
+            return;
+        }
+        // A pod stays Ready on a node that has just died.
+        if (!pods.stream()
+                .flatMap(pod -> pod.node().stream())
+                .allMatch(node -> heartbeats.renewedSince(node, nextSearch))) {
+            return;
+        }
+        nextSearch = now + CALM.toNanos();
+        // The oldest stays. So it leads after one eviction at the latest, and remembers the pause.
+        PodState youngest =
+                Collections.max(
+                        pods,
+                        Comparator.comparingLong(PodState::created).thenComparing(PodState::name));
+        List<NodeState> nodes = found.get().waysOut(youngest, view);
+        Collections.shuffle(nodes);
+        if (nodes.stream().limit(SAMPLE).anyMatch(node -> hasRoom(view, node, youngest))
+                && evict(youngest, "all instances share " + found.get())) {
+            nextSearch = now + pause.toNanos();
+            pause = pause.multipliedBy(2);
+        }
+    }
+
+    /** Without room the next pod would preempt others, perhaps members, or wait. */
+    private boolean hasRoom(ClusterView view, NodeState node, PodState pod) {
+        List<PodState> others = deployment.podsOn(node.name());
+        return new NodeFit(
+                        view,
+                        (_, resource) ->
+                                others.stream()
+                                        .mapToLong(other ->
+                                                other.needs().requests().getOrDefault(resource, 0L))
+                                        .sum())
+                .hasRoom(pod, node);
+    }
+
+    private boolean evict(PodState pod, String because) {
+        boolean evicted = deployment.evict(pod);
+        if (evicted) {
+            LOG.atInfo()
+                    .addKeyValue("pod", pod.key())
+                    .addKeyValue("node", pod.node().orElse(""))
+                    .log("evicted an instance of Holdfast, because {}", because);
+        }
+        return evicted;
+    }
+}

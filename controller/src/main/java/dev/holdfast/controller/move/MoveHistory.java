@@ -1,0 +1,125 @@
+package dev.holdfast.controller.move;
+
+import dev.holdfast.move.Move;
+import dev.holdfast.policy.MoveBack;
+import dev.holdfast.policy.MoveBackStatus;
+import dev.holdfast.policy.MoveBackStatus.MoveStatus;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The past moves of one policy, and the limits that follow from them. */
+record MoveHistory(MoveBackStatus status) {
+    /** After so many moves that gained nothing, somebody has to look. */
+    static final int MOST_MISSES = 3;
+
+    /** The pause after a move that gained nothing, times the number of such moves. */
+    static final Duration BACK_OFF = Duration.ofMinutes(15);
+
+    private static final Duration HOUR = Duration.ofHours(1);
+
+    /** The move whose result is not known yet. */
+    Optional<MoveStatus> open() {
+        return last().filter(move -> move.gained().isEmpty());
+    }
+
+    private Optional<MoveStatus> last() {
+        return status.moves().isEmpty() ? Optional.empty() : Optional.of(status.moves().getLast());
+    }
+
+    /** Long ago if somebody wrote nonsense there. */
+    static Instant time(MoveStatus move) {
+        try {
+            return Instant.parse(move.at());
+        } catch (DateTimeParseException _) {
+            return Instant.EPOCH;
+        }
+    }
+
+    private List<MoveStatus> ofLastHour(Instant now) {
+        return status.moves().stream().filter(move -> time(move).isAfter(now.minus(HOUR))).toList();
+    }
+
+    MoveHistory begun(Move move, long generation, Instant now) {
+        List<MoveStatus> moves = new ArrayList<>(ofLastHour(now));
+        moves.add(
+                new MoveStatus(
+                        move.pod().name(),
+                        move.pod().uid(),
+                        move.from(),
+                        now.truncatedTo(ChronoUnit.SECONDS).toString(),
+                        generation,
+                        Optional.empty()));
+        return new MoveHistory(new MoveBackStatus(moves, status.misses()));
+    }
+
+    /** Without the open move, whose pod was not evicted. */
+    MoveHistory cancelled() {
+        List<MoveStatus> moves = status.moves();
+        return new MoveHistory(
+                new MoveBackStatus(moves.subList(0, moves.size() - 1), status.misses()));
+    }
+
+    /** A gain forgives no miss: gains and misses in turn would be a circle. */
+    MoveHistory ended(boolean gained) {
+        List<MoveStatus> moves = new ArrayList<>(status.moves());
+        MoveStatus last = moves.removeLast();
+        moves.add(
+                new MoveStatus(
+                        last.pod(),
+                        last.uid(),
+                        last.from(),
+                        last.at(),
+                        last.generation(),
+                        Optional.of(gained)));
+        return new MoveHistory(new MoveBackStatus(moves, status.misses() + (gained ? 0 : 1)));
+    }
+
+    MoveHistory withoutMisses() {
+        return new MoveHistory(new MoveBackStatus(status.moves(), 0));
+    }
+
+    /** Whether the spec has changed since the last move. */
+    boolean isBefore(long generation) {
+        return last().filter(move -> move.generation() != generation).isPresent();
+    }
+
+    /** What keeps the next move from being made now. */
+    Optional<MoveStep.Wait> limit(MoveBack wanted, Instant now) {
+        if (status.misses() >= MOST_MISSES) {
+            return Optional.of(
+                    new MoveStep.Wait(
+                            MoveState.GaveUp,
+                            ("%d moves gained nothing, so no member is moved until the goals hold or the spec"
+                                            + " changes. The events MoveMissed say where the pods went")
+                                    .formatted(status.misses())));
+        }
+        Optional<MoveStatus> missed = last().filter(move -> !move.gained().orElse(true));
+        if (missed.isPresent()) {
+            Instant end = time(missed.get()).plus(BACK_OFF.multipliedBy(status.misses()));
+            if (end.isAfter(now)) {
+                String what = "the move of %s gained nothing".formatted(missed.get().pod());
+                return until(MoveState.BackingOff, what, end, now);
+            }
+        }
+        List<MoveStatus> recent = ofLastHour(now);
+        if (recent.size() < wanted.maxPerHour()) {
+            return Optional.empty();
+        }
+        Instant end = time(recent.get(recent.size() - wanted.maxPerHour())).plus(HOUR);
+        return until(MoveState.HourlyLimit, "maxPerHour is " + wanted.maxPerHour(), end, now);
+    }
+
+    private static Optional<MoveStep.Wait> until(
+            MoveState state, String why, Instant end, Instant now) {
+        return Optional.of(
+                new MoveStep.Wait(
+                        state,
+                        why + "; the next move waits until " + end,
+                        Duration.between(now, end)));
+    }
+}

@@ -1,0 +1,72 @@
+package dev.holdfast.controller.move;
+
+import dev.holdfast.controller.move.MoveStep.Wait;
+import dev.holdfast.move.Move;
+import dev.holdfast.status.Wording;
+import dev.holdfast.view.PodState;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Asks the API server what the view cannot tell about a move that the engine allows. */
+record MoveProbes(MoveApi api, MoveRoom room) {
+    /** After an answer against a move, the API server is asked again no sooner than this. */
+    static final Duration AGAIN = Duration.ofSeconds(15);
+
+    /** Members that are tried: a budget or the room may stand against one and not another. */
+    private static final int MOST_MEMBERS = 3;
+
+    private static final int MOST_STATEFULSETS = 16;
+
+    /** This move or that of another member, or why there is none. */
+    MoveStep confirm(NextMove next, Move move, StableNodes nodes) {
+        if (api.drains(next.now())) {
+            return new Wait(MoveState.WaitingForDrain, "holdfast drain runs", AGAIN);
+        }
+        Optional<String> rolling =
+                next.statefulSets(move.pod()).stream()
+                        .limit(MOST_STATEFULSETS)
+                        .filter(name -> api.rollsOut(move.pod().namespace(), name))
+                        .findFirst();
+        if (rolling.isPresent()) {
+            return new Wait(
+                    MoveState.WaitingForRollout,
+                    "not all pods of StatefulSet %s are as its spec says".formatted(rolling.get()),
+                    AGAIN);
+        }
+        MoveStep first = of(next, move);
+        Move last = move;
+        for (int tried = 1; first instanceof Wait && tried < MOST_MEMBERS; tried++) {
+            next.passOver(last);
+            if (!(next.answer().orElse(null) instanceof Move other)
+                    || next.tooEarly(other, nodes).isPresent()) {
+                break;
+            }
+            if (of(next, other) instanceof MoveStep.Evict evict) {
+                return evict;
+            }
+            last = other;
+        }
+        return first;
+    }
+
+    private MoveStep of(NextMove next, Move move) {
+        Optional<String> node = room.find(next.view(), next.policy().policy().key(), move);
+        if (node.isEmpty()) {
+            return new Wait(
+                    MoveState.NoRoom,
+                    "no room was found for %s on %s"
+                            .formatted(move.pod().name(), Wording.names(move.to())),
+                    AGAIN);
+        }
+        Optional<String> refusal = api.evict(move.pod(), true);
+        return refusal.isPresent()
+                ? refused(move.pod(), refusal.get())
+                : new MoveStep.Evict(move, node.get());
+    }
+
+    /** The guard or a PodDisruptionBudget said no. */
+    static Wait refused(PodState pod, String words) {
+        return new Wait(
+                MoveState.EvictionRefused, pod.name() + " may not be evicted now: " + words, AGAIN);
+    }
+}

@@ -1,0 +1,88 @@
+package dev.holdfast.controller.move;
+
+import dev.holdfast.fit.NodeFit;
+import dev.holdfast.move.Move;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.NodeState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Whether a better node has room. The view lacks the pods of most namespaces, so the pods of a few
+ * nodes are listed. The members that are on their way count there, too. Policies go by their keys.
+ */
+final class MoveRoom {
+    /** So many nodes are listed for one move. The next question goes on with the next ones. */
+    static final int MOST_NODES = 8;
+
+    /** So many members of all policies are on their way at a time. */
+    static final int MOST_MOVES = 10;
+
+    /** A member that takes longer keeps no other policy waiting. */
+    private static final Duration HELD = Duration.ofMinutes(5);
+
+    private final MoveApi api;
+    private final Map<String, Held> held = new HashMap<>();
+    private final Map<String, Integer> tried = new HashMap<>();
+
+    private record Held(String node, Map<String, Long> requests, Instant until) {}
+
+    MoveRoom(MoveApi api) {
+        this.api = api;
+    }
+
+    /** Whether the member of one more policy may set out. */
+    boolean isTurnOf(String policy, Instant now) {
+        held.values().removeIf(each -> each.until.isBefore(now));
+        return held.containsKey(policy) || held.size() < MOST_MOVES;
+    }
+
+    /** A node of the move that has room for the member. */
+    Optional<String> find(ClusterView view, String policy, Move move) {
+        List<String> nodes = move.to();
+        int first = tried.getOrDefault(policy, 0);
+        for (int i = 0; i < Math.min(MOST_NODES, nodes.size()); i++) {
+            int at = (first + i) % nodes.size();
+            @Nullable NodeState node = view.node(nodes.get(at));
+            if (node != null && fits(view, policy, move, node)) {
+                tried.put(policy, at);
+                return Optional.of(node.name());
+            }
+        }
+        tried.put(policy, (first + MOST_NODES) % nodes.size());
+        return Optional.empty();
+    }
+
+    private boolean fits(ClusterView view, String policy, Move move, NodeState node) {
+        Map<String, Long> used = new HashMap<>(api.requested(node.name()));
+        held.forEach((other, each) -> {
+            if (each.node.equals(node.name()) && !other.equals(policy)) {
+                each.requests.forEach(
+                        (resource, amount) -> used.merge(resource, amount, Long::sum));
+            }
+        });
+        return new NodeFit(view, (_, resource) -> used.getOrDefault(resource, 0L))
+                .hasRoom(move.pod(), node);
+    }
+
+    void hold(String policy, MoveStep.Evict step, Instant now) {
+        held.put(
+                policy,
+                new Held(step.room(), step.move().pod().needs().requests(), now.plus(HELD)));
+    }
+
+    void release(String policy) {
+        held.remove(policy);
+        tried.remove(policy);
+    }
+
+    void clear() {
+        held.clear();
+        tried.clear();
+    }
+}

@@ -1,0 +1,64 @@
+package dev.holdfast.controller.move;
+
+import dev.holdfast.move.StayReason;
+
+/** What the moves of a policy come to. The names are the reasons of its condition. */
+enum MoveState {
+    Moving(Kind.ON_ITS_WAY),
+    WaitingForMembers(Kind.ON_ITS_WAY),
+    WaitingForNodes(Kind.ON_ITS_WAY),
+    WaitingForDrain(Kind.ON_ITS_WAY),
+    WaitingForRollout(Kind.ON_ITS_WAY),
+    WaitingForTurn(Kind.ON_ITS_WAY),
+    HourlyLimit(Kind.ON_ITS_WAY),
+    BackingOff(Kind.ON_ITS_WAY),
+    NothingToMove(Kind.IDLE),
+    NoGain(Kind.IDLE),
+    NotEnforced(Kind.BLOCKED),
+    NotReady(Kind.BLOCKED),
+    VolumeCannotFollow(Kind.BLOCKED),
+    DeletesData(Kind.BLOCKED),
+    ChangesRack(Kind.BLOCKED),
+    NoController(Kind.BLOCKED),
+    NotModelled(Kind.BLOCKED),
+    MayNotGain(Kind.BLOCKED),
+    Outage(Kind.BLOCKED),
+    NoRoom(Kind.BLOCKED),
+    EvictionRefused(Kind.BLOCKED),
+    TooMuchWork(Kind.BLOCKED),
+    GaveUp(Kind.BLOCKED),
+    ApiError(Kind.BLOCKED);
+
+    enum Kind {
+        /** A move is under way, or Holdfast waits for what passes. */
+        ON_ITS_WAY,
+        /** No move would help. */
+        IDLE,
+        /** A move may help, and Holdfast cannot make it. */
+        BLOCKED
+    }
+
+    final Kind kind;
+
+    MoveState(Kind kind) {
+        this.kind = kind;
+    }
+
+    static MoveState of(StayReason.Cause cause) {
+        return switch (cause) {
+            case NO_GAIN -> NoGain;
+            case NOT_RUNNING -> WaitingForMembers;
+            case TOO_MUCH_WORK -> TooMuchWork;
+            case VOLUME_CANNOT_FOLLOW -> VolumeCannotFollow;
+            case DELETES_DATA -> DeletesData;
+            case CHANGES_RACK -> ChangesRack;
+            case NO_CONTROLLER -> NoController;
+            case NOT_ENFORCED -> NotEnforced;
+            case NOT_MODELLED -> NotModelled;
+            case MAY_NOT_GAIN -> MayNotGain;
+            case OUTAGE -> Outage;
+            case NO_ROOM -> NoRoom;
+            case EVICTION_REFUSED -> EvictionRefused;
+        };
+    }
+}

@@ -1,0 +1,32 @@
+package dev.holdfast.controller.move;
+
+import dev.holdfast.move.Move;
+import java.time.Duration;
+import java.util.Optional;
+
+/** What is to be done for one policy now. */
+sealed interface MoveStep {
+    /**
+     * Nothing.
+     *
+     * @param message for people; it stays the same while time passes
+     * @param again when to look again although the view tells of no change
+     */
+    record Wait(MoveState state, String message, Optional<Duration> again) implements MoveStep {
+        /** Until the view changes. */
+        Wait(MoveState state, String message) {
+            this(state, message, Optional.empty());
+        }
+
+        Wait(MoveState state, String message, Duration again) {
+            this(state, message, Optional.of(again));
+        }
+    }
+
+    /**
+     * A move.
+     *
+     * @param room a node that was found to have room for the next pod
+     */
+    record Evict(Move move, String room) implements MoveStep {}
+}

@@ -1,0 +1,139 @@
+package dev.holdfast.controller.webhook;
+
+import dev.holdfast.controller.LeaderTask;
+import dev.holdfast.controller.WebhookCoverage;
+import dev.holdfast.controller.ledger.PlacementLedger;
+import dev.holdfast.kube.ApiErrors;
+import dev.holdfast.kube.ClusterClient;
+import dev.holdfast.policy.WellKnown;
+import dev.holdfast.view.ClusterView;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.net.HttpURLConnection;
+import java.time.Duration;
+import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Whether the API server really reaches the webhooks. The leader creates a PlacementLedger in its
+ * own namespace as a dry run, and a webhook marks it. All entries have the same address, authority
+ * and key, so one request speaks for all policies. A pod would need the permission to create pods
+ * everywhere, and would meet the quotas and the Pod Security of other people's namespaces.
+ */
+public final class WebhookProbe implements LeaderTask {
+    /** Between two probes that succeed. */
+    static final Duration PERIOD = Duration.ofSeconds(30);
+
+    /** After one that failed. */
+    static final Duration AGAIN = Duration.ofSeconds(1);
+
+    /** So long all must fail: some do while an instance starts or has just died. */
+    static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    /** The API server repeats the URL that it called, with its key. */
+    private static final Pattern KEY = Pattern.compile("/[^/]+(?=/admission/)");
+
+    private static final Logger LOG = LoggerFactory.getLogger(WebhookProbe.class);
+
+    private final KubernetesClient client;
+    private final String namespace;
+    private final LongSupplier nanos;
+
+    private volatile WebhookCoverage state = WebhookCoverage.UNDECIDED;
+    private volatile String cause = "";
+    private long next;
+
+    /** When the first probe after the last good one is, or was, due. */
+    private long doubtedSince;
+
+    WebhookProbe(KubernetesClient client, String namespace, LongSupplier nanos) {
+        this.client = ClusterClient.impatient(client);
+        this.namespace = namespace;
+        this.nanos = nanos;
+        this.next = nanos.getAsLong();
+        this.doubtedSince = next;
+    }
+
+    /** In the instance's namespace; the client stays the caller's. */
+    public static WebhookProbe of(KubernetesClient client, String namespace) {
+        return new WebhookProbe(client, namespace, System::nanoTime);
+    }
+
+    /** What is so for a policy, given what the webhook configurations say of it. */
+    public WebhookCoverage confirm(WebhookCoverage written) {
+        return written == WebhookCoverage.COVERED ? state : written;
+    }
+
+    /** Whether the probes have failed for long. False while this instance does not lead. */
+    public boolean fails() {
+        WebhookCoverage now = state;
+        return now == WebhookCoverage.UNREACHABLE || now == WebhookCoverage.UNPROVEN;
+    }
+
+    /** Why they do, as it was logged. */
+    String cause() {
+        return cause;
+    }
+
+    @Override
+    public void follow(ClusterView view) {
+        state = WebhookCoverage.UNDECIDED;
+        next = nanos.getAsLong();
+        doubtedSince = next;
+    }
+
+    @Override
+    public void lead(ClusterView view) {
+        if (nanos.getAsLong() - next < 0) {
+            return;
+        }
+        try {
+            if (isAnswered()) {
+                succeeded();
+            } else {
+                failed(WebhookCoverage.UNPROVEN, "the API server did not call the webhook");
+            }
+        } catch (KubernetesClientException e) {
+            // A webhook that cannot be called is an internal error to the API server's caller.
+            boolean called = e.getCode() == HttpURLConnection.HTTP_INTERNAL_ERROR;
+            failed(
+                    called ? WebhookCoverage.UNREACHABLE : WebhookCoverage.UNPROVEN,
+                    ApiErrors.of(e));
+        }
+    }
+
+    private boolean isAnswered() {
+        PlacementLedger probe = new PlacementLedger();
+        probe.setMetadata(
+                new ObjectMetaBuilder()
+                        .withNamespace(namespace)
+                        .withGenerateName("probe-")
+                        .addToLabels(WellKnown.PROBE, "")
+                        .build());
+        PlacementLedger answer = client.resource(probe).dryRun().create();
+        return WellKnown.PROBE_ANSWER.equals(answer.getMetadata().getLabels().get(WellKnown.PROBE));
+    }
+
+    private void succeeded() {
+        if (state != WebhookCoverage.COVERED) {
+            LOG.atInfo().log("the API server reaches the webhooks");
+        }
+        state = WebhookCoverage.COVERED;
+        next = nanos.getAsLong() + PERIOD.toNanos();
+        doubtedSince = next;
+    }
+
+    private void failed(WebhookCoverage verdict, String why) {
+        long now = nanos.getAsLong();
+        next = now + AGAIN.toNanos();
+        // The first verdict stays: each change is a write to the status of every policy.
+        if (!fails() && now - doubtedSince >= PATIENCE.toNanos()) {
+            cause = KEY.matcher(why).replaceAll("/...");
+            state = verdict;
+            LOG.atWarn().log("the probe of the webhooks fails: {}", cause);
+        }
+    }
+}

@@ -1,0 +1,126 @@
+package dev.holdfast.dryrun.advice;
+
+import dev.holdfast.dryrun.advice.Suggestion.Kind;
+import java.util.Optional;
+
+/**
+ * One thing to do.
+ *
+ * @param subject the member, node or role that it is done to
+ * @param from the node that a member runs on; empty when it runs nowhere
+ * @param to the node, the zone or the value that it gets
+ * @param note where that is, or what to know about it; may be empty
+ * @param command does it, where one does
+ * @param caution a sentence: why no command does it, or what to know before it
+ */
+public record AdviceStep(
+        Action action,
+        String subject,
+        String from,
+        String to,
+        String note,
+        Optional<String> command,
+        Optional<String> caution) {
+    /** A step that no command does. */
+    AdviceStep(Action action, String subject, String from, String to, String note) {
+        this(action, subject, from, to, note, Optional.empty(), Optional.empty());
+    }
+
+    AdviceStep by(String line) {
+        return new AdviceStep(action, subject, from, to, note, Optional.of(line), caution);
+    }
+
+    AdviceStep but(String sentence) {
+        return new AdviceStep(action, subject, from, to, note, command, Optional.of(sentence));
+    }
+
+    /** This step where nobody knows whether an eviction is allowed: no command deletes a member. */
+    AdviceStep knowingLess() {
+        return action == Action.Move || action == Action.Rebuild
+                ? new AdviceStep(action, subject, from, to, note)
+                : this;
+    }
+
+    /** Whether it changes the policy. */
+    public boolean editsPolicy() {
+        return action == Action.RaiseFactor
+                || action == Action.CorrectPolicy
+                || action == Action.LowerQuorum;
+    }
+
+    /** What is done. */
+    public enum Action {
+        /** A member that is not Ready is made Ready where it is. */
+        RestoreMember(Kind.Restore),
+        /** A member that a report names as behind catches up. */
+        CatchUp(Kind.Restore),
+        /** A node that is not Ready is brought back. */
+        RestoreNode(Kind.Restore),
+        /** A member that is parked may start again. */
+        Unpark(Kind.Restore),
+        /** A node takes pods again. */
+        Uncordon(Kind.Restore),
+        /** The pod template no longer asks for a node label: {@code to} is its key. */
+        Unpin(Kind.Move),
+        /** A member starts on a node, or moves to another with its volumes. */
+        Move(Kind.Move),
+        /** A member starts on another node with new, empty volumes; the others fill it. */
+        Rebuild(Kind.Move),
+        /** A StatefulSet makes its next pod. */
+        AddMember(Kind.AddMembers),
+        /** A node that does not exist yet. */
+        AddNode(Kind.AddNodes),
+        /** The declared size of a replica group. */
+        RaiseFactor(Kind.AddMembers),
+        /** A field of the policy says what the database does. */
+        CorrectPolicy(Kind.CorrectPolicy),
+        /** Reads and writes need fewer members. */
+        LowerQuorum(Kind.LowerQuorum);
+
+        private final Kind kind;
+
+        Action(Kind kind) {
+            this.kind = kind;
+        }
+
+        /** What sort of change a step like this makes. */
+        Kind kind() {
+            return kind;
+        }
+    }
+
+    /** The step as a clause. */
+    public String text() {
+        String clause =
+                switch (action) {
+                    case RestoreMember -> "repair " + subject + " on " + to;
+                    case CatchUp -> "wait until " + subject + " has caught up";
+                    case RestoreNode -> "bring node " + subject + " back";
+                    case Unpark -> "unpark " + subject;
+                    case Uncordon -> "uncordon " + subject;
+                    case Unpin ->
+                            "remove "
+                                    + to
+                                    + " from the nodeSelector or node affinity of the pod template";
+                    case Move ->
+                            from.isEmpty()
+                                    ? "start " + subject + " on " + to
+                                    : "move " + subject + " from " + from + " to " + to;
+                    case Rebuild ->
+                            "replace "
+                                    + subject
+                                    + " by an empty member on "
+                                    + to
+                                    + (command.isPresent()
+                                            ? ""
+                                            : ", as the manual of the database says");
+                    case AddMember -> "add member " + subject + " on " + to;
+                    case AddNode -> "add a node in " + to;
+                    case RaiseFactor -> "set factor " + to + " in the policy and the database";
+                    case CorrectPolicy ->
+                            "set replication " + to + " in the policy, if the database works so";
+                    case LowerQuorum -> "set quorum " + to + " in the policy";
+                };
+        return note.isEmpty() ? clause : clause + " (" + note + ")";
+    }
+}

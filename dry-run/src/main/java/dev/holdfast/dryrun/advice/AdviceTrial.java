@@ -1,0 +1,207 @@
+package dev.holdfast.dryrun.advice;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.holdfast.move.Moves;
+import dev.holdfast.policy.PolicyStatus.Result;
+import dev.holdfast.policy.Role;
+import dev.holdfast.replica.ExpectedMembers;
+import dev.holdfast.replica.ReportedGroup;
+import dev.holdfast.replica.RoleHealth;
+import dev.holdfast.status.RoleGroups;
+import dev.holdfast.status.Survival;
+import dev.holdfast.status.Survival.GoalReport;
+import dev.holdfast.view.Change;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.PolicyMembers;
+import dev.holdfast.view.RoleMembers;
+import dev.holdfast.view.StatefulSetState;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A role in a changed cluster, and what its goals come to there.
+ *
+ * @param steps what was changed
+ * @param goals as if the role were certain, so that a search can compare them
+ */
+record AdviceTrial(
+        ClusterView view,
+        PolicyMembers policy,
+        int roleIndex,
+        List<AdviceStep> steps,
+        List<GoalReport> goals) {
+
+    /** A change that may help. */
+    record Option(List<AdviceStep> steps, List<Change> changes) {
+        /** This change, and then another. */
+        Option and(Option next) {
+            return new Option(
+                    Stream.concat(steps.stream(), next.steps.stream()).toList(),
+                    Stream.concat(changes.stream(), next.changes.stream()).toList());
+        }
+    }
+
+    /** The role as it is. */
+    static AdviceTrial now(ClusterView view, PolicyMembers policy, int roleIndex) {
+        return new AdviceTrial(
+                view, policy, roleIndex, List.of(), Survival.arithmetic(view, policy, roleIndex));
+    }
+
+    /** The role after one more change. */
+    AdviceTrial with(Option option) {
+        ClusterView changed = view;
+        for (Change change : option.changes()) {
+            changed = changed.apply(change);
+            // A step that lets a member run also repairs it.
+            if (change instanceof Change.PodPut(PodState pod) && pod.ready()) {
+                changed =
+                        changed.apply(
+                                new Change.FactsPut(
+                                        pod.namespace(),
+                                        changed.facts(pod.namespace()).withHealthy(pod.name())));
+            }
+        }
+        PolicyMembers after =
+                requireNonNull(changed.policy(policy.policy().namespace(), policy.policy().name()));
+        List<AdviceStep> all = new ArrayList<>(steps);
+        all.addAll(option.steps());
+        return new AdviceTrial(
+                changed, after, roleIndex, all, Survival.arithmetic(changed, after, roleIndex));
+    }
+
+    RoleMembers role() {
+        return policy.roles().get(roleIndex);
+    }
+
+    /** What may be said of the goals. */
+    List<GoalReport> answers() {
+        Role judged = groups().role();
+        return goals.stream().map(goal -> goal.doubtedBy(judged)).toList();
+    }
+
+    /** The groups that it is judged by, and the doubt that reports leave of it. */
+    RoleGroups groups() {
+        return RoleGroups.of(view, policy, roleIndex);
+    }
+
+    /** The reported groups for which a goal fails; several only if they have one name. */
+    List<ReportedGroup> failingReported(int goal) {
+        GoalReport report = goals.get(goal);
+        return report.reported().isEmpty()
+                ? List.of()
+                : groups().reported().stream()
+                        .filter(group -> group.name().equals(report.group()))
+                        .toList();
+    }
+
+    boolean holds(int goal) {
+        return goals.get(goal).result() == Result.HOLD;
+    }
+
+    /** Whether every goal that holds in the other holds here. */
+    boolean keepsGoalsOf(AdviceTrial other) {
+        for (int i = 0; i < goals.size(); i++) {
+            if (other.holds(i) && !holds(i)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Whether a goal that still fails comes closer, or fails for another replica group only. */
+    boolean improves(AdviceTrial other, int goal) {
+        GoalReport before = other.goals.get(goal);
+        GoalReport after = goals.get(goal);
+        int margin = Integer.compare(margin(after), margin(before));
+        return margin > 0 || (margin == 0 && !after.group().equals(before.group()));
+    }
+
+    /** A question to the engine's rule about a member on another node. */
+    interface OfMove {
+        boolean test(Moves moves, PodState pod, String node);
+    }
+
+    /** The engine's rule for moves in this state. */
+    Moves moves(Instant time) {
+        return new Moves(view, policy, (_, _) -> true, time);
+    }
+
+    /** What the rule says of a step from this state; false if it moves no member that runs. */
+    boolean judge(AdviceStep step, Instant time, OfMove question) {
+        @Nullable PodState pod = role().all().get(step.subject());
+        return step.action() == AdviceStep.Action.Move
+                && pod != null
+                && RoleHealth.isHealthy(view, pod)
+                && question.test(moves(time), pod, step.to());
+    }
+
+    /** Less than any other where it is unknown. */
+    static int margin(GoalReport goal) {
+        return goal.margin().orElse(Integer.MIN_VALUE);
+    }
+
+    /** The members of the replica group for which a goal fails, by name. */
+    List<PodState> failing(int goal) {
+        String group = goals.get(goal).group();
+        List<ReportedGroup> reported = failingReported(goal);
+        List<PodState> members =
+                reported.isEmpty()
+                        ? role().membersOf(group)
+                        : new ArrayList<>(
+                                reported.stream()
+                                        .flatMap(its -> its.members().stream())
+                                        .distinct()
+                                        .toList());
+        for (PodState missing : ExpectedMembers.of(view, policy, roleIndex)) {
+            if (reported.isEmpty()
+                    ? role().groupsOf(missing).contains(group)
+                    : reported.stream().anyMatch(its -> its.missing().contains(missing.name()))) {
+                members.add(withClaims(missing));
+            }
+        }
+        members.sort(Comparator.comparing(PodState::name));
+        return members;
+    }
+
+    /** A missing member comes back by its template, and with the volumes that it left. */
+    private PodState withClaims(PodState missing) {
+        @Nullable StatefulSetState statefulSet =
+                view.owner(
+                        missing.namespace(), missing.owner().map(PodState.Owner::name).orElse(""));
+        List<PodState.Mount> mounts = new ArrayList<>();
+        if (statefulSet != null) {
+            mounts.addAll(
+                    statefulSet
+                            .pod(missing.ordinal().orElse(0) - statefulSet.firstOrdinal())
+                            .claims());
+            mounts.removeIf(mount -> view.claim(missing.namespace(), mount.claim()) == null);
+        } else {
+            // Its claims are named as those of the others, or it is known by the name of one.
+            role().all()
+                    .forEach((name, other) -> {
+                        for (PodState.Mount mount : other.claims()) {
+                            String claim = mount.claim().replace(name, missing.name());
+                            if (view.claim(missing.namespace(), claim) != null
+                                    && !claim.equals(mount.claim())) {
+                                mounts.add(new PodState.Mount(mount.volume(), claim));
+                            }
+                        }
+                    });
+            if (mounts.isEmpty() && view.claim(missing.namespace(), missing.name()) != null) {
+                mounts.add(new PodState.Mount("data", missing.name()));
+            }
+        }
+        PodState template = statefulSet == null ? missing : statefulSet.template();
+        return missing.with(pod -> {
+            pod.claims = mounts.stream().distinct().toList();
+            pod.constraints = template.constraints();
+            pod.needs = template.needs();
+        });
+    }
+}

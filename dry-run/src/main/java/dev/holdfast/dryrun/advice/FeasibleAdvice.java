@@ -1,0 +1,273 @@
+package dev.holdfast.dryrun.advice;
+
+import dev.holdfast.policy.Domain;
+import dev.holdfast.policy.PolicyStatus.Result;
+import dev.holdfast.policy.Uncertainty;
+import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.presets.discovery.Databases.Known;
+import dev.holdfast.reason.Kubectl;
+import dev.holdfast.reason.PolicyRemedy;
+import dev.holdfast.replica.RoleContext;
+import dev.holdfast.replica.UsableNodes;
+import dev.holdfast.status.Remark;
+import dev.holdfast.status.RoleGroups;
+import dev.holdfast.status.StoppedDatabase;
+import dev.holdfast.status.Survival;
+import dev.holdfast.status.Survival.GoalReport;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.NamedPlaces;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.PolicyMembers;
+import dev.holdfast.view.RoleMembers;
+import dev.holdfast.view.StatefulSetState;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps the advice that can be followed by what presets know. The engine knows no software. */
+public final class FeasibleAdvice {
+    private static final Set<AdviceStep.Action> MORE_COPIES =
+            EnumSet.of(
+                    AdviceStep.Action.AddMember,
+                    AdviceStep.Action.RaiseFactor,
+                    AdviceStep.Action.Rebuild,
+                    AdviceStep.Action.CorrectPolicy,
+                    AdviceStep.Action.LowerQuorum);
+
+    private static final String NO_FAILOVER =
+            "more pods do not help, since none takes over; it needs a volume that other nodes can use, or a setup with failover";
+
+    private static final String FOLLOWS =
+            "Holdfast generated this policy, and keeps its replication.factor in step with the database. Do not edit it.";
+
+    private FeasibleAdvice() {}
+
+    /**
+     * The advice for a single pod whose volume is lost in each failure that it does not survive;
+     * empty for any other role. No search can find a change for it, and a cluster may have hundreds
+     * of them, which would use up the time for the others.
+     */
+    public static Optional<Advice.OfRole> ofTiedPod(
+            Databases databases,
+            PolicyMembers policy,
+            int index,
+            List<GoalReport> goals,
+            SearchDeadline budget) {
+        RoleMembers members = policy.roles().get(index);
+        if (!isFixed(databases, policy, members)
+                || members.role().replication().factor() != 1
+                || members.all().size() != 1
+                || goals.stream().anyMatch(goal -> !goal.reported().isEmpty())) {
+            return Optional.empty();
+        }
+        ClusterView view = databases.view();
+        PodState pod = members.all().values().getFirst();
+        List<GoalReport> failing =
+                goals.stream().filter(goal -> goal.result() != Result.HOLD).toList();
+        if (!RoleContext.now(view, policy, index).isUp(pod)
+                || !failing.stream().allMatch(goal -> losesVolume(view, pod, goal))) {
+            return Optional.empty();
+        }
+        List<GoalAdvice> advice =
+                failing.stream()
+                        .map(goal ->
+                                new GoalAdvice(
+                                        goal.index(),
+                                        goal.goal(),
+                                        goal.result(),
+                                        List.of(),
+                                        List.of(Remark.of(NO_FAILOVER)),
+                                        Optional.of(NO_FAILOVER)))
+                        .toList();
+        return Optional.of(Advice.of(view, policy, index, advice, budget));
+    }
+
+    private static boolean losesVolume(ClusterView view, PodState pod, GoalReport goal) {
+        boolean zone = goal.goal().lose().containsKey(Domain.ZONE.name());
+        return goal.result() == Result.FAIL
+                && UsableNodes.volumeAffinities(view, pod).stream()
+                        .map(NamedPlaces::of)
+                        .anyMatch(places ->
+                                places.isOne(NamedPlaces.Kind.Nodes)
+                                        || (zone && places.isOne(NamedPlaces.Kind.Zones)));
+    }
+
+    private static boolean isFixed(Databases databases, PolicyMembers policy, RoleMembers role) {
+        @Nullable Known known = databases.known().get(policy.policy().key());
+        if (known != null) {
+            return known.origin() == Databases.Origin.GENERAL
+                    || known.unreplicated().contains(role.role().name());
+        }
+        return role.role().replication().factor() == 1
+                && !role.all().isEmpty()
+                && role.all().values().stream().allMatch(databases.growth()::isUnreplicated);
+    }
+
+    /** The advice for a role without what cannot be followed, or does not help. */
+    public static Advice.OfRole of(
+            Databases databases, PolicyMembers policy, int index, Advice.OfRole advice) {
+        if (StoppedDatabase.of(databases.view(), policy).isPresent()) {
+            return advice.none();
+        }
+        boolean fixed =
+                isFixed(databases, policy, policy.roles().get(index))
+                        && !databases.reported().isReported(advice.policy(), advice.name());
+        Optional<String> doubt =
+                RoleGroups.of(databases.view(), policy, index)
+                        .role()
+                        .doubtOf(Result.HOLD)
+                        .filter(_ -> policy.policy().generated())
+                        .map(Uncertainty::because);
+        Predicate<Suggestion> helps =
+                one ->
+                        one.kind() == Suggestion.Kind.Restore
+                                || (doubt.isEmpty()
+                                        && one.steps().stream()
+                                                .noneMatch(step ->
+                                                        addsStranger(databases, policy, step))
+                                        && !(fixed
+                                                && one.steps().stream()
+                                                        .map(AdviceStep::action)
+                                                        .anyMatch(MORE_COPIES::contains)));
+        String instead =
+                doubt.map(because -> "no move and no new member makes it a yes: " + because)
+                        .orElse(NO_FAILOVER);
+        return new Advice.OfRole(
+                advice.policy(),
+                advice.name(),
+                advice.goals().stream()
+                        .map(goal ->
+                                only(
+                                        goal,
+                                        helps,
+                                        instead,
+                                        one ->
+                                                new Suggestion(
+                                                        told(databases, policy, one.steps()),
+                                                        one.holds(),
+                                                        one.margin())))
+                        .toList(),
+                advice.ranking());
+    }
+
+    /** Whether a step adds a pod of which a preset says that it is no copy. */
+    private static boolean addsStranger(
+            Databases databases, PolicyMembers policy, AdviceStep step) {
+        return growing(databases, policy, step)
+                .flatMap(owner -> databases.growth().joins(owner.key()))
+                .equals(Optional.of(false));
+    }
+
+    private static Optional<StatefulSetState> growing(
+            Databases databases, PolicyMembers policy, AdviceStep step) {
+        return Optional.of(step)
+                .filter(_ -> step.action() == AdviceStep.Action.AddMember)
+                .map(_ ->
+                        databases
+                                .view()
+                                .owner(
+                                        policy.policy().namespace(),
+                                        step.subject()
+                                                .substring(0, step.subject().lastIndexOf('-'))));
+    }
+
+    /**
+     * The steps with how to add their members, and with what an edit does to a generated policy.
+     */
+    private static List<AdviceStep> told(
+            Databases databases, PolicyMembers policy, List<AdviceStep> steps) {
+        List<AdviceStep> told = new ArrayList<>(steps);
+        Map<StatefulSetState, Integer> added = new HashMap<>();
+        // A new member may not be able to join while another is down.
+        boolean byCommands =
+                IntStream.range(0, policy.roles().size())
+                        .allMatch(role -> Survival.down(databases.view(), policy, role).isEmpty());
+        for (int i = 0; i < steps.size(); i++) {
+            AdviceStep step = steps.get(i);
+            Optional<StatefulSetState> owner = growing(databases, policy, step);
+            if (owner.isPresent()) {
+                int count = added.merge(owner.get(), 1, Integer::sum);
+                if (steps.stream()
+                        .skip(i + 1L)
+                        .noneMatch(later -> growing(databases, policy, later).equals(owner))) {
+                    told.set(i, scaling(databases, policy, step, owner.get(), count, byCommands));
+                }
+            } else if (step.editsPolicy()) {
+                told.set(
+                        i,
+                        policy.policy().kept().isEmpty()
+                                ? step
+                                : step.but(
+                                        step.action() == AdviceStep.Action.RaiseFactor
+                                                ? FOLLOWS
+                                                : "Mind that " + PolicyRemedy.TAKEOVER + "."));
+            } else {
+                byCommands &= step.command().isPresent();
+            }
+        }
+        return told;
+    }
+
+    /**
+     * @param now whether all members run, and commands do all earlier steps
+     */
+    private static AdviceStep scaling(
+            Databases databases,
+            PolicyMembers policy,
+            AdviceStep step,
+            StatefulSetState owner,
+            int count,
+            boolean now) {
+        if (owner.ownerKind().isPresent()) {
+            // An operator would undo kubectl scale.
+            return step.but(
+                    "Raise the number of members in the %s that owns StatefulSet %s."
+                            .formatted(owner.ownerKind().get(), owner.name()));
+        }
+        if (databases.growth().joins(owner.key()).isEmpty()) {
+            return step.but(
+                    "Add members as the manual of the database says: more replicas of StatefulSet %s may not join as copies."
+                            .formatted(owner.name()));
+        }
+        // The search has judged one role, by the goals and the quorum of today's size.
+        if ((policy.policy().generated() || policy.rolesOf(owner.pod(0)).size() > 1)
+                && (owner.replicas() + count) % 2 == 0) {
+            return step.but(
+                    "If the database needs a majority, an even number of members can make it worse. Then add one more.");
+        }
+        return now
+                ? step.by(Kubectl.scale(owner.namespace(), owner.name(), owner.replicas() + count))
+                : step.but("Do the other steps first, and ask again once all members run.");
+    }
+
+    private static GoalAdvice only(
+            GoalAdvice goal,
+            Predicate<Suggestion> helps,
+            String instead,
+            UnaryOperator<Suggestion> told) {
+        List<Suggestion> kept = goal.suggestions().stream().filter(helps).map(told).toList();
+        return kept.isEmpty() && !goal.suggestions().isEmpty()
+                ? new GoalAdvice(
+                        goal.index(),
+                        goal.goal(),
+                        goal.result(),
+                        kept,
+                        List.of(Remark.of(instead)),
+                        Optional.of(instead))
+                : new GoalAdvice(
+                        goal.index(),
+                        goal.goal(),
+                        goal.result(),
+                        kept,
+                        goal.notes(),
+                        goal.obstacle());
+    }
+}

@@ -1,0 +1,217 @@
+package dev.holdfast.dryrun.advice;
+
+import dev.holdfast.dryrun.advice.AdviceTrial.Option;
+import dev.holdfast.policy.PolicyStatus.Result;
+import dev.holdfast.policy.Replication;
+import dev.holdfast.policy.WellKnown;
+import dev.holdfast.replica.ExpectedMembers;
+import dev.holdfast.replica.ReportedGroup;
+import dev.holdfast.replica.RoleHealth;
+import dev.holdfast.status.RoleGroups;
+import dev.holdfast.status.Survival.GoalReport;
+import dev.holdfast.view.Change;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.NodeState;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.PolicyMembers;
+import dev.holdfast.view.StatefulSetState;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the removal of one member comes to, with its replica group declared so much smaller (where
+ * the database chooses who holds the data, the factor stays).
+ *
+ * @param group its replica group, empty when there is only one
+ * @param node where it runs, empty when nowhere
+ * @param causes why it comes early in the list, most important first
+ * @param hold goals of its role that hold without it
+ * @param fail goals of its role that fail without it
+ * @param unknown goals of its role of which that is unknown
+ * @param margin the least margin of those goals, empty when one is unknown
+ * @param losesData whether no other member of its group runs
+ */
+public record MemberRemoval(
+        String member,
+        String group,
+        String node,
+        List<Cause> causes,
+        int hold,
+        int fail,
+        int unknown,
+        OptionalInt margin,
+        boolean losesData) {
+    /** Why a member is a good one to remove. */
+    public enum Cause {
+        Down("it does not run now"),
+        Cordoned("its node is cordoned"),
+        Leaving("it is leaving"),
+        Last("a scale-down of its StatefulSet removes this one");
+
+        private final String text;
+
+        Cause(String text) {
+            this.text = text;
+        }
+    }
+
+    private static final Comparator<MemberRemoval> BEST_FIRST =
+            Comparator.comparing(MemberRemoval::losesData)
+                    .thenComparing(removal -> !removal.causes.contains(Cause.Down))
+                    .thenComparing(removal -> !removal.causes.contains(Cause.Leaving))
+                    .thenComparingInt(MemberRemoval::fail)
+                    .thenComparingInt(MemberRemoval::unknown)
+                    .thenComparingInt(removal -> -removal.margin.orElse(Integer.MIN_VALUE + 1))
+                    .thenComparing(removal -> !removal.causes.contains(Cause.Last))
+                    .thenComparing(MemberRemoval::member);
+
+    public MemberRemoval {
+        causes = List.copyOf(causes);
+    }
+
+    /** Its causes, each as a clause. */
+    public List<String> because() {
+        return causes.stream().map(cause -> cause.text).toList();
+    }
+
+    /**
+     * The members of a role, each removed alone, the one to remove first at the beginning; empty
+     * when the time is too short to try all.
+     */
+    public static List<MemberRemoval> ranking(
+            ClusterView view, PolicyMembers policy, int role, SearchDeadline budget) {
+        if (budget.isUsedUp()) {
+            return List.of();
+        }
+        AdviceTrial now = AdviceTrial.now(view, policy, role);
+        List<MemberRemoval> ranking = new ArrayList<>();
+        now.role()
+                .all()
+                .forEach((_, pod) -> {
+                    if (!budget.isUsedUp()) {
+                        ranking.add(of(now, pod));
+                    }
+                });
+        ranking.sort(BEST_FIRST);
+        return ranking.size() == now.role().all().size() ? ranking : List.of();
+    }
+
+    /** Whether all goals of the role hold without the member. */
+    public boolean isRedundant() {
+        return fail == 0 && unknown == 0 && !losesData;
+    }
+
+    private static MemberRemoval of(AdviceTrial now, PodState pod) {
+        List<String> groups = now.role().groupsOf(pod);
+        List<GoalReport> goals =
+                without(now, pod).map(now::with).map(AdviceTrial::answers).orElse(List.of());
+        RoleGroups judged = now.groups();
+        int all = now.goals().size();
+        int hold = count(goals, Result.HOLD);
+        int unknown = count(goals, Result.UNKNOWN);
+        boolean others =
+                !groups.isEmpty() && groups.stream().allMatch(group -> hasOther(now, group, pod));
+        return new MemberRemoval(
+                pod.name(),
+                String.join(",", groups),
+                pod.node().orElse(""),
+                causes(now.view(), pod),
+                hold,
+                all - hold - unknown,
+                unknown,
+                unknown > 0
+                        ? OptionalInt.empty()
+                        : goals.stream().mapToInt(goal -> goal.margin().orElse(0)).min(),
+                judged.reported().stream().anyMatch(group -> needsCopyOf(now.view(), group, pod))
+                        || (!judged.isReported()
+                                && (!others || now.role().role().replication().factor() == 1)));
+    }
+
+    /** Whether too few other current copies of a reported group run. */
+    private static boolean needsCopyOf(ClusterView view, ReportedGroup group, PodState pod) {
+        if (!group.group().members().contains(pod.name())
+                || !group.member(pod.name()).holdsData()) {
+            return false;
+        }
+        int others =
+                group.members().stream()
+                        .filter(other ->
+                                RoleHealth.isHealthy(view, other)
+                                        && !other.name().equals(pod.name()))
+                        .map(PodState::name)
+                        .filter(other -> group.member(other).holdsData() && !group.isBehind(other))
+                        .mapToInt(group.group()::copiesOf)
+                        .sum();
+        return Math.min(others, group.size() - 1) < group.needs().data();
+    }
+
+    private static boolean hasOther(AdviceTrial now, String group, PodState pod) {
+        return now.role().membersOf(group).stream()
+                .anyMatch(other ->
+                        RoleHealth.isHealthy(now.view(), other)
+                                && !other.name().equals(pod.name()));
+    }
+
+    private static int count(List<GoalReport> goals, Result result) {
+        return (int) goals.stream().filter(goal -> goal.result() == result).count();
+    }
+
+    private static List<Cause> causes(ClusterView view, PodState pod) {
+        List<Cause> causes = new ArrayList<>();
+        int id = pod.node().map(view::nodeId).orElse(-1);
+        @Nullable NodeState node = id < 0 ? null : view.node(id);
+        if (!RoleHealth.isHealthy(view, pod)
+                || pod.terminating()
+                || node == null
+                || !node.ready()) {
+            causes.add(Cause.Down);
+        } else if (!node.schedulable()) {
+            causes.add(Cause.Cordoned);
+        }
+        String annotated = pod.annotations().getOrDefault(WellKnown.LEAVING, "false");
+        if (!pod.labels().getOrDefault(WellKnown.LEAVING, annotated).equals("false")) {
+            causes.add(Cause.Leaving);
+        }
+        @Nullable StatefulSetState owner =
+                pod.owner().map(each -> view.owner(pod.namespace(), each.name())).orElse(null);
+        if (owner != null
+                && pod.ordinal()
+                        .filter(at -> at == owner.firstOrdinal() + owner.replicas() - 1)
+                        .isPresent()) {
+            causes.add(Cause.Last);
+        }
+        return causes;
+    }
+
+    /** Without the member and its claims; who is missing already stays so without their owner. */
+    private static Optional<Option> without(AdviceTrial now, PodState pod) {
+        List<Change> changes = new ArrayList<>();
+        ExpectedMembers.of(now.view(), now.policy(), now.roleIndex())
+                .forEach(missing -> changes.add(new Change.PodPut(missing)));
+        pod.owner()
+                .ifPresent(owner ->
+                        changes.add(new Change.StatefulSetGone(pod.namespace(), owner.name())));
+        pod.claims()
+                .forEach(
+                        mount -> changes.add(new Change.ClaimGone(pod.namespace(), mount.claim())));
+        changes.add(new Change.PodGone(pod.namespace(), pod.name()));
+        Replication replication = now.role().role().replication();
+        if (replication.sharing() == Replication.By.Any) {
+            return Optional.of(new Option(List.of(), changes));
+        }
+        return PolicyEdit.role(
+                        now.policy().policy(),
+                        now.roleIndex(),
+                        "replication",
+                        Map.of("factor", replication.factor() - replication.unitsPerMember()))
+                .map(policy -> {
+                    changes.add(new Change.PolicyPut(policy));
+                    return new Option(List.of(), changes);
+                });
+    }
+}

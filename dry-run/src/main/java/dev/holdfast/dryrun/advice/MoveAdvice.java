@@ -1,0 +1,62 @@
+package dev.holdfast.dryrun.advice;
+
+import dev.holdfast.dryrun.advice.AdviceStep.Action;
+import dev.holdfast.eviction.DisruptionBudgets;
+import dev.holdfast.fit.NodeFit;
+import dev.holdfast.move.check.MoveCheck;
+import dev.holdfast.move.check.MoveDecision;
+import dev.holdfast.reason.HoldfastCommand;
+import dev.holdfast.view.PodState;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Names {@code holdfast move} for a step only where that command would do it now. */
+final class MoveAdvice {
+    private MoveAdvice() {}
+
+    /** A move or a rebuild with its command, or with the reason why it has none. */
+    static AdviceStep of(AdviceStep step, AdviceTrial before, PodState pod, AdvicePlaces places) {
+        boolean empties = step.action() == Action.Rebuild;
+        // Without an enforced policy, the step itself says how: by the database's manual.
+        boolean explains = !empties || before.policy().isEnforced();
+        if (before.steps().stream().anyMatch(earlier -> earlier.action() != Action.Uncordon)) {
+            return explains
+                    ? step.but("Do the steps in turn, and ask again before each move.")
+                    : step;
+        }
+        if (before.policy().rolesOf(pod).stream()
+                .anyMatch(role -> before.policy().roles().get(role).role().onlyWarns())) {
+            return step.but(
+                    "Its policy has a role with enforcement: Warn, so kube-scheduler may choose a node that is worse for that role.");
+        }
+        NodeFit room = new NodeFit(places.start()).in(before.view(), pod.namespace());
+        return switch (new MoveCheck(before.view(), room, DisruptionBudgets.NONE, places.now())
+                .of(pod)) {
+            case MoveDecision.Go go when go.claims().isEmpty() != empties -> with(step, go);
+            case MoveDecision.Go _ -> step;
+            case MoveDecision.Refused refused -> explains ? step.but(sentence(refused)) : step;
+        };
+    }
+
+    private static AdviceStep with(AdviceStep step, MoveDecision.Go go) {
+        PodState pod = go.pod();
+        List<String> cautions = new ArrayList<>();
+        if (go.deletesData()) {
+            cautions.add(
+                    pod.name()
+                            + " starts empty, and the other members must fill it. That cannot be undone.");
+        }
+        cautions.addAll(go.cautions());
+        AdviceStep done = step.by(HoldfastCommand.move(pod.namespace(), pod.name()));
+        return cautions.isEmpty() ? done : done.but(String.join(" ", cautions));
+    }
+
+    private static String sentence(MoveDecision.Refused refused) {
+        return "No command does that yet: %s.%s"
+                .formatted(
+                        refused.why().getFirst(),
+                        refused.toDo().isEmpty()
+                                ? ""
+                                : " To do: " + refused.toDo().getFirst().text() + ".");
+    }
+}

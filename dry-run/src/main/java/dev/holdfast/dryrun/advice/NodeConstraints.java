@@ -1,0 +1,126 @@
+package dev.holdfast.dryrun.advice;
+
+import dev.holdfast.dryrun.advice.AdviceTrial.Option;
+import dev.holdfast.policy.Domain;
+import dev.holdfast.policy.Goal;
+import dev.holdfast.view.Change;
+import dev.holdfast.view.NodeAffinity;
+import dev.holdfast.view.NodeAffinity.Requirement;
+import dev.holdfast.view.NodeAffinity.Term;
+import dev.holdfast.view.NodeState;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.SchedulingConstraints;
+import dev.holdfast.view.StatefulSetState;
+import dev.holdfast.view.Topology;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The nodeSelector and the required node affinity of members, where they keep them together. */
+final class NodeConstraints {
+    private static final int MOST_KEYS = 4;
+
+    private NodeConstraints() {}
+
+    /** The members without what they ask of one node label; the labels of domains first. */
+    static Stream<Option> options(AdviceTrial trial) {
+        List<String> domains =
+                trial.policy().policy().spec().domains().stream().map(Domain::key).toList();
+        return trial.role().all().values().stream()
+                .flatMap(pod -> pod.constraints().affinity().terms().stream())
+                .flatMap(term -> term.labels().stream())
+                .map(Requirement::key)
+                .distinct()
+                .sorted(
+                        Comparator.comparing((String key) -> !domains.contains(key))
+                                .thenComparing(Comparator.naturalOrder()))
+                .limit(MOST_KEYS)
+                .map(key -> without(trial, key));
+    }
+
+    /** Says that all members are held in one value of a domain that a goal loses, if they are. */
+    static Optional<String> note(AdviceTrial trial, Goal goal) {
+        List<NodeAffinity> affinities =
+                trial.role().all().values().stream()
+                        .map(pod -> pod.constraints().affinity())
+                        .distinct()
+                        .toList();
+        if (affinities.stream().anyMatch(NodeAffinity::isEmpty)) {
+            return Optional.empty();
+        }
+        List<NodeState> nodes =
+                trial.view().nodes().stream()
+                        .filter(node -> affinities.stream().anyMatch(one -> one.matches(node)))
+                        .toList();
+        for (Domain domain : trial.policy().policy().spec().domains()) {
+            List<String> values =
+                    nodes.stream()
+                            .filter(node ->
+                                    domain.name().equals(Domain.NODE_NAME)
+                                            || Topology.hasLabel(domain, node))
+                            .map(node -> Topology.valueOf(domain, node))
+                            .filter(Objects::nonNull)
+                            .distinct()
+                            .toList();
+            if (goal.lose().containsKey(domain.name()) && values.size() == 1) {
+                return Optional.of(
+                        "the nodeSelector or node affinity of the members allows only %s %s"
+                                .formatted(domain.name(), values.getFirst()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static Option without(AdviceTrial trial, String key) {
+        List<Change> changes = new ArrayList<>();
+        trial.role()
+                .all()
+                .values()
+                .forEach(pod -> changes.add(new Change.PodPut(without(pod, key))));
+        for (StatefulSetState owner :
+                trial.view().statefulSets(trial.policy().policy().namespace())) {
+            if (trial.role().all().values().stream().anyMatch(owner::owns)) {
+                changes.add(
+                        new Change.StatefulSetPut(
+                                new StatefulSetState(
+                                        owner.namespace(),
+                                        owner.name(),
+                                        owner.replicas(),
+                                        owner.firstOrdinal(),
+                                        without(owner.template(), key),
+                                        owner.claims(),
+                                        owner.parked(),
+                                        owner.deletesClaims(),
+                                        owner.ownerKind(),
+                                        owner.parallel())));
+            }
+        }
+        return new Option(
+                List.of(
+                        new AdviceStep(
+                                AdviceStep.Action.Unpin, trial.role().role().name(), "", key, "")),
+                changes);
+    }
+
+    private static PodState without(PodState pod, String key) {
+        List<Term> terms =
+                pod.constraints().affinity().terms().stream()
+                        .map(term ->
+                                new Term(
+                                        term.labels().stream()
+                                                .filter(one -> !one.key().equals(key))
+                                                .toList(),
+                                        term.fields()))
+                        .toList();
+        // A term that asks for nothing would match no node.
+        boolean free =
+                terms.stream().anyMatch(term -> term.labels().isEmpty() && term.fields().isEmpty());
+        NodeAffinity affinity = free ? NodeAffinity.ANYWHERE : new NodeAffinity(terms);
+        return pod.with(fields ->
+                fields.constraints =
+                        new SchedulingConstraints(affinity, pod.constraints().tolerations()));
+    }
+}

@@ -1,0 +1,72 @@
+package dev.holdfast.dryrun.drain;
+
+import dev.holdfast.dryrun.text.Lines;
+import dev.holdfast.policy.PolicyStatus;
+import dev.holdfast.presets.discovery.ReportUse;
+import dev.holdfast.reason.Reason;
+import dev.holdfast.reason.Remedy;
+
+/** {@link DrainCheck} for people. */
+public final class DrainCheckText {
+    private DrainCheckText() {}
+
+    /**
+     * The text.
+     *
+     * @param verbose also the notes about databases that are not in the way
+     */
+    public static Lines of(DrainCheck check, boolean verbose) {
+        String name = check.subject().name();
+        String verb =
+                check.subject().kind().verb
+                        + (check.subject().names().size() > 1 ? " together" : "");
+        String sentence =
+                switch (check.verdict()) {
+                    case HOLD -> name + " may be " + verb + ".";
+                    case FAIL -> name + " must not be " + verb + ":";
+                    case UNKNOWN -> "Whether " + name + " may be " + verb + " is unknown:";
+                };
+        Lines lines = new Lines();
+        // A yes then rests on less than the reader expects. Any other answer names its own causes.
+        boolean yes = check.verdict() == PolicyStatus.Result.HOLD;
+        if (yes) {
+            ReportUse.texts(check.reports(), false).forEach(text -> lines.add("", text));
+        }
+        lines.verdict(sentence, check.verdict());
+        for (Reason reason : check.answer().reasons()) {
+            lines.add("  ", reason.toString());
+        }
+        check.answer().reasons().stream()
+                .flatMap(reason -> reason.remedies().stream())
+                .distinct()
+                .forEach(remedy -> add(remedy, lines));
+        check.ofData().forEach(warning -> lines.add("  ", "warning: " + warning));
+        for (BudgetHold hold : check.budgets()) {
+            lines.add("  ", "warning: " + hold.text());
+            add(hold.remedy(), lines);
+        }
+        check.notes().stream()
+                .filter(note -> verbose || !check.asides().contains(note))
+                .forEach(note -> lines.add("", note));
+        if (check.verdict() == PolicyStatus.Result.UNKNOWN && !check.annotations().isEmpty()) {
+            lines.add("", "If a workload needs a majority, say so:");
+            check.annotations().forEach(command -> lines.command("  " + command));
+        }
+        check.unasked().ifPresent(note -> lines.add("", note));
+        check.evidence().ifPresent(weakest -> lines.add("", weakest.text()));
+        check.reports().stream()
+                .filter(report -> report.fresh() || !yes)
+                .forEach(report -> lines.add("", report.text()));
+        if (!verbose && !check.asides().isEmpty()) {
+            lines.add(
+                    "",
+                    "More: --verbose (what is assumed of the databases that are not in the way)");
+        }
+        return lines;
+    }
+
+    private static void add(Remedy remedy, Lines lines) {
+        lines.add("  ", "To do: " + remedy.action());
+        remedy.command().ifPresent(command -> lines.command("  " + command));
+    }
+}

@@ -1,0 +1,319 @@
+package dev.holdfast.dryrun.plan;
+
+import dev.holdfast.dryrun.plan.PlacementReview.GoalChange;
+import dev.holdfast.dryrun.plan.PlacementReview.GoalState;
+import dev.holdfast.dryrun.plan.PlacementReview.Member;
+import dev.holdfast.dryrun.plan.PlacementReview.Move;
+import dev.holdfast.dryrun.plan.PlacementReview.Status;
+import dev.holdfast.dryrun.plan.PlacementReview.Verdict;
+import dev.holdfast.eviction.EvictionAnswer;
+import dev.holdfast.eviction.EvictionResult;
+import dev.holdfast.policy.PolicyStatus;
+import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.presets.discovery.Evidence;
+import dev.holdfast.presets.discovery.ReportUse;
+import dev.holdfast.reason.Reason;
+import dev.holdfast.reason.ToDo;
+import dev.holdfast.status.DatabaseHealth;
+import dev.holdfast.status.Wording;
+import dev.holdfast.view.Rollout;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Collects what speaks against a yes while a {@link PlacementReview} is answered. */
+final class PlanObjections {
+    private final Set<String> against = new LinkedHashSet<>();
+    private final Set<String> already = new LinkedHashSet<>();
+    private final Set<String> unknown = new LinkedHashSet<>();
+    private final List<String> outages = new ArrayList<>();
+    private final List<ToDo> next = new ArrayList<>();
+    private final List<ToDo> nextIfUnknown = new ArrayList<>();
+    private final Set<String> notModelled = new TreeSet<>();
+    private Optional<ToDo> enforce = Optional.empty();
+    private Optional<Verdict> evictions = Optional.empty();
+    private Optional<Evidence> evidence = Optional.empty();
+    private List<ReportUse> reports = List.of();
+    private Optional<String> unasked = Optional.empty();
+    private final List<String> notes = new ArrayList<>();
+    private final Set<String> stopped = new TreeSet<>();
+    private final Set<String> untouched = new TreeSet<>();
+    private final Set<String> aside = new TreeSet<>();
+    private final Set<String> assumed = new TreeSet<>();
+
+    /**
+     * Something that speaks against a yes.
+     *
+     * @param certain whether it makes the answer no, and not only unknown
+     * @param cause a clause
+     * @param help what to do about it
+     */
+    void add(boolean certain, String cause, Optional<ToDo> help) {
+        (certain ? against : unknown).add(cause);
+        help.ifPresent((certain ? next : nextIfUnknown)::add);
+    }
+
+    /** Something that is not known, as a clause. */
+    void doubt(String cause) {
+        unknown.add(cause);
+    }
+
+    /** What speaks against the evictions of a drain or a scale-down. */
+    void refuse(String what, EvictionAnswer answer) {
+        if (!answer.reasons().isEmpty()) {
+            boolean certain = answer.result() == EvictionResult.REFUSED;
+            add(
+                    certain,
+                    what
+                            + (certain ? " would" : " may")
+                            + " take too much away: "
+                            + String.join(
+                                    "; ", answer.reasons().stream().map(Reason::message).toList()),
+                    answer.reasons().getFirst().remedies().stream().findFirst().map(ToDo::of));
+        }
+    }
+
+    /** A StatefulSet may stop, {@code namespace/name}. */
+    void stops(String statefulSet) {
+        stopped.add(statefulSet);
+    }
+
+    /** Whether all that is asked about stops, and may. */
+    boolean isStop(PlanScope scope) {
+        return !stopped.isEmpty() && stopped.containsAll(scope.names());
+    }
+
+    /** A database whose answer is unknown, and that the question does not touch. */
+    void untouched(String policy) {
+        untouched.add(policy);
+    }
+
+    /** A policy whose goals count, though it has nothing on the drained nodes. */
+    void aside(String policy) {
+        aside.add(policy);
+    }
+
+    /**
+     * Nothing keeps kube-scheduler from nodes where less is survived.
+     *
+     * @param how what makes the answer a yes, if nothing else speaks against it
+     */
+    void warnsOnly(String how) {
+        enforce = Optional.of(ToDo.of(how));
+    }
+
+    /** What to do about a no, where nothing better is known. */
+    void help(ToDo what) {
+        next.add(what);
+    }
+
+    /** Whether the evictions of a drain are allowed. */
+    void evictions(Verdict verdict) {
+        evictions = Optional.of(verdict);
+    }
+
+    /** The weakest evidence of the databases that are judged. */
+    void evidence(Evidence weakest) {
+        evidence = Optional.of(weakest);
+    }
+
+    /** Notes the reports about the databases that are judged. All else must have been counted. */
+    void reports(Databases databases, Set<String> policies) {
+        reports = databases.reports(policies);
+        unasked = databases.unasked(policies, _ -> !isNo() && unknown.isEmpty(), "survive");
+    }
+
+    /** Whether there is a drain, and its evictions are allowed. */
+    boolean evictionsAllowed() {
+        return evictions.equals(Optional.of(Verdict.YES));
+    }
+
+    /** Whether the evictions of a drain are refused. */
+    boolean isRefused() {
+        return evictions.equals(Optional.of(Verdict.NO));
+    }
+
+    /** What a similar question answers. */
+    void note(String sentences) {
+        if (!notes.contains(sentences)) {
+            notes.add(sentences);
+        }
+    }
+
+    /** Something that may exclude nodes and is not checked. */
+    void notModelled(String what) {
+        notModelled.add(what);
+    }
+
+    /** Something that is taken for granted. */
+    void assume(String sentence) {
+        assumed.add(sentence);
+    }
+
+    /** Counts a goal as it would be. */
+    void judge(GoalChange goal, GoalState after) {
+        if (after.result() == PolicyStatus.Result.UNKNOWN) {
+            add(
+                    false,
+                    "`" + goal.goal() + "` of " + goal.policy() + ": " + after.because(),
+                    Optional.empty());
+        } else if (after.result() == PolicyStatus.Result.FAIL) {
+            if (goal.before().filter(after::equals).isPresent()) {
+                already.add(
+                        "`%s` of %s fails already: %s"
+                                .formatted(goal.goal(), goal.policy(), after.because()));
+            } else {
+                add(true, "in " + goal.policy() + ", " + after.because(), Optional.empty());
+            }
+        }
+    }
+
+    /**
+     * Counts what is left of a database.
+     *
+     * @param policy {@code namespace/name}
+     * @param lose the domains that are lost
+     * @param stuck its members that wait for a node already, or would find none
+     */
+    void judge(String policy, DatabaseHealth left, List<String> lose, Set<String> stuck) {
+        if (left.result() == PolicyStatus.Result.UNKNOWN) {
+            add(false, policy + " without " + named(lose) + ": " + left.text(), Optional.empty());
+        } else if (left.result() == PolicyStatus.Result.FAIL) {
+            add(
+                    true,
+                    policy
+                            + " does not work without "
+                            + named(lose)
+                            + left.need().map(need -> ": " + need.text()).orElse("")
+                            + left.cause(),
+                    Optional.empty());
+        } else if (!left.lost().isEmpty() && !stuck.isEmpty()) {
+            add(
+                    false,
+                    "%s without %s: %s, and %s may find no node"
+                            .formatted(policy, named(lose), left.text(), String.join(", ", stuck)),
+                    Optional.empty());
+        } else if (!left.lost().isEmpty()) {
+            outages.add("in " + policy + " " + left.text());
+        }
+    }
+
+    /** Whether a goal or a member makes the answer no. */
+    boolean isNo() {
+        return !against.isEmpty() || !already.isEmpty();
+    }
+
+    /**
+     * The whole answer.
+     *
+     * @param lose the domains that are lost
+     * @param databases what presets assume
+     */
+    Status status(
+            PlanScope scope,
+            List<String> lose,
+            List<Member> members,
+            List<GoalChange> goals,
+            List<String> databases) {
+        List<String> all = new ArrayList<>(databases);
+        all.addAll(assumed);
+        if (!untouched.isEmpty()) {
+            note(
+                    "These have no member and no copy on the nodes, and do not count: "
+                            + Wording.names(List.copyOf(untouched))
+                            + ". holdfast survive says more about them.");
+        }
+        List<String> besides = aside.stream().filter(one -> !untouched.contains(one)).toList();
+        if (!besides.isEmpty()) {
+            note(
+                    "These are listed too, but have no member and no copy on the nodes: "
+                            + Wording.names(besides)
+                            + ".");
+        }
+        // What the change would break comes first.
+        against.addAll(already);
+        if (!notModelled.isEmpty()) {
+            unknown.add("not checked: " + String.join(", ", notModelled));
+        }
+        boolean probable = !isNo() && unknown.isEmpty() && enforce.isPresent();
+        Verdict verdict =
+                isNo()
+                        ? Verdict.NO
+                        : unknown.isEmpty() && !probable ? Verdict.YES : Verdict.UNKNOWN;
+        Optional<ToDo> toDo =
+                probable ? enforce : (isNo() ? next : nextIfUnknown).stream().findFirst();
+        return new Status(
+                verdict,
+                switch (verdict) {
+                    case YES -> "Yes: " + yes(scope, lose, members, goals) + ".";
+                    case NO -> "No: " + first(against) + ".";
+                    case UNKNOWN ->
+                            probable
+                                    ? "Probably: "
+                                            + yes(scope, lose, members, goals)
+                                            + ". But no policy is enforced, so kube-scheduler may"
+                                            + " choose other nodes. With `enforcement: Enforce`"
+                                            + " it is a yes."
+                                    : "Unknown: " + first(unknown) + ".";
+                },
+                toDo.map(ToDo::text),
+                members,
+                goals,
+                List.copyOf(notModelled),
+                all,
+                toDo.map(ToDo::commands).orElse(List.of()),
+                evictions,
+                notes,
+                (isNo() ? against : unknown).stream().skip(1).toList(),
+                scope.rollouts().stream().map(Rollout::key).toList(),
+                evidence.map(Evidence::toString),
+                reports,
+                unasked);
+    }
+
+    /** {@link Status#moreReasons} has the rest. */
+    private static String first(Set<String> causes) {
+        int more = causes.size() - 1;
+        return causes.iterator().next()
+                + (more == 0
+                        ? ""
+                        : more == 1
+                                ? ". There is 1 more reason"
+                                : ". There are " + more + " more reasons");
+    }
+
+    private static String named(List<String> lose) {
+        return String.join(" and ", lose).replace('=', ' ');
+    }
+
+    private String yes(
+            PlanScope scope, List<String> lose, List<Member> members, List<GoalChange> goals) {
+        String who = scope.who() + (untouched.isEmpty() ? "" : " that is affected");
+        if (isStop(scope)) {
+            return "the stop of %s is allowed. Its claims keep the data, and it is down until its members run again"
+                    .formatted(who);
+        }
+        if (!outages.isEmpty()) {
+            return "%s keeps what its policy asks for without %s, but %s"
+                    .formatted(who, named(lose), String.join("; ", outages));
+        }
+        if (!lose.isEmpty()) {
+            return who + " works without " + named(lose);
+        }
+        long placed = members.stream().filter(one -> one.change() != Move.GONE).count();
+        Set<String> survived = new LinkedHashSet<>();
+        goals.stream()
+                .filter(goal -> goal.after().isPresent() && !untouched.contains(goal.policy()))
+                .forEach(goal -> survived.add(goal.survived()));
+        if (survived.isEmpty()) {
+            return "no database is affected";
+        }
+        return (placed == 0 ? "" : "every member has a node, and ")
+                + who
+                + " survives the loss of "
+                + String.join(" or ", survived);
+    }
+}

@@ -1,0 +1,207 @@
+package dev.holdfast.dryrun.plan;
+
+import dev.holdfast.dryrun.plan.PlacementReview.Spec;
+import dev.holdfast.dryrun.plan.PlacementReview.Subject;
+import dev.holdfast.policy.Domain;
+import dev.holdfast.policy.document.Problem;
+import dev.holdfast.view.Change;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.NodeState;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.Rollout;
+import dev.holdfast.view.StatefulSetState;
+import dev.holdfast.whatif.WhatIf;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a {@link PlacementReview} is about.
+ *
+ * @param statefulSets the StatefulSets, with the replicas that they are to have
+ * @param rollouts what operators do to the databases that are asked about
+ * @param names of what is asked about, {@code namespace/name}; empty: all databases
+ * @param owners what controls its pods, {@code namespace/name}
+ */
+record PlanScope(
+        List<StatefulSetState> statefulSets,
+        List<Rollout> rollouts,
+        Set<String> names,
+        Set<String> owners,
+        List<NodeState> drained,
+        List<NodeState> lost) {
+    private static final int NAMED = 10;
+
+    /**
+     * Finds everything that a question names.
+     *
+     * @param view with all that is applied
+     * @param everyPod whether all namespaces are in the view
+     * @param problems gets what is not there
+     */
+    static PlanScope of(
+            ClusterView view,
+            boolean everyPod,
+            Manifests applied,
+            Spec spec,
+            List<Problem> problems) {
+        List<StatefulSetState> statefulSets = new ArrayList<>();
+        Set<String> owners = new TreeSet<>();
+        List<Rollout> rollouts =
+                applied.rollouts().stream()
+                        .filter(one -> spec.subject().filter(it -> !isAbout(one, it)).isEmpty())
+                        .toList();
+        if (spec.subject().isEmpty()) {
+            for (Change change : applied.changes()) {
+                if (change instanceof Change.StatefulSetPut(StatefulSetState statefulSet)) {
+                    statefulSets.add(statefulSet);
+                    owners.add(statefulSet.key());
+                }
+            }
+        } else if (rollouts.isEmpty()) {
+            Subject subject = spec.subject().get();
+            owners.add(subject.toString());
+            @Nullable StatefulSetState statefulSet =
+                    view.owner(subject.namespace(), subject.name());
+            if (statefulSet != null) {
+                statefulSets.add(statefulSet);
+            } else if (!hasPods(view, subject)) {
+                problems.add(
+                        new Problem(
+                                "spec.subject",
+                                "there is no StatefulSet "
+                                        + subject
+                                        + (everyPod ? "" : "; not all namespaces were read")));
+            }
+        }
+        Set<String> names = new TreeSet<>(owners);
+        for (Rollout rollout : rollouts) {
+            names.add(rollout.key());
+            rollout.owners().forEach(owner -> owners.add(rollout.namespace() + "/" + owner));
+        }
+        List<StatefulSetState> wanted = scaled(statefulSets, spec.replicas(), problems);
+        long pods =
+                wanted.stream().mapToLong(StatefulSetState::replicas).sum()
+                        + rollouts.stream()
+                                .flatMap(one -> one.changes().stream())
+                                .filter(Change.PodPut.class::isInstance)
+                                .count();
+        if (pods > PlacementReview.MOST_PODS) {
+            problems.add(
+                    new Problem(
+                            "spec",
+                            "%d replicas are too many for one question; the most are %d"
+                                    .formatted(pods, PlacementReview.MOST_PODS)));
+        }
+        return new PlanScope(
+                wanted,
+                rollouts,
+                names,
+                owners,
+                nodes(view, spec.drain(), Domain.NODE_NAME, "spec.drain", problems),
+                lost(view, spec.lose(), problems));
+    }
+
+    private static boolean isAbout(Rollout rollout, Subject subject) {
+        return rollout.namespace().equals(subject.namespace())
+                && (rollout.name().equals(subject.name())
+                        || rollout.owners().contains(subject.name()));
+    }
+
+    private static boolean hasPods(ClusterView view, Subject subject) {
+        boolean[] found = {false};
+        view.pods(subject.namespace())
+                .forEach(pod -> found[0] |= ownerOf(pod).equals(subject.toString()));
+        return found[0];
+    }
+
+    private static String ownerOf(PodState pod) {
+        return pod.namespace() + "/" + pod.owner().map(PodState.Owner::name).orElse("");
+    }
+
+    private static List<StatefulSetState> scaled(
+            List<StatefulSetState> statefulSets,
+            Optional<Integer> replicas,
+            List<Problem> problems) {
+        if (replicas.isPresent() && statefulSets.size() != 1 && problems.isEmpty()) {
+            problems.add(new Problem("spec.replicas", "needs one StatefulSet as the subject"));
+        }
+        return replicas.isEmpty()
+                ? statefulSets
+                : statefulSets.stream()
+                        .map(statefulSet -> statefulSet.withReplicas(replicas.get()))
+                        .toList();
+    }
+
+    private static List<NodeState> lost(
+            ClusterView view, List<String> lose, List<Problem> problems) {
+        Set<String> names = new TreeSet<>();
+        List<NodeState> lost = new ArrayList<>();
+        for (int i = 0; i < lose.size(); i++) {
+            String field = "spec.lose[" + i + "]";
+            String[] parts = lose.get(i).split("=", 2);
+            if (parts.length < 2) {
+                problems.add(new Problem(field, "must be DOMAIN=VALUE, for example zone=a"));
+                continue;
+            }
+            nodes(view, List.of(parts[1]), parts[0], field, problems).stream()
+                    .filter(node -> names.add(node.name()))
+                    .forEach(lost::add);
+        }
+        return lost;
+    }
+
+    private static List<NodeState> nodes(
+            ClusterView view,
+            List<String> values,
+            String domain,
+            String field,
+            List<Problem> problems) {
+        List<NodeState> found = new ArrayList<>();
+        for (String value : values) {
+            List<NodeState> nodes = WhatIf.nodesOf(view, domain, value);
+            if (nodes.isEmpty()) {
+                List<String> known = List.copyOf(WhatIf.valuesOf(view, domain));
+                String there =
+                        known.isEmpty()
+                                ? "no node has this label"
+                                : "there is "
+                                        + String.join(", ", known.stream().limit(NAMED).toList())
+                                        + (known.size() > NAMED ? " and more" : "");
+                problems.add(
+                        new Problem(field, "there is no " + domain + " " + value + "; " + there));
+            }
+            found.addAll(nodes);
+        }
+        return found;
+    }
+
+    /** Whether no database is named. */
+    boolean isEverything() {
+        return names.isEmpty();
+    }
+
+    /** Whether the question names this pod's database, or all. */
+    boolean has(PodState pod) {
+        return isEverything() || owners.contains(ownerOf(pod));
+    }
+
+    /** Whether something fails or is taken away. */
+    boolean isTrouble() {
+        return !drained.isEmpty() || !lost.isEmpty();
+    }
+
+    /** The nodes that are drained or lost. */
+    List<NodeState> troubled() {
+        return Stream.concat(drained.stream(), lost.stream()).toList();
+    }
+
+    /** What is asked about, for people. */
+    String who() {
+        return isEverything() ? "every database" : String.join(", ", names);
+    }
+}

@@ -1,0 +1,263 @@
+package dev.holdfast.dryrun.plan;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.holdfast.dryrun.plan.PlacementReview.Member;
+import dev.holdfast.dryrun.plan.PlacementReview.Move;
+import dev.holdfast.dryrun.plan.PlacementReview.Refusal;
+import dev.holdfast.dryrun.situation.Situation;
+import dev.holdfast.dryrun.text.NodeNames;
+import dev.holdfast.fit.NodeFit;
+import dev.holdfast.fit.Obstacle;
+import dev.holdfast.policy.Domain;
+import dev.holdfast.reason.Kubectl;
+import dev.holdfast.reason.Reason;
+import dev.holdfast.reason.ReasonCode;
+import dev.holdfast.reason.ToDo;
+import dev.holdfast.replica.DataVolume;
+import dev.holdfast.view.Change;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.NodeState;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.Topology;
+import dev.holdfast.whatif.PodPlaces;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Places members one after the other as kube-scheduler would with the extender's answers, and
+ * counts each as running from then on. For one thread.
+ */
+final class PlannedPlacement {
+    /** Reasons that say that something is unknown, and not that the node is wrong. */
+    private static final Set<ReasonCode> OPEN =
+            Set.of(ReasonCode.COPIES_UNKNOWN, ReasonCode.GROUP_UNKNOWN);
+
+    private final Situation situation;
+    private final PlanObjections objections;
+    private final NodeFit room;
+    private final Set<String> leaving = new HashSet<>();
+
+    private final List<Free> free = new ArrayList<>();
+    private ClusterView view;
+
+    /**
+     * A member that kube-scheduler may put on any node.
+     *
+     * @param allowed whether it has a node that its policy would allow
+     */
+    record Free(PodState pod, boolean allowed) {}
+
+    /**
+     * @param leaving nodes that members have to leave, which are no news to who asks
+     */
+    PlannedPlacement(
+            Situation situation,
+            ClusterView view,
+            List<NodeState> leaving,
+            PlanObjections objections) {
+        leaving.forEach(node -> this.leaving.add(node.name()));
+        this.situation = situation;
+        this.view = view;
+        this.objections = objections;
+        this.room = new NodeFit(view);
+    }
+
+    /** The cluster with everybody who was placed. */
+    ClusterView view() {
+        return view;
+    }
+
+    /** Those who were placed and that no policy keeps from other nodes. */
+    List<Free> free() {
+        return free;
+    }
+
+    /** Gives others their nodes first: nobody knows who comes when. */
+    void settle(List<PodState> others) {
+        room.settle(others, view.nodes());
+        if (!others.isEmpty()) {
+            objections.assume(
+                    (others.size() == 1
+                                    ? "1 other pod of these nodes finds"
+                                    : others.size() + " other pods of these nodes find")
+                            + " room elsewhere before the members do.");
+        }
+    }
+
+    /** Where a member of the view runs afterwards. */
+    Member member(String namespace, String name) {
+        PodState member = requireNonNull(view.pod(namespace, name));
+        if (member.node().isPresent()) {
+            return placed(member, Move.KEEP, member.node().get(), List.of());
+        }
+        PodState pod = member.reservedOn(Optional.empty());
+        view = view.apply(new Change.PodPut(pod));
+        PodPlaces places = PodPlaces.of(view, room, pod, situation.now());
+        List<Refusal> refused = NodeRefusals.of(places);
+        Optional<NodeState> likely = places.likely();
+        if (likely.isEmpty()) {
+            return none(pod, places, refused);
+        }
+        Optional<String> node = likely.map(NodeState::name);
+        doubt(pod, likely.get());
+        if (!places.decision().enforced()) {
+            free.add(new Free(pod, places.best().isPresent()));
+        }
+        room.take(pod, likely.get());
+        PodState running = pod.runningOn(node.get());
+        view = view.apply(new Change.PodPut(running));
+        Optional<String> before = before(pod);
+        Move change = before.isEmpty() ? Move.NEW : before.equals(node) ? Move.KEEP : Move.MOVED;
+        return placed(running, change, node.get(), refused);
+    }
+
+    private Optional<String> before(PodState pod) {
+        @Nullable PodState was = situation.view().pod(pod.namespace(), pod.name());
+        return was == null ? Optional.empty() : was.node();
+    }
+
+    private Member placed(PodState pod, Move change, String node, List<Refusal> refused) {
+        return new Member(
+                pod.key(),
+                change,
+                Optional.of(node),
+                before(pod).filter(from -> !from.equals(node)),
+                domains(pod, node),
+                Optional.empty(),
+                refused);
+    }
+
+    private Map<String, String> domains(PodState pod, String name) {
+        Map<String, String> values = new LinkedHashMap<>();
+        int id = view.nodeId(name);
+        @Nullable NodeState node = id < 0 ? null : view.node(id);
+        List<Domain> domains =
+                view.policiesOf(pod).stream()
+                        .findFirst()
+                        .map(policy -> policy.policy().spec().domains())
+                        .orElse(List.of(Domain.ZONE));
+        for (Domain domain : domains) {
+            @Nullable String value =
+                    node == null || !Topology.hasLabel(domain, node)
+                            ? null
+                            : Topology.valueOf(domain, node);
+            if (value != null && !domain.name().equals(Domain.NODE_NAME)) {
+                values.put(domain.name(), value);
+            }
+        }
+        return values;
+    }
+
+    private ToDo afterDrain(PodState pod, String node) {
+        if (!requireNonNull(situation.view().node(node)).ready()) {
+            return ToDo.of("bring " + node + " back");
+        }
+        return ToDo.of(
+                "if %s may be down for that long, drain; afterwards uncordon %s"
+                        .formatted(pod.name(), node),
+                Kubectl.uncordon(node));
+    }
+
+    private Member none(PodState pod, PodPlaces places, List<Refusal> refused) {
+        // Nodes that the policy allows, and where something passing is in the way, tell most.
+        Optional<Refusal> reason =
+                refused.stream()
+                        .filter(one -> !leaving.containsAll(one.nodes()))
+                        .max(
+                                Comparator.comparing((Refusal one) -> one.code().isEmpty())
+                                        .thenComparingInt(one -> one.nodes().size()));
+        String because =
+                reason.map(one -> "not on " + NodeNames.of(one.nodes()) + ": " + one.message())
+                        .orElse("there is no other node");
+        boolean open = isOpen(pod, places);
+        List<String> later = places.afterWait();
+        Optional<String> home = before(pod).filter(leaving::contains);
+        if (home.isPresent() && !open && !objections.isRefused()) {
+            objections.add(
+                    true,
+                    "%s%s stays down until %s is back%s; %s"
+                            .formatted(
+                                    objections.evictionsAllowed()
+                                            ? "the evictions are allowed, but "
+                                            : "",
+                                    pod.key(),
+                                    home.get(),
+                                    later.isEmpty() ? "" : " or maxWait is over",
+                                    because),
+                    Optional.of(afterDrain(pod, home.get())));
+        } else {
+            objections.add(
+                    !open,
+                    pod.key() + (open ? " may have no node; " : " has no node; ") + because,
+                    places.toDo(leaving));
+        }
+        return new Member(
+                pod.key(),
+                Move.NONE,
+                Optional.empty(),
+                before(pod),
+                Map.of(),
+                Optional.of(
+                        because
+                                + (later.isEmpty()
+                                        ? ""
+                                        : "; after maxWait it may start on "
+                                                + NodeNames.of(later))),
+                refused);
+    }
+
+    /** Whether something is unknown, or the pod may preempt others on an allowed node. */
+    private static boolean isOpen(PodState pod, PodPlaces places) {
+        for (PodPlaces.OfNode node : places.nodes()) {
+            boolean full =
+                    node.obstacle().filter(one -> one.kind() == Obstacle.Kind.Full).isPresent();
+            if ((full && node.allowedByPolicy() && pod.needs().mayPreempt())
+                    || places.reasons(node).stream().map(Reason::code).anyMatch(OPEN::contains)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** What may lead the member elsewhere, or nowhere. */
+    private void doubt(PodState pod, NodeState chosen) {
+        NodeFit.notModelled(view, pod).forEach(objections::notModelled);
+
+        if (!situation.everyPod() || !NodeFit.isKnown(chosen)) {
+            objections.notModelled("how much room the nodes have");
+        }
+        DataVolume.assumptions(view, List.of(pod)).forEach(objections::assume);
+        for (DataVolume volume : DataVolume.allOf(view, pod)) {
+            if (volume.claim() == null || volume.unbound()) {
+                doubt(volume);
+            }
+        }
+    }
+
+    private void doubt(DataVolume volume) {
+        @Nullable String chooses = volume.placedFirstBy(view);
+        Optional<String> named =
+                volume.claim() == null ? Optional.empty() : volume.claim().storageClass();
+        if (chooses != null) {
+            objections.notModelled(
+                    "where StorageClass "
+                            + chooses
+                            + " makes volumes: it does not wait for the pod");
+        } else if (named.map(view::storageClass).isEmpty()) {
+            objections.notModelled(
+                    "where volumes can be made: "
+                            + named.map(name -> "StorageClass " + name + " is not in the state")
+                                    .orElse("there is not one default StorageClass"));
+        } else {
+            objections.assume("The storage has room for new volumes on the chosen nodes.");
+        }
+    }
+}

@@ -1,0 +1,259 @@
+package dev.holdfast.dryrun.plan;
+
+import dev.holdfast.dryrun.situation.Situation;
+import dev.holdfast.eviction.EvictionAnswer;
+import dev.holdfast.eviction.ScaleDown;
+import dev.holdfast.policy.PolicySpec.Enforcement;
+import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.presets.discovery.ReportedRoles;
+import dev.holdfast.presets.generate.Generation;
+import dev.holdfast.status.RemainingService;
+import dev.holdfast.status.Wording;
+import dev.holdfast.view.Change;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.PolicyMembers;
+import dev.holdfast.view.Rollout;
+import dev.holdfast.view.Software;
+import dev.holdfast.view.StatefulSetState;
+import dev.holdfast.whatif.WhatIf;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives the databases of a plan the pods that they are to have, and judges those that go. For one
+ * thread.
+ */
+final class PlannedResize {
+    private static final String FEWER = "fewer replicas";
+
+    /** So many members are taken away one by one; each step judges the cluster again. */
+    private static final int MOST_STEPS = 8;
+
+    private final Situation situation;
+    private final PlanObjections objections;
+    private final List<PodState> gone = new ArrayList<>();
+
+    /**
+     * @param situation the cluster before, with the resources that presets read afterwards
+     */
+    PlannedResize(Situation situation, PlanObjections objections) {
+        this.situation = situation;
+        this.objections = objections;
+    }
+
+    /** The pods that fewer replicas have removed. */
+    List<PodState> gone() {
+        return gone;
+    }
+
+    /** The view after all that the scope asks for. */
+    ClusterView of(ClusterView view, PlanScope scope) {
+        ClusterView scaled = view;
+        for (StatefulSetState statefulSet : scope.statefulSets()) {
+            List<PodState> leaving = ScaleDown.leaving(scaled, statefulSet, statefulSet.replicas());
+            if (!leaving.isEmpty()) {
+                gone.addAll(leaving);
+                judge(view, statefulSet, leaving);
+            }
+            scaled =
+                    WhatIf.scaled(
+                            restarted(scaled, statefulSet), statefulSet, statefulSet.replicas());
+        }
+        for (Rollout rollout : scope.rollouts()) {
+            scaled = rolledOut(scaled, rollout);
+        }
+        scaled = followed(view, scaled);
+        List<String> reported =
+                gone.stream()
+                        .filter(pod -> ReportedRoles.isInGroup(view, pod))
+                        .map(PodState::name)
+                        .toList();
+        if (!reported.isEmpty()) {
+            objections.note(
+                    "A report still has %s in its groups, so they count as lost. Take them out of the database first, and ask again."
+                            .formatted(Wording.names(reported)));
+        }
+        return scaled;
+    }
+
+    /** The leader's policies follow their databases, in the namespaces where a size changes. */
+    private ClusterView followed(ClusterView before, ClusterView after) {
+        Map<String, Enforcement> namespaces = new TreeMap<>();
+        after.forEachPolicy(members -> {
+            if (members.policy().kept().isPresent()) {
+                namespaces.merge(
+                        members.policy().namespace(),
+                        members.policy().spec().enforcement(),
+                        (one, other) -> one == Enforcement.Enforce ? one : other);
+            }
+        });
+        namespaces.keySet().removeIf(it -> before.pods(it).equals(after.pods(it)));
+        ClusterView followed = after;
+        for (Map.Entry<String, Enforcement> each : namespaces.entrySet()) {
+            String namespace = each.getKey();
+            ClusterView protectedView =
+                    after.apply(
+                            new Change.ProtectionPut(
+                                    namespace,
+                                    after.protection(namespace)
+                                            .or(() -> Optional.of(each.getValue()))));
+            for (Generation.Outcome outcome :
+                    Generation.of(
+                                    protectedView,
+                                    namespace,
+                                    situation.presets(),
+                                    situation.resources())
+                            .policies()) {
+                if (outcome.stored().isPresent() && outcome.now().isPresent()) {
+                    followed = followed.apply(new Change.PolicyPut(outcome.now().get().policy()));
+                }
+            }
+        }
+        return followed;
+    }
+
+    /**
+     * These operators take each member out of the database before they remove its pod. So only the
+     * state afterwards counts, and the guard of a written policy.
+     */
+    private ClusterView rolledOut(ClusterView view, Rollout rollout) {
+        rollout.unknown().forEach(objections::doubt);
+        rollout.assumed().forEach(objections::assume);
+        gone.addAll(rollout.leaving());
+        ClusterView after = ScaleDown.without(view, rollout.leaving());
+        for (Change change : rollout.changes()) {
+            if (change instanceof Change.StatefulSetPut(StatefulSetState statefulSet)) {
+                List<PodState> leaving =
+                        ScaleDown.leaving(view, statefulSet, statefulSet.replicas());
+                if (leaving.stream().anyMatch(pod -> !view.policiesOf(pod).isEmpty())) {
+                    objections.refuse(FEWER, scaleDown(view, statefulSet, leaving));
+                }
+            }
+            after = WhatIf.applied(after, change);
+        }
+        return after;
+    }
+
+    private void judge(ClusterView view, StatefulSetState statefulSet, List<PodState> leaving) {
+        ClusterView now = situation.databases(view).view();
+        ClusterView judged = resized(view, statefulSet);
+        EvictionAnswer answer = scaleDown(judged, statefulSet, leaving);
+        boolean covered = leaving.stream().allMatch(pod -> hasRole(now, pod));
+        if (statefulSet.replicas() == 0 && answer.allowed() && covered) {
+            objections.stops(statefulSet.key());
+        } else if (answer.allowed() || !goesOneByOne(view, statefulSet, leaving.size())) {
+            objections.refuse(FEWER, answer);
+        }
+    }
+
+    private static boolean hasRole(ClusterView view, PodState pod) {
+        return view.policiesOf(pod).stream().anyMatch(policy -> !policy.rolesOf(pod).isEmpty());
+    }
+
+    /** An operator shrinks a quorum member by member, and the quorum follows each step. */
+    private boolean goesOneByOne(ClusterView view, StatefulSetState wanted, int steps) {
+        if (wanted.ownerKind().isEmpty() || wanted.replicas() == 0 || steps > MOST_STEPS) {
+            return false;
+        }
+        ClusterView smaller = view;
+        for (int size = wanted.replicas() + steps - 1; size >= wanted.replicas(); size--) {
+            StatefulSetState next = wanted.withReplicas(size);
+            List<PodState> last = ScaleDown.leaving(smaller, next, size);
+            ClusterView larger =
+                    smaller.apply(new Change.StatefulSetPut(wanted.withReplicas(size + 1)));
+            if (last.size() != 1
+                    || following(larger, next).isEmpty()
+                    || !scaleDown(resized(larger, next), next, last).allowed()) {
+                return false;
+            }
+            smaller = ScaleDown.without(smaller, next, size, last);
+        }
+        objections.assume("The operator removes one member at a time.");
+        return true;
+    }
+
+    private EvictionAnswer scaleDown(
+            ClusterView view, StatefulSetState statefulSet, List<PodState> leaving) {
+        return ScaleDown.of(
+                view,
+                ScaleDown.Request.of(statefulSet),
+                leaving.stream().sorted(PlacementAnswer.IN_TURN).toList(),
+                situation.now());
+    }
+
+    /**
+     * The cluster in which the members of a scale-down are judged. A preset takes its factor from
+     * the number of members, so it has another afterwards: the old factor says whether they may go
+     * at once, but only the new one says which goals hold.
+     */
+    private ClusterView resized(ClusterView view, StatefulSetState statefulSet) {
+        ClusterView judged = situation.databases(view).view();
+        List<PodState> leaving = ScaleDown.leaving(view, statefulSet, statefulSet.replicas());
+        for (PolicyMembers policy : following(view, statefulSet)) {
+            judged =
+                    judged.apply(
+                            new Change.PolicyPut(
+                                    policy.policy()
+                                            .withGoals(_ -> List.of(RemainingService.WORKS_NOW))));
+            if (leaving.stream().noneMatch(pod -> ReportedRoles.isInGroup(view, pod))) {
+                objections.assume(
+                        "The removed members are also taken out of "
+                                + policy.policy().key()
+                                + " itself, so that its quorum counts only those that stay.");
+            }
+        }
+        return judged;
+    }
+
+    /** The generated policies that change with the size of a StatefulSet. */
+    private List<PolicyMembers> following(ClusterView view, StatefulSetState statefulSet) {
+        Databases now = situation.databases(view);
+        Databases then =
+                situation.databases(WhatIf.scaled(view, statefulSet, statefulSet.replicas()));
+        List<PolicyMembers> following = new ArrayList<>();
+        for (PolicyMembers policy : now.view().policies(statefulSet.namespace())) {
+            String key = policy.policy().key();
+            Databases.@Nullable Known smaller = then.known().get(key);
+            Databases.@Nullable Known larger = now.known().get(key);
+            // Stripes keep the width that they were written with.
+            boolean striped =
+                    policy.roles().stream()
+                            .anyMatch(role -> role.role().replication().erasure().isPresent());
+            if (smaller != null
+                    && larger != null
+                    && !striped
+                    && !smaller.document().equals(larger.document())) {
+                following.add(policy);
+            }
+        }
+        return following;
+    }
+
+    /** The service does not read what pods run. */
+    private static boolean isSame(PodState now, PodState applied) {
+        return now.equals(applied)
+                || now.equals(applied.with(pod -> pod.software = Software.UNREAD));
+    }
+
+    /** A new template recreates every pod, and it has to find a node by it. */
+    private ClusterView restarted(ClusterView view, StatefulSetState statefulSet) {
+        @Nullable StatefulSetState now =
+                situation.view().owner(statefulSet.namespace(), statefulSet.name());
+        if (now == null || isSame(now.template(), statefulSet.template())) {
+            return view;
+        }
+        ClusterView restarted = view;
+        for (int i = 0; i < statefulSet.replicas(); i++) {
+            PodState pod = statefulSet.pod(i);
+            if (view.pod(pod.namespace(), pod.name()) != null) {
+                restarted = restarted.apply(new Change.PodPut(pod));
+            }
+        }
+        return restarted;
+    }
+}

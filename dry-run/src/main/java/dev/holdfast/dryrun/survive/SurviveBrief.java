@@ -1,0 +1,80 @@
+package dev.holdfast.dryrun.survive;
+
+import dev.holdfast.dryrun.text.Lines;
+import dev.holdfast.policy.PolicyStatus.Result;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** {@link Survive} on one screen: the table, and the worst few databases with their fix. */
+public final class SurviveBrief {
+    private static final int ROWS = 10;
+    private static final int WORST = 3;
+
+    private SurviveBrief() {}
+
+    public static Lines of(Survive answer) {
+        return of(answer, true).orIfTooLong(() -> of(answer, false));
+    }
+
+    /**
+     * @param basis whether the worst databases come with what their answers rest on
+     */
+    private static Lines of(Survive answer, boolean basis) {
+        Lines lines = new Lines();
+        SurviveText.opening(answer, ROWS, lines);
+        Set<String> shown = new HashSet<>();
+        Set<String> reasons = new HashSet<>();
+        for (Survive.OfRole role : worstRoles(answer)) {
+            GoalAnswer worst = worstAnswer(role).orElseThrow();
+            // Many databases may be unknown for one cause.
+            boolean repeats = worst.result() == Result.UNKNOWN && reasons.contains(worst.because());
+            if (shown.size() < WORST && !repeats && shown.add(role.policy())) {
+                reasons.add(worst.because());
+                lines.gap().add("", SurviveText.header(role));
+                lines.add(
+                        "  ",
+                        (worst.result() == Result.FAIL ? "NO: " : "Unknown: ") + worst.because());
+                if (basis) {
+                    Stream.concat(role.basis().stream(), role.notes().stream())
+                            .forEach(text -> lines.add("  ", text));
+                }
+                role.workload().ifPresent(workload -> SurviveText.workload(workload, lines));
+                SurviveText.bestFix(role, lines);
+            }
+        }
+        SurviveText.closing(answer, lines);
+
+        return lines.gap()
+                .add(
+                        "",
+                        "More: --verbose (all databases, all assumptions)  --advice (other fixes)");
+    }
+
+    /** The roles that are no yes: by their databases in the table, and within one a no first. */
+    private static List<Survive.OfRole> worstRoles(Survive answer) {
+        Map<String, Result> results =
+                answer.summary().databases().stream()
+                        .collect(
+                                Collectors.toMap(
+                                        SurviveSummary.Database::policy,
+                                        SurviveSummary.Database::result));
+        return answer.worstFirst().stream()
+                .filter(role ->
+                        worstAnswer(role)
+                                .filter(worst -> worst.result() == results.get(role.policy()))
+                                .isPresent())
+                .toList();
+    }
+
+    private static Optional<GoalAnswer> worstAnswer(Survive.OfRole role) {
+        return role.counted().stream()
+                .filter(goal -> goal.result() != Result.HOLD)
+                .max(Comparator.comparingInt(goal -> SurviveResults.weight(goal.result())));
+    }
+}

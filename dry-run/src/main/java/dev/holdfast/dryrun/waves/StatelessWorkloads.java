@@ -1,0 +1,147 @@
+package dev.holdfast.dryrun.waves;
+
+import dev.holdfast.dryrun.situation.Situation;
+import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.status.Wording;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PodState;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * The workloads that have several pods and are no databases. A drain keeps one Ready pod of each.
+ * Making one looks at every pod.
+ */
+public final class StatelessWorkloads {
+    private static final Set<String> KINDS =
+            Set.of("ReplicaSet", "StatefulSet", "ReplicationController");
+
+    private final ClusterView view;
+    private final PodShapes shapes;
+    private final LackOfRoom lacks;
+
+    /** Their Ready pods, by their keys. */
+    private final Map<String, List<PodState>> ready = new TreeMap<>();
+
+    public StatelessWorkloads(Situation situation, Databases databases) {
+        this(situation, new PodShapes(databases.view()));
+    }
+
+    StatelessWorkloads(Situation situation, PodShapes shapes) {
+        this.view = shapes.view();
+        this.shapes = shapes;
+        this.lacks = new LackOfRoom(situation, shapes);
+        // One pod that is being replaced makes two, but of two ReplicaSets.
+        Set<List<Object>> owners = new HashSet<>();
+        Set<String> several = new HashSet<>();
+        view.forEachPod(pod ->
+                key(pod).filter(_ ->
+                                !pod.terminating()
+                                        && !pod.finished()
+                                        && view.policiesOf(pod).isEmpty())
+                        .ifPresent(key -> {
+                            if (!owners.add(List.of(pod.namespace(), pod.owner()))) {
+                                several.add(key);
+                            }
+                            if (pod.ready() && pod.node().isPresent()) {
+                                ready.computeIfAbsent(key, _ -> new ArrayList<>()).add(pod);
+                            }
+                        }));
+        ready.keySet().retainAll(several);
+    }
+
+    private static Optional<String> key(PodState pod) {
+        return pod.owner()
+                .flatMap(owner ->
+                        key(
+                                pod.namespace(),
+                                owner,
+                                pod.labels().getOrDefault("pod-template-hash", "")));
+    }
+
+    /**
+     * The {@code namespace/name} of a pod's workload; empty unless its owner replaces pods.
+     *
+     * @param hash the pod's label {@code pod-template-hash}
+     */
+    public static Optional<String> key(String namespace, PodState.Owner owner, String hash) {
+        String name = owner.name();
+        return Optional.of(
+                        namespace
+                                + "/"
+                                + (name.endsWith("-" + hash)
+                                        ? name.substring(0, name.length() - hash.length() - 1)
+                                        : name))
+                .filter(_ -> KINDS.contains(owner.kind()));
+    }
+
+    /** Whether a drain waits for a second Ready pod. It does not where none can ever come. */
+    public boolean keepsOne(String key) {
+        return ready.containsKey(key) && !stops(ready.get(key));
+    }
+
+    private boolean stops(List<PodState> pods) {
+        return nodes(pods).size() == 1 && cannotMove(pods);
+    }
+
+    private boolean cannotMove(List<PodState> pods) {
+        return pods.stream()
+                .allMatch(pod -> lacks.waits(pod) && (shapes.isTied(pod) || lacks.isAccepted(pod)));
+    }
+
+    private static Set<String> nodes(List<PodState> pods) {
+        return pods.stream().flatMap(pod -> pod.node().stream()).collect(Collectors.toSet());
+    }
+
+    /** Sentences about those that stop with one of these nodes, or hold it up, whenever it goes. */
+    public List<String> risks(Predicate<String> going) {
+        List<String> risks = new ArrayList<>();
+        ready.forEach((key, pods) -> {
+            String where = Wording.names(nodes(pods));
+            if (isOnlyOn(pods, going) && stops(pods)) {
+                risks.add(
+                        "%s has no Ready pod until %s is back, because no other node can take its pods"
+                                .formatted(key, where));
+            } else if (isOnlyOn(pods, going) && pods.size() == 1) {
+                risks.add(
+                        "only one pod of %s is Ready, so holdfast drain empties %s only once another is"
+                                .formatted(key, where));
+            }
+        });
+        return risks;
+    }
+
+    /** Sentences about those that have no Ready pod outside the nodes of a wave. */
+    List<String> warnings(Predicate<String> wave) {
+        List<String> warnings = new ArrayList<>(risks(wave));
+        Map<Boolean, List<String>> spread =
+                ready.entrySet().stream()
+                        .filter(each ->
+                                isOnlyOn(each.getValue(), wave)
+                                        && nodes(each.getValue()).size() > 1)
+                        .collect(
+                                Collectors.groupingBy(
+                                        each -> cannotMove(each.getValue()),
+                                        TreeMap::new,
+                                        Collectors.mapping(
+                                                Map.Entry::getKey, Collectors.toList())));
+        spread.forEach((tied, names) ->
+                warnings.add(
+                        "all pods of %s are in this wave%s; holdfast drain evicts the last once another is Ready, but kubectl drain needs a PodDisruptionBudget for that"
+                                .formatted(
+                                        Wording.names(names),
+                                        tied ? ", and no other node can take them" : "")));
+        return warnings;
+    }
+
+    private static boolean isOnlyOn(List<PodState> pods, Predicate<String> nodes) {
+        return pods.stream().allMatch(pod -> pod.node().filter(nodes).isPresent());
+    }
+}

@@ -1,0 +1,192 @@
+package dev.holdfast.dryrun.waves;
+
+import dev.holdfast.dryrun.drain.BudgetHold;
+import dev.holdfast.eviction.EvictionAnswer;
+import dev.holdfast.eviction.EvictionResult;
+import dev.holdfast.reason.BudgetRemedy;
+import dev.holdfast.reason.Reason;
+import dev.holdfast.reason.Remedy;
+import java.util.List;
+import java.util.Optional;
+
+/** What keeps a node out of a wave, or out of all. */
+public sealed interface WaveBlocker {
+
+    /**
+     * For programs: {@code max}, {@code data}, {@code unknown}, {@code budget}, {@code service} or
+     * {@code room}.
+     */
+    String cause();
+
+    /** What is in the way, for people. */
+    List<String> reasons();
+
+    /** What helps a node that cannot go even alone. */
+    default List<Remedy> remedies() {
+        return List.of();
+    }
+
+    /** What helps most against one of its {@link #reasons}. */
+    default Optional<Remedy> firstFix(String reason) {
+        return remedies().stream().findFirst();
+    }
+
+    /** Whether it may end by itself. */
+    default boolean passes() {
+        return remedies().stream().anyMatch(WaveBlocker::isWait);
+    }
+
+    private static boolean isWait(Remedy remedy) {
+        return remedy instanceof Remedy.WaitForMembers
+                || (remedy instanceof Remedy.OnlyClaims left && !left.scaledAway())
+                || remedy instanceof Remedy.WaitForHealth
+                || remedy instanceof Remedy.WaitToSettle
+                || remedy instanceof Remedy.WaitToCatchUp
+                || remedy instanceof Remedy.WaitForReport
+                || remedy instanceof Remedy.RenewReport
+                || remedy instanceof Remedy.WaitForCopies
+                || remedy instanceof Remedy.WaitForNodes
+                || remedy instanceof BudgetRemedy.AwaitRecovery
+                || remedy instanceof BudgetRemedy.WaitForBudget;
+    }
+
+    /** The wave has as many nodes as were asked for. */
+    record Full(int max) implements WaveBlocker {
+        @Override
+        public String cause() {
+            return "max";
+        }
+
+        @Override
+        public List<String> reasons() {
+            return List.of(
+                    "--max allows %d %s in a wave".formatted(max, max == 1 ? "node" : "nodes"));
+        }
+    }
+
+    /**
+     * A database or a volume would suffer, or may.
+     *
+     * @param heals whether the cause is a state that a database or a storage system repairs itself
+     */
+    record Data(EvictionAnswer answer, boolean heals) implements WaveBlocker {
+        @Override
+        public Optional<Remedy> firstFix(String reason) {
+            return answer.reasons().get(reasons().indexOf(reason)).remedies().stream().findFirst();
+        }
+
+        @Override
+        public boolean passes() {
+            return heals || WaveBlocker.super.passes();
+        }
+
+        @Override
+        public String cause() {
+            return answer.result() == EvictionResult.REFUSED ? "data" : "unknown";
+        }
+
+        @Override
+        public List<String> reasons() {
+            return answer.reasons().stream().map(Reason::toString).toList();
+        }
+
+        @Override
+        public List<Remedy> remedies() {
+            return answer.reasons().stream()
+                    .flatMap(reason -> reason.remedies().stream())
+                    .distinct()
+                    .toList();
+        }
+    }
+
+    /**
+     * The wave has as many pods of a PodDisruptionBudget as that lets go.
+     *
+     * @param budget {@code namespace/name}
+     * @param rule how an operator limits a wave instead, as words that follow the budget
+     */
+    record Spent(String budget, int allowed, Optional<String> rule) implements WaveBlocker {
+        @Override
+        public String cause() {
+            return "budget";
+        }
+
+        @Override
+        public List<String> reasons() {
+            return List.of(
+                    "PodDisruptionBudget "
+                            + budget
+                            + " "
+                            + rule.orElse(
+                                    "allows the eviction of only %d %s at a time"
+                                            .formatted(allowed, allowed == 1 ? "pod" : "pods")));
+        }
+    }
+
+    /** PodDisruptionBudgets keep the drain of this node from ending. */
+    record Held(List<BudgetHold> holds) implements WaveBlocker {
+        @Override
+        public String cause() {
+            return "budget";
+        }
+
+        @Override
+        public List<String> reasons() {
+            return holds.stream().map(BudgetHold::text).toList();
+        }
+
+        @Override
+        public List<Remedy> remedies() {
+            return holds.stream().map(BudgetHold::remedy).distinct().toList();
+        }
+
+        @Override
+        public Optional<Remedy> firstFix(String reason) {
+            return Optional.of(holds.get(reasons().indexOf(reason)).remedy());
+        }
+
+        @Override
+        public boolean passes() {
+            return holds.stream().map(BudgetHold::remedy).allMatch(WaveBlocker::isWait);
+        }
+    }
+
+    /** The wave would have all pods of a service that the whole cluster needs. */
+    record Stopped(String service) implements WaveBlocker {
+        @Override
+        public String cause() {
+            return "service";
+        }
+
+        @Override
+        public List<String> reasons() {
+            return List.of(service + " would have no Ready pod");
+        }
+    }
+
+    /**
+     * A pod has to move, and no node that stays has room for it.
+     *
+     * @param pod {@code namespace/name}
+     * @param pause accepts that the pod waits for its node
+     */
+    record NoRoom(String pod, Remedy pause) implements WaveBlocker {
+        @Override
+        public String cause() {
+            return "room";
+        }
+
+        @Override
+        public List<String> reasons() {
+            return List.of("no other node has room for " + pod);
+        }
+
+        @Override
+        public List<Remedy> remedies() {
+            return List.of(
+                    new Remedy.InWords(
+                            "add a node that " + pod + " can run on, or make room on one"),
+                    pause);
+        }
+    }
+}

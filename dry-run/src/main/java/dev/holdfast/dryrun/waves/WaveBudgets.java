@@ -1,0 +1,170 @@
+package dev.holdfast.dryrun.waves;
+
+import dev.holdfast.dryrun.drain.BudgetHold;
+import dev.holdfast.dryrun.drain.BudgetHolds;
+import dev.holdfast.dryrun.drain.OperatorBudgets;
+import dev.holdfast.eviction.DisruptionBudget;
+import dev.holdfast.eviction.DisruptionBudget.Count;
+import dev.holdfast.eviction.DisruptionBudgets;
+import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.status.Wording;
+import dev.holdfast.view.BudgetCondition;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PodState;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What the drain of each node takes of the PodDisruptionBudgets. */
+final class WaveBudgets {
+    private record Counted(DisruptionBudget budget, Count count) {}
+
+    /**
+     * What one node takes of something that a budget limits.
+     *
+     * @param key equal for shares of the same thing
+     * @param budget {@code namespace/name}
+     * @param allowed how many may be away in one wave
+     * @param rule how an operator's rule limits it, as words that follow the budget; absent for the
+     *     budget's own count
+     */
+    record Share(String key, String budget, int pods, int allowed, Optional<String> rule) {}
+
+    private final BudgetHolds holds;
+    private final Predicate<PodState> waits;
+    private final Map<String, List<Counted>> byPod = new HashMap<>();
+
+    /** What operators' rules add, by the keys of the pods. */
+    private final Map<String, List<Share>> ofRules = new HashMap<>();
+
+    /**
+     * @param waits tests whether a pod stays down until its node is back
+     */
+    WaveBudgets(Databases databases, DisruptionBudgets budgets, Predicate<PodState> waits) {
+        ClusterView view = databases.view();
+        this.holds = new BudgetHolds(databases, budgets);
+        this.waits = waits;
+        for (List<DisruptionBudget> ofNamespace : budgets.byNamespace().values()) {
+            for (DisruptionBudget budget : ofNamespace) {
+                Counted counted = new Counted(budget, budget.count(view));
+                for (PodState pod : view.pods(budget.namespace(), budget.selector())) {
+                    byPod.computeIfAbsent(pod.key(), _ -> new ArrayList<>()).add(counted);
+                    if (counted.count.mayBeDown() == 0 && pod.node().isPresent()) {
+                        holds.operators()
+                                .rule(pod, budget)
+                                .ifPresent(rule -> add(rule, pod, budget.key()));
+                    }
+                }
+            }
+        }
+    }
+
+    private void add(OperatorBudgets.Rule rule, PodState pod, String budget) {
+        int others = rule.others().size();
+        if (rule.needs().contains(BudgetCondition.Standby) && others > 0) {
+            Optional<String> text =
+                    Optional.of(
+                            "keeps "
+                                    + pod.name()
+                                    + " until a switchover, and its standbys must stay meanwhile");
+            add(pod, new Share("standbys " + budget, budget, others, others, text));
+            rule.others()
+                    .forEach(other ->
+                            add(other, new Share("standbys " + budget, budget, 1, others, text)));
+        }
+        if (rule.needs().contains(BudgetCondition.OtherCopies)) {
+            String node = pod.node().orElseThrow();
+            // Volumes on the same nodes limit a wave alike.
+            holds.operators()
+                    .volumesOn(node, rule)
+                    .map(holds.operators()::openCopies)
+                    .distinct()
+                    .filter(nodes -> nodes.contains(node))
+                    .forEach(nodes ->
+                            add(
+                                    pod,
+                                    new Share(
+                                            "copies " + nodes,
+                                            budget,
+                                            1,
+                                            nodes.size() - 1,
+                                            Optional.of(
+                                                    "is lifted only while one of "
+                                                            + Wording.names(nodes)
+                                                            + " keeps its copy of a volume"))));
+        }
+    }
+
+    private void add(PodState pod, Share share) {
+        ofRules.computeIfAbsent(pod.key(), _ -> new ArrayList<>()).add(share);
+    }
+
+    private List<Counted> of(PodState pod) {
+        return byPod.getOrDefault(pod.key(), List.of());
+    }
+
+    /** What the evictions of a node's pods take. */
+    List<Share> shares(List<PodState> evicted) {
+        Map<String, Share> shares = new TreeMap<>();
+        evicted.stream()
+                .flatMap(pod ->
+                        Stream.concat(
+                                counted(pod), ofRules.getOrDefault(pod.key(), List.of()).stream()))
+                .forEach(share ->
+                        shares.merge(
+                                share.key,
+                                share,
+                                (sum, more) ->
+                                        new Share(
+                                                sum.key,
+                                                sum.budget,
+                                                sum.pods + more.pods,
+                                                sum.allowed,
+                                                sum.rule)));
+        return List.copyOf(shares.values());
+    }
+
+    private Stream<Share> counted(PodState pod) {
+        return of(pod).stream()
+                .filter(one -> BudgetHolds.spends(pod, one.budget, one.count))
+                .map(one ->
+                        new Share(
+                                one.budget.key(),
+                                one.budget.key(),
+                                1,
+                                one.count.allowed(),
+                                Optional.empty()));
+    }
+
+    /** What holds up the eviction of one node's pods, the worst first. */
+    List<BudgetHold> holds(List<PodState> evicted) {
+        boolean held =
+                shares(evicted).stream().anyMatch(share -> share.pods > share.allowed)
+                        || evicted.stream().anyMatch(pod -> of(pod).size() > 1);
+        return held ? holds.of(evicted, waits) : List.of();
+    }
+
+    /** The keys of those of one node's pods that go one after the other, and can move. */
+    Set<String> inTurn(List<PodState> evicted) {
+        return holds(evicted).stream()
+                .filter(hold -> hold.kind() == BudgetHold.Kind.IN_TURN)
+                .flatMap(hold -> evicted.stream().filter(pod -> hold.pods().contains(pod.key())))
+                .filter(waits.negate())
+                .map(PodState::key)
+                .collect(Collectors.toSet());
+    }
+
+    /** The holds with which the drain of a node does not end; empty if there is none. */
+    Optional<WaveBlocker> endless(List<PodState> evicted) {
+        return Optional.of(holds(evicted).stream().filter(hold -> !hold.ends()).toList())
+                .filter(some -> !some.isEmpty())
+                .map(WaveBlocker.Held::new);
+    }
+}

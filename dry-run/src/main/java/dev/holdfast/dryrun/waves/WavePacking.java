@@ -1,0 +1,186 @@
+package dev.holdfast.dryrun.waves;
+
+import dev.holdfast.dryrun.waves.PodShapes.Shape;
+import dev.holdfast.fit.NodeFit;
+import dev.holdfast.view.PodState;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Packs the pods that leave the nodes of one wave onto the other nodes, each on the first that has
+ * room. A pod that only its own node takes waits for that node. So does a member that its database
+ * can do without, unless it is the wave that leaves it no room.
+ */
+final class WavePacking {
+
+    /**
+     * Pods with a podAntiAffinity have the fewest nodes, so they choose first. Then large pods, as
+     * for any packing.
+     */
+    private static final Comparator<Mover> ORDER =
+            Comparator.comparing((Mover mover) -> !mover.pod.needs().apart().isEmpty())
+                    .thenComparingLong(mover -> mover.shape.requests.getOrDefault("cpu", 0L))
+                    .thenComparingLong(mover -> mover.shape.requests.getOrDefault("memory", 0L))
+                    .reversed()
+                    .thenComparingInt(mover -> mover.shape.nodes.length);
+
+    /**
+     * @param mayWait whether its database works without it
+     */
+    private record Mover(PodState pod, Shape shape, int from, boolean mayWait) {}
+
+    private final PodShapes shapes;
+    private final LackOfRoom lacks;
+    private final BitSet down = new BitSet();
+    private final Map<Integer, List<Mover>> guests = new HashMap<>();
+    private final NodeFit fit;
+
+    /** The nodes of the pods that were placed, by the pods' keys. */
+    private final Map<String, Integer> hosts = new HashMap<>();
+
+    /** For each shape, how many of its nodes are known to be down or full. */
+    private final Map<Shape, Integer> passed = new HashMap<>();
+
+    private final List<PodState> waiting = new ArrayList<>();
+    private final Deque<Runnable> undo = new ArrayDeque<>();
+
+    WavePacking(PodShapes shapes, LackOfRoom lacks) {
+        this.shapes = shapes;
+        this.lacks = lacks;
+        this.fit = new NodeFit(shapes.view());
+    }
+
+    /** The pods that stay down until their nodes are back. */
+    List<PodState> waiting() {
+        return waiting;
+    }
+
+    /**
+     * Takes more nodes away, or nothing.
+     *
+     * @param stopping members whose databases stop until they run again
+     * @return the pod that finds no room; then nothing has changed
+     */
+    Optional<PodState> take(List<CandidateNode> nodes, List<PodState> stopping) {
+        undo.clear();
+        Set<String> needed = new HashSet<>();
+        stopping.forEach(pod -> needed.add(pod.key()));
+        List<Mover> movers = new ArrayList<>();
+        for (CandidateNode node : nodes) {
+            down.set(node.id());
+            undo.push(() -> down.clear(node.id()));
+            movers.addAll(guests.getOrDefault(node.id(), List.of()));
+            Set<String> mayWait =
+                    node.members().stream()
+                            .map(PodState::key)
+                            .filter(key -> !needed.contains(key) && !node.inTurn().contains(key))
+                            .collect(Collectors.toSet());
+            for (PodState pod : node.evicted()) {
+                if (isMadeElsewhere(pod)) {
+                    movers.add(
+                            new Mover(pod, shapes.of(pod), node.id(), mayWait.contains(pod.key())));
+                }
+            }
+        }
+        movers.sort(ORDER);
+        // A pod that leaves is in nobody's way.
+        for (Mover mover : movers) {
+            fit.remove(mover.pod);
+        }
+        Map<String, Integer> before = new HashMap<>();
+        movers.forEach(mover ->
+                before.put(mover.pod.key(), hosts.getOrDefault(mover.pod.key(), mover.from)));
+        undo.push(() ->
+                movers.forEach(
+                        mover -> put(mover.pod, before.getOrDefault(mover.pod.key(), mover.from))));
+        Set<Shape> homeless = new HashSet<>();
+        for (Mover mover : movers) {
+            if (!place(mover)) {
+                if (!waits(mover, homeless)) {
+                    undo.forEach(Runnable::run);
+                    return Optional.of(mover.pod);
+                }
+                // It comes back to where it was.
+                put(mover.pod, mover.from);
+                waiting.add(mover.pod);
+                undo.push(waiting::removeLast);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Nobody makes a pod without an owner again. Longhorn makes one instance manager for each node.
+     */
+    static boolean isMadeElsewhere(PodState pod) {
+        return pod.owner().filter(owner -> !owner.kind().equals("InstanceManager")).isPresent();
+    }
+
+    /**
+     * @param homeless the shapes whose nodes are known to be all down
+     */
+    private boolean waits(Mover mover, Set<Shape> homeless) {
+        Shape shape = mover.shape;
+        if (shapes.isTied(mover.pod)) {
+            return true;
+        }
+        if (!mover.mayWait) {
+            return lacks.isHarmless(mover.pod, down.cardinality());
+        }
+        if (homeless.contains(shape) || Arrays.stream(shape.nodes).allMatch(down::get)) {
+            homeless.add(shape);
+            return true;
+        }
+        // A node that goes alone leaves its members as much room as they can ever get.
+        return down.cardinality() == 1 || !shapes.fitsElsewhere(mover.pod);
+    }
+
+    private boolean place(Mover mover) {
+        Shape shape = mover.shape;
+        int before = passed.getOrDefault(shape, 0);
+        int next = before;
+        // From the end, because waves take nodes from the beginning.
+        int last = shape.nodes.length - 1;
+        while (next <= last && !hasRoom(mover.pod, shape.nodes[last - next])) {
+            next++;
+        }
+        if (next > before) {
+            passed.put(shape, next);
+            undo.push(() -> passed.put(shape, before));
+        }
+        while (next <= last
+                && !(hasRoom(mover.pod, shape.nodes[last - next])
+                        && fit.isApart(mover.pod, shapes.node(shape.nodes[last - next])))) {
+            next++;
+        }
+        if (next > last) {
+            return false;
+        }
+        int host = shape.nodes[last - next];
+        List<Mover> there = guests.computeIfAbsent(host, _ -> new ArrayList<>());
+        there.add(mover);
+        undo.push(there::removeLast);
+        put(mover.pod, host);
+        return true;
+    }
+
+    private void put(PodState pod, int node) {
+        hosts.put(pod.key(), node);
+        fit.take(pod, shapes.node(node));
+    }
+
+    private boolean hasRoom(PodState pod, int node) {
+        return !down.get(node) && fit.hasRoom(pod, shapes.node(node));
+    }
+}

@@ -1,0 +1,182 @@
+package dev.holdfast.guard;
+
+import dev.holdfast.guard.CurrentState.CurrentPod;
+import dev.holdfast.policy.DataPlacementPolicy;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PolicyMembers;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Decides the calls that wait for the same policies, one after the other, with one write for all:
+ *
+ * <ol>
+ *   <li>read the ledgers, and then the objects that the view does not show as the ledgers say;
+ *   <li>ask the engine for each call, in a state that holds all that was allowed before it;
+ *   <li>write the ledgers on condition of their versions, and only then answer. If another instance
+ *       wrote first, begin again.
+ * </ol>
+ */
+final class GuardTurn {
+    /** How often the calls are decided again because another instance came first. */
+    private static final int ATTEMPTS = 8;
+
+    /** After this time no further call is decided; the rest waits for the next turn. */
+    private static final Duration LONGEST = Duration.ofMillis(300);
+
+    /**
+     * A write costs the API server as much as the ledger is long. So a long ledger is written less
+     * often: a pause of one millisecond for so many entries. A database of usual size has none.
+     */
+    private static final int ENTRIES_PER_MILLISECOND = 8;
+
+    private static final long LONGEST_PAUSE_MILLIS = 500;
+
+    private final CurrentState current;
+    private final NodeLeases leases;
+    private final InstantSource time;
+
+    /**
+     * What a turn leaves.
+     *
+     * @param next calls that it did not get to, in their order
+     * @param later calls that wait for the Lease of a node
+     * @param pause before the next turn of these policies
+     */
+    record Rest(List<GuardCall> next, List<GuardCall> later, Duration pause) {
+        static final Rest NONE = new Rest(List.of(), List.of(), Duration.ZERO);
+    }
+
+    /** Decides calls in one state, and notes in the ledgers what it allows. */
+    interface Judge {
+        /** Empty when the call is to be asked again later. */
+        Optional<Verdict> decide(GuardCall call) throws IOException;
+    }
+
+    GuardTurn(CurrentState current, InstantSource time) {
+        this.current = current;
+        this.leases = new NodeLeases(current);
+        this.time = time;
+    }
+
+    /** Answers each call, fails it, or leaves it in the rest. */
+    Rest take(List<GuardCall> calls, ClusterView view) {
+        try {
+            Map<String, CurrentPod> read = new HashMap<>();
+            for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+                List<GuardCall> waiting =
+                        calls.stream().filter(call -> !call.verdict().isDone()).toList();
+                Optional<Rest> rest =
+                        waiting.isEmpty()
+                                ? Optional.of(Rest.NONE)
+                                : attempt(waiting, view, read, attempt == 0);
+                if (rest.isPresent()) {
+                    return rest.get();
+                }
+            }
+            calls.forEach(call -> call.verdict().complete(new Verdict.Busy()));
+        } catch (IOException | RuntimeException | Error e) {
+            // Whatever it is, the queue must go on.
+            calls.forEach(call -> call.verdict().completeExceptionally(e));
+        }
+        return Rest.NONE;
+    }
+
+    /**
+     * Empty when the ledgers were other ones than those that were read.
+     *
+     * @param read the pods to be placed that earlier attempts have read
+     */
+    private Optional<Rest> attempt(
+            List<GuardCall> calls, ClusterView view, Map<String, CurrentPod> read, boolean first)
+            throws IOException {
+        GuardCall newest = calls.getLast();
+        // A ledger from memory saves a read. If it is outdated, the write fails.
+        boolean fromMemory = first && newest.isPlacing() && newest.policies().size() == 1;
+        Instant now = time.instant();
+        List<LedgerDraft> ledgers = ledgers(newest.policies(), fromMemory);
+        LatestView latest = new LatestView(current, view, ledgers, now);
+        Judge judge =
+                newest.isPlacing()
+                        ? BindingDecisions.read(current, latest, calls, read)
+                        : EvictionDecisions.read(current, latest, calls, leases);
+
+        List<Runnable> answers = new ArrayList<>();
+        List<GuardCall> later = new ArrayList<>();
+        Instant end = time.instant().plus(LONGEST);
+        int done = 0;
+        do {
+            GuardCall call = calls.get(done++);
+            decide(judge, call, answers, later);
+        } while (done < calls.size() && time.instant().isBefore(end));
+
+        List<LedgerDraft> changed =
+                calls.stream().allMatch(GuardTurn::isDryRun)
+                        ? List.of()
+                        : ledgers.stream().filter(LedgerDraft::isChanged).toList();
+        if ((fromMemory && changed.isEmpty()) || !write(changed)) {
+            return Optional.empty();
+        }
+        answers.forEach(Runnable::run);
+        return Optional.of(new Rest(calls.subList(done, calls.size()), later, pause(changed)));
+    }
+
+    private List<LedgerDraft> ledgers(List<PolicyMembers> policies, boolean fromMemory)
+            throws IOException {
+        List<LedgerDraft> ledgers = new ArrayList<>();
+        for (PolicyMembers members : policies) {
+            DataPlacementPolicy policy = members.policy();
+            ledgers.add(
+                    new LedgerDraft(
+                            fromMemory
+                                    ? current.recentLedger(policy.namespace(), policy.name())
+                                    : current.ledger(policy.namespace(), policy.name())));
+        }
+        return ledgers;
+    }
+
+    private static void decide(
+            Judge judge, GuardCall call, List<Runnable> answers, List<GuardCall> later) {
+        if (call.verdict().isDone()) {
+            return;
+        }
+        try {
+            judge.decide(call)
+                    .ifPresentOrElse(
+                            verdict -> answers.add(() -> call.verdict().complete(verdict)),
+                            () -> later.add(call));
+        } catch (IOException | RuntimeException e) {
+            // The other calls are unharmed.
+            call.verdict().completeExceptionally(e);
+        }
+    }
+
+    private static boolean isDryRun(GuardCall call) {
+        return call.question() instanceof GuardCall.Leave leave && leave.dryRun();
+    }
+
+    private boolean write(List<LedgerDraft> ledgers) throws IOException {
+        for (LedgerDraft ledger : ledgers) {
+            if (!current.write(ledger.ledger())) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static Duration pause(List<LedgerDraft> written) {
+        int entries =
+                written.stream()
+                        .mapToInt(ledger -> ledger.members().size() + ledger.claims().size())
+                        .max()
+                        .orElse(0);
+        return Duration.ofMillis(Math.min(LONGEST_PAUSE_MILLIS, entries / ENTRIES_PER_MILLISECOND));
+    }
+}

@@ -1,0 +1,125 @@
+package dev.holdfast.kube;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.Status;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.RequestConfigBuilder;
+import io.fabric8.kubernetes.client.http.HttpClient;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import io.fabric8.kubernetes.client.vertx5.Vertx5HttpClientFactory;
+import io.fabric8.kubernetes.model.jackson.Jackson2JdkTypesModule;
+import io.vertx.core.http.PoolOptions;
+import io.vertx.core.http.WebSocketClientOptions;
+import io.vertx.core.net.ClientOptionsBase;
+import io.vertx.ext.web.client.WebClientOptions;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * A client that is cheap for watches. fabric8 reads the object of a watch event as the type that
+ * its kind is registered for, and turns it into what was asked for only then: with all types
+ * registered, as by default, each Pod would be read into a Pod, written to tokens and read again
+ * into the plain tree. So nothing is registered here but what ends a watch; calls that name their
+ * type (get, list, patch) are not concerned.
+ *
+ * <p>And a watch whose connection is dead, but was never closed, is given up: the API server sends
+ * each watch a bookmark about once a minute, so one that says nothing for much longer is not alive
+ * (or the API server sends none, and the watch begins again where it was, which costs little).
+ * (Keep-alive packets would tell sooner, but Vert.x can have them sent only every two hours with
+ * the JDK's sockets.)
+ */
+public final class ClusterClient {
+    /** Two bookmarks and some time. */
+    private static final Duration QUIET = Duration.ofSeconds(150);
+
+    private ClusterClient() {}
+
+    /** A client for the cluster of this configuration; the caller closes it. */
+    public static KubernetesClient of(Config config) {
+        return of(config, QUIET);
+    }
+
+    /**
+     * The same, with what a {@link Config} cannot say.
+     *
+     * @param connections is called for those of requests, and for those of watches
+     */
+    public static KubernetesClient of(
+            Config config,
+            Consumer<ClientOptionsBase> connections,
+            Consumer<HttpClient.Builder> requests) {
+        return builder(config, new Connections(QUIET, connections))
+                .withHttpClientBuilderConsumer(requests)
+                .build();
+    }
+
+    /**
+     * The same.
+     *
+     * @param quiet how long a connection may say nothing; whole seconds, at least one
+     */
+    public static KubernetesClient of(Config config, Duration quiet) {
+        return builder(config, new Connections(quiet, _ -> {})).build();
+    }
+
+    private static KubernetesClientBuilder builder(Config config, Connections connections) {
+        return new KubernetesClientBuilder()
+                .withConfig(config)
+                .withHttpClientFactory(connections)
+                .withKubernetesSerialization(serialization());
+    }
+
+    /**
+     * The same client, but with one attempt for each request: for whoever asks again anyway. It is
+     * closed with the other one.
+     */
+    public static KubernetesClient impatient(KubernetesClient client) {
+        return client.newClient(
+                        new RequestConfigBuilder(client.getConfiguration().getRequestConfig())
+                                .withRequestRetryBackoffLimit(0)
+                                .build())
+                .adapt(KubernetesClient.class);
+    }
+
+    private static final class Connections extends Vertx5HttpClientFactory {
+        private final Duration quiet;
+        private final Consumer<ClientOptionsBase> more;
+
+        Connections(Duration quiet, Consumer<ClientOptionsBase> more) {
+            this.quiet = quiet;
+            this.more = more;
+        }
+
+        @Override
+        protected void additionalConfig(
+                WebClientOptions requests, WebSocketClientOptions watches, PoolOptions pool) {
+            // The time limit of a request ends with the head of its answer.
+            requests.setIdleTimeoutUnit(TimeUnit.SECONDS)
+                    .setReadIdleTimeout(Math.toIntExact(quiet.toSeconds()));
+            watches.setIdleTimeoutUnit(TimeUnit.SECONDS)
+                    .setReadIdleTimeout(Math.toIntExact(quiet.toSeconds()));
+            more.accept(requests);
+            more.accept(watches);
+        }
+    }
+
+    @JsonIgnoreProperties("managedFields")
+    private interface WithoutManagedFields {}
+
+    private static KubernetesSerialization serialization() {
+        JsonMapper mapper =
+                JsonMapper.builderWithJackson2Defaults()
+                        .addModule(new Jackson2JdkTypesModule())
+                        .addMixIn(ObjectMeta.class, WithoutManagedFields.class)
+                        .build();
+        KubernetesSerialization plain = new KubernetesSerialization(mapper, false);
+        // Without it a watch would not know its end (410 Gone) from an object.
+        plain.registerKubernetesResource("v1", "Status", Status.class);
+        return plain;
+    }
+}

@@ -1,0 +1,66 @@
+package dev.holdfast.operations.drain;
+
+import dev.holdfast.dryrun.Questions;
+import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.view.PodState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+
+/**
+ * A running cluster and its time. Safe for concurrent use. A call waits for an API server that is
+ * away, and fails with {@link CommandFailed} when it stays away or refuses.
+ */
+interface DrainCluster {
+    Instant now();
+
+    /** Lets time pass. */
+    void pause(Duration time) throws CommandFailed;
+
+    /**
+     * Reads all of it again, for the engine.
+     *
+     * @param about the pods whose databases {@code --ask} asks
+     */
+    Questions look(Predicate<PodState> about) throws CommandFailed;
+
+    /** The nodes by name as a watch has them: without a request, and perhaps behind. */
+    Map<String, DrainNode> nodes();
+
+    /** The pods of a node as a watch has them. */
+    List<DrainPod> pods(String node);
+
+    /** The pods of a workload as a watch has them. */
+    List<DrainPod> podsOf(String workload);
+
+    /** Whether a watch has this pod, {@code namespace/name}, as Ready. */
+    boolean isReady(String pod);
+
+    /** A node as it is now. */
+    Optional<DrainNode> read(String node) throws CommandFailed;
+
+    /** The pods of a node as they are now. */
+    List<DrainPod> readPods(String node) throws CommandFailed;
+
+    /** When the kubelet last renewed its Lease; empty when that cannot be read. */
+    Optional<String> heartbeat(String node) throws CommandFailed;
+
+    /**
+     * Changes the cordon and the marks of a node in one write, on condition that nobody has written
+     * it since it was read. Otherwise {@code change} is asked again.
+     *
+     * @return the node after it; empty when there is none
+     */
+    Optional<DrainNode> change(String node, UnaryOperator<DrainNode> change) throws CommandFailed;
+
+    /**
+     * Asks the eviction API for this very pod.
+     *
+     * @return why it may not go now; empty when it goes or is gone
+     */
+    Optional<String> evict(DrainPod pod) throws CommandFailed;
+}

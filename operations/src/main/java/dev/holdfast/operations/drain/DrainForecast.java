@@ -1,0 +1,97 @@
+package dev.holdfast.operations.drain;
+
+import dev.holdfast.dryrun.Questions;
+import dev.holdfast.dryrun.survive.UnknownWorkload;
+import dev.holdfast.dryrun.waves.Waves;
+import dev.holdfast.dryrun.waves.WavesText;
+import dev.holdfast.operations.drain.DrainProgress.Event;
+import dev.holdfast.presets.facts.DrainConsent;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Names the nodes that a drain cannot take, before it cordons one. */
+final class DrainForecast {
+    private DrainForecast() {}
+
+    /**
+     * @param alsoPassing whether to name those that waiting may help; after a stop in a wave these
+     *     are most
+     */
+    static void tell(
+            DrainContext context,
+            Questions state,
+            Collection<String> remaining,
+            boolean alsoPassing) {
+        List<String> nodes =
+                remaining.stream()
+                        .filter(node -> state.situation().view().nodeId(node) >= 0)
+                        .toList();
+        if (nodes.isEmpty()) {
+            return;
+        }
+        DrainOptions options = context.options();
+        List<Waves.Blocked> blocked =
+                new ArrayList<>(NextWave.plan(state, nodes, options).blocked());
+        if (!blocked.isEmpty()) {
+            // A node shows only its worst obstacle. Whoever accepts that one must not be surprised
+            // by the next.
+            Questions accepted = state.accepting(new DrainConsent(true, true, options.lossOf()));
+            List<Waves.Blocked> behind =
+                    NextWave.plan(
+                                    accepted,
+                                    blocked.stream().map(Waves.Blocked::node).toList(),
+                                    options)
+                            .blocked();
+            behind.stream()
+                    .filter(next ->
+                            blocked.stream()
+                                    .noneMatch(first ->
+                                            first.node().equals(next.node())
+                                                    && first.blocker()
+                                                            .reasons()
+                                                            .containsAll(next.blocker().reasons())))
+                    .toList()
+                    .forEach(blocked::add);
+        }
+        blocked.removeIf(one -> !alsoPassing && one.blocker().passes());
+        for (WavesText.Alike alike : WavesText.blocked(blocked)) {
+            Stream.of(
+                            Stream.of(alike.title()),
+                            alike.why().reasons().stream().map("  "::concat),
+                            alike.why().remedies().stream()
+                                    .map(remedy -> "  To do: " + remedy.text()))
+                    .flatMap(lines -> lines)
+                    .forEach(line -> context.progress().say(Event.note, alike.nodes(), line));
+        }
+        List<String> unknown =
+                blocked.stream()
+                        .filter(one -> one.blocker().cause().equals("unknown"))
+                        .map(Waves.Blocked::node)
+                        .distinct()
+                        .toList();
+        for (String command : UnknownWorkload.commands(state.databases(), Set.copyOf(unknown))) {
+            context.progress()
+                    .say(
+                            Event.note,
+                            unknown,
+                            "If this workload needs a majority, say so: " + command);
+        }
+        for (String node : nodes) {
+            if (!Optional.ofNullable(context.cluster().nodes().get(node))
+                    .map(DrainNode::hasOurCordon)
+                    .orElse(false)) {
+                NextWave.stranding(state, node, options)
+                        .ifPresent(why ->
+                                context.progress()
+                                        .say(
+                                                Event.note,
+                                                List.of(node),
+                                                node + " cannot go now: " + why));
+            }
+        }
+    }
+}

@@ -1,0 +1,190 @@
+package dev.holdfast.operations.drain;
+
+import dev.holdfast.cluster.object.Field;
+import dev.holdfast.dryrun.waves.StatelessWorkloads;
+import dev.holdfast.policy.WellKnown;
+import dev.holdfast.view.NodeState.Drained;
+import dev.holdfast.view.PodState;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Reads Nodes and Pods as a drain needs them, and writes the patch of a Node. */
+final class DrainObjects {
+    /** Our name in managedFields. */
+    static final String MANAGER = "holdfast-drain";
+
+    private static final List<String> NO_SCALE_DOWN =
+            List.of(
+                    "karpenter.sh/do-not-disrupt",
+                    "cluster-autoscaler.kubernetes.io/scale-down-disabled");
+
+    private static final JsonMapper JSON = new JsonMapper();
+
+    private DrainObjects() {}
+
+    static DrainNode node(Field node, int outages) {
+        Field metadata = node.at("metadata");
+        Field annotations = metadata.at("annotations");
+        Optional<Field> ready = ready(node);
+        return new DrainNode(
+                metadata.at("name").text(),
+                metadata.at("labels").at("topology.kubernetes.io/zone").text(),
+                time(metadata.at("creationTimestamp")),
+                new DrainNode.Life(
+                        metadata.at("uid").text(),
+                        node.at("status").at("nodeInfo").at("bootID").text(),
+                        ready.map(it -> it.at("lastTransitionTime").text()).orElse("")),
+                isTrue(ready),
+                outages,
+                node.at("status").at("volumesAttached").items().size(),
+                node.at("spec").at("unschedulable").flag(),
+                metadata.at("managedFields").items().stream()
+                        .anyMatch(entry ->
+                                !entry.at("manager").text().equals(MANAGER)
+                                        && entry.at("fieldsV1")
+                                                .at("f:spec")
+                                                .at("f:unschedulable")
+                                                .isPresent()),
+                annotations.at(WellKnown.DRAIN).nonEmptyText().flatMap(DrainObjects::mark),
+                annotations
+                        .at(WellKnown.DRAINED_MEMBERS)
+                        .nonEmptyText()
+                        .map(members ->
+                                new Drained(
+                                        List.of(members.split(",")),
+                                        time(annotations.at(WellKnown.DRAINED_UNTIL))
+                                                .getEpochSecond()))
+                        .orElse(Drained.NOBODY));
+    }
+
+    /**
+     * A mark that cannot be read is none: the node is then taken whole, and its cordon is not ours.
+     */
+    private static Optional<DrainAnnotation> mark(String text) {
+        try {
+            return Optional.ofNullable(JSON.readValue(text, DrainAnnotation.class));
+        } catch (JacksonException _) {
+            return Optional.empty();
+        }
+    }
+
+    private static Instant time(Field field) {
+        try {
+            return Instant.parse(field.text());
+        } catch (DateTimeParseException _) {
+            return Instant.EPOCH;
+        }
+    }
+
+    private static Optional<Field> ready(Field object) {
+        return object.at("status").at("conditions").items().stream()
+                .filter(condition -> condition.at("type").text().equals("Ready"))
+                .findFirst();
+    }
+
+    private static boolean isTrue(Optional<Field> condition) {
+        return condition.filter(it -> it.at("status").text().equals("True")).isPresent();
+    }
+
+    /**
+     * A JSON merge patch that holds for this version of the node.
+     *
+     * @param keep whether autoscalers must leave the node alone while it is in a wave
+     */
+    static Map<String, Object> patch(Field object, DrainNode from, DrainNode to, boolean keep) {
+        boolean holds = !to.hold().members().isEmpty();
+        Map<String, @Nullable String> annotations =
+                forAutoscalers(object.at("metadata").at("annotations"), keep && to.isInWave());
+        annotations.put(WellKnown.DRAIN, to.mark().map(JSON::writeValueAsString).orElse(null));
+        annotations.put(
+                WellKnown.DRAINED_MEMBERS, holds ? String.join(",", to.hold().members()) : null);
+        annotations.put(
+                WellKnown.DRAINED_UNTIL,
+                holds ? Instant.ofEpochSecond(to.hold().until()).toString() : null);
+        Map<String, Object> patch = new HashMap<>();
+        patch.put(
+                "metadata",
+                Map.of(
+                        "resourceVersion",
+                        object.at("metadata").at("resourceVersion").text(),
+                        "annotations",
+                        annotations));
+        if (from.unschedulable() != to.unschedulable()) {
+            Map<String, @Nullable Boolean> spec = new HashMap<>();
+            spec.put("unschedulable", to.unschedulable() ? true : null);
+            patch.put("spec", spec);
+        }
+        return patch;
+    }
+
+    /**
+     * An autoscaler deletes an empty node, even while its command runs. What others have set stays.
+     */
+    private static Map<String, @Nullable String> forAutoscalers(Field present, boolean wanted) {
+        List<String> ours = List.of(present.at(WellKnown.DRAIN_ADDED).text().split(",", -1));
+        List<String> keys =
+                NO_SCALE_DOWN.stream()
+                        .filter(key ->
+                                ours.contains(key) || (wanted && !present.at(key).isPresent()))
+                        .toList();
+        Map<String, @Nullable String> annotations = new HashMap<>();
+        keys.forEach(key -> annotations.put(key, wanted ? "true" : null));
+        if (!keys.isEmpty()) {
+            annotations.put(WellKnown.DRAIN_ADDED, wanted ? String.join(",", keys) : null);
+        }
+        return annotations;
+    }
+
+    /** By the rules of kubectl drain with {@code --ignore-daemonsets}. */
+    static DrainPod occupant(Field pod) {
+        Field metadata = pod.at("metadata");
+        Optional<PodState.Owner> owner =
+                metadata.at("ownerReferences").items().stream()
+                        .filter(each -> each.at("controller").flag())
+                        .map(each ->
+                                new PodState.Owner(each.at("kind").text(), each.at("name").text()))
+                        .findFirst();
+        Optional<String> controller = owner.map(PodState.Owner::kind);
+        boolean finished =
+                Set.of("Succeeded", "Failed").contains(pod.at("status").at("phase").text());
+        boolean own =
+                metadata.at("labels").at("app.kubernetes.io/name").text().equals("holdfast")
+                        || metadata.at("labels").at(WellKnown.PLACEHOLDER).isPresent();
+        boolean terminating = metadata.at("deletionTimestamp").isPresent();
+        return new DrainPod(
+                metadata.at("namespace").text(),
+                metadata.at("name").text(),
+                metadata.at("uid").text(),
+                pod.at("spec").at("nodeName").text(),
+                owner.flatMap(its ->
+                                StatelessWorkloads.key(
+                                        metadata.at("namespace").text(),
+                                        its,
+                                        metadata.at("labels").at("pod-template-hash").text()))
+                        .orElse(""),
+                metadata.at("annotations").at("kubernetes.io/config.mirror").isPresent()
+                        || controller.filter(Set.of("DaemonSet", "Node")::contains).isPresent(),
+                controller.isEmpty(),
+                pod.at("spec").at("volumes").items().stream()
+                        .anyMatch(volume -> volume.at("emptyDir").isPresent()),
+                finished
+                        ? 0
+                        : (int)
+                                pod.at("spec").at("volumes").items().stream()
+                                        .filter(volume ->
+                                                volume.at("persistentVolumeClaim").isPresent()
+                                                        || volume.at("ephemeral").isPresent())
+                                        .count(),
+                finished || own,
+                isTrue(ready(pod)) && !terminating,
+                terminating);
+    }
+}

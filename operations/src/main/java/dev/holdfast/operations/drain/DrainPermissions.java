@@ -1,0 +1,61 @@
+package dev.holdfast.operations.drain;
+
+import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.exit.ExitCode;
+import dev.holdfast.kube.Permission;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/** Asks the API server whether the user may do all that a drain does. */
+final class DrainPermissions {
+    private DrainPermissions() {}
+
+    /**
+     * Checks them before anything is written.
+     *
+     * @param namespaces those with pods to evict
+     * @throws CommandFailed with all that are missing
+     */
+    static void require(PatientApi api, Set<String> namespaces) throws CommandFailed {
+        Permission evict = Permission.toEvict();
+        List<Permission> missing =
+                new ArrayList<>(
+                        missing(
+                                api,
+                                List.of(
+                                        Permission.to("get", "", "nodes"),
+                                        Permission.to("watch", "", "nodes"),
+                                        Permission.to("patch", "", "nodes"),
+                                        Permission.to("watch", "", "pods"),
+                                        evict,
+                                        lease("create"),
+                                        lease("get").named(LeaseJournal.NAME),
+                                        lease("update").named(LeaseJournal.NAME),
+                                        lease("delete").named(LeaseJournal.NAME))));
+        if (missing.remove(evict)) {
+            missing.addAll(missing(api, namespaces.stream().sorted().map(evict::in).toList()));
+        }
+        if (!missing.isEmpty()) {
+            throw new CommandFailed(
+                    ExitCode.UNAVAILABLE,
+                    "you may not "
+                            + Permission.text(missing)
+                            + "; no node was cordoned. docs/reference/drain.md lists the permissions that a drain needs");
+        }
+    }
+
+    private static Permission lease(String verb) {
+        return Permission.to(verb, "coordination.k8s.io", "leases").in(LeaseJournal.NAMESPACE);
+    }
+
+    private static List<Permission> missing(PatientApi api, List<Permission> needed)
+            throws CommandFailed {
+        List<Boolean> granted = ParallelRequests.each(needed, api::isGranted);
+        return IntStream.range(0, needed.size())
+                .filter(i -> !granted.get(i))
+                .mapToObj(needed::get)
+                .toList();
+    }
+}

@@ -1,0 +1,149 @@
+package dev.holdfast.operations.drain;
+
+import dev.holdfast.policy.document.Printable;
+import dev.holdfast.status.Wording;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Tells what a drain does, a line for each event. Safe for concurrent use. */
+final class DrainProgress {
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
+    private static final JsonMapper JSON = new JsonMapper();
+
+    /** A wait is told again after so long, although its reason is the same. */
+    private static final Duration REMINDER = Duration.ofMinutes(1);
+
+    /** The values of {@code event} in JSON. */
+    enum Event {
+        note,
+        wave,
+        cordoned,
+        evicted,
+        waiting,
+        command,
+        output,
+        back,
+        uncordoned,
+        recovered,
+        moved,
+        blocked,
+        done
+    }
+
+    private final PrintWriter out;
+    private final boolean json;
+    private final Supplier<Instant> clock;
+    private final Map<String, Instant> told = new HashMap<>();
+    private int wave;
+
+    DrainProgress(PrintWriter out, boolean json, Supplier<Instant> clock) {
+        this.out = out;
+        this.json = json;
+        this.clock = clock;
+    }
+
+    /** The next wave begins. */
+    synchronized void wave(List<String> nodes, String more) {
+        wave++;
+        told.clear();
+        say(Event.wave, nodes, "Wave " + wave + ": " + String.join(", ", nodes) + more);
+    }
+
+    synchronized int waves() {
+        return wave;
+    }
+
+    /** A sentence whose {@code %s} stands for some nodes; nothing without a node. */
+    void about(Event event, List<String> nodes, String sentence) {
+        if (!nodes.isEmpty()) {
+            say(event, nodes, sentence.replace("%s", Wording.names(nodes)));
+        }
+    }
+
+    /** Says what is waited for, unless that was just said. */
+    void waiting(List<String> nodes, String message) {
+        waiting(nodes, message, Optional.empty());
+    }
+
+    /** The same for a wait that gives up at some time. */
+    void waiting(List<String> nodes, String message, Instant deadline) {
+        waiting(nodes, message, Optional.of(deadline));
+    }
+
+    private synchronized void waiting(
+            List<String> nodes, String message, Optional<Instant> deadline) {
+        Instant now = clock.get();
+        if (told.getOrDefault(message, Instant.MIN).plus(REMINDER).isBefore(now)) {
+            told.put(message, now);
+            say(Event.waiting, nodes, message, deadline);
+        }
+    }
+
+    /** Only for programs: people get it in the last message. */
+    void blocked(String node, String why) {
+        if (json) {
+            say(Event.blocked, List.of(node), why);
+        }
+    }
+
+    /** A line of the user's command. */
+    void output(String node, String line) {
+        say(
+                Event.output,
+                List.of(node),
+                json ? line : "[" + node + "] " + line.replace("\t", "    "));
+    }
+
+    void say(Event event, List<String> nodes, String message) {
+        say(event, nodes, message, Optional.empty());
+    }
+
+    private synchronized void say(
+            Event event, List<String> nodes, String message, Optional<Instant> deadline) {
+        Instant now = clock.get();
+        if (json) {
+            Map<String, Object> line = new LinkedHashMap<>();
+            line.put("time", now.truncatedTo(ChronoUnit.MILLIS).toString());
+            line.put("event", event.name());
+            line.put("wave", wave);
+            line.put("nodes", nodes);
+            line.put("message", message);
+            deadline.ifPresent(
+                    time -> line.put("deadline", time.truncatedTo(ChronoUnit.SECONDS).toString()));
+            out.println(JSON.writeValueAsString(line));
+        } else {
+            // A message may end with a command, so the deadline stands before it.
+            out.println(
+                    clockTime(now)
+                            + deadline.map(time -> " [until " + clockTime(time) + "]").orElse("")
+                            + " "
+                            + Printable.escape(message));
+        }
+        out.flush();
+    }
+
+    private static String clockTime(Instant time) {
+        return TIME.format(time.atZone(ZoneId.systemDefault()));
+    }
+
+    /** For example {@code 1m30s}. */
+    static String text(Duration time) {
+        return time.truncatedTo(ChronoUnit.SECONDS)
+                .toString()
+                .substring(2)
+                .toLowerCase(Locale.ROOT);
+    }
+}

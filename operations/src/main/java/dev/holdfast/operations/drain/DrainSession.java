@@ -1,0 +1,206 @@
+package dev.holdfast.operations.drain;
+
+import dev.holdfast.dryrun.NodeChoice;
+import dev.holdfast.dryrun.OutputFormat;
+import dev.holdfast.dryrun.Questions;
+import dev.holdfast.dryrun.Unanswerable;
+import dev.holdfast.eviction.AcceptedPauses;
+import dev.holdfast.eviction.NodeDrain;
+import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.operations.ClusterReader;
+import dev.holdfast.operations.drain.DrainProgress.Event;
+import dev.holdfast.policy.document.Printable;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PodState;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/**
+ * One call of the command: reads the cluster, checks what can be checked first, and wires the
+ * drain.
+ */
+public final class DrainSession {
+    private final ClusterReader reader;
+    private final NodeChoice choice;
+    private final DrainOptions options;
+    private final OutputFormat format;
+    private final PrintWriter out;
+    private final PrintWriter err;
+    private final DrainProgress progress;
+    private final Set<String> warned = new HashSet<>();
+
+    public DrainSession(
+            ClusterReader reader,
+            NodeChoice choice,
+            DrainOptions options,
+            OutputFormat format,
+            PrintWriter out,
+            PrintWriter err) {
+        this.reader = reader;
+        this.choice = choice;
+        this.options = options;
+        this.format = format;
+        this.out = out;
+        this.err = err;
+        this.progress = new DrainProgress(out, format == OutputFormat.json, Instant::now);
+    }
+
+    public int dryRun() throws CommandFailed, Unanswerable {
+        DrainDryRun dryRun = new DrainDryRun(options, format, out, err);
+        Questions read = reader.read(err);
+        warnOfIdleConsent(read);
+        if (!reader.isLive()) {
+            List<String> chosen = choice.in(read.situation().view());
+            return dryRun.print(
+                    reader.asked(read, on(chosen), err), chosen, List.of(), List.of(), _ -> true);
+        }
+        try (KubernetesClient client = reader.kubeconfig().client(0);
+                DrainWatch watched = new DrainWatch();
+                LeaseJournal journal =
+                        new LeaseJournal(
+                                new PatientApi(client, options.timeout(), progress),
+                                options.run())) {
+            watched.list(client);
+            DrainHistory history =
+                    new DrainHistory(options, watched.nodes(), journal.peek(), Instant.now());
+            List<String> chosen = chosen(read, history);
+            return dryRun.print(
+                    reader.asked(read, on(chosen), err),
+                    chosen,
+                    chosen.stream().filter(history::isDone).toList(),
+                    chosen.stream()
+                            .filter(node -> !history.isDone(node))
+                            .flatMap(node -> watched.pods(node).stream())
+                            .toList(),
+                    node ->
+                            !Optional.ofNullable(watched.nodes().get(node))
+                                    .map(DrainNode::hasOurCordon)
+                                    .orElse(false));
+        } catch (KubernetesClientException e) {
+            throw reader.kubeconfig().unavailable(e);
+        }
+    }
+
+    public void run() throws CommandFailed, Unanswerable {
+        Questions read = read(_ -> false, false);
+        warnOfIdleConsent(read);
+
+        try (KubernetesClient client = reader.kubeconfig().client(0);
+                DrainWatch watched = new DrainWatch()) {
+            PatientApi api = new PatientApi(client, options.timeout(), progress);
+            try (LeaseJournal journal = new LeaseJournal(api, options.run())) {
+                List<String> chosen =
+                        chosen(
+                                read,
+                                new DrainHistory(options, Map.of(), journal.peek(), Instant.now()));
+                DrainPermissions.require(api, namespaces(read, chosen));
+                DrainCluster cluster =
+                        new ApiDrainCluster(
+                                api, watched, about -> read(about, true), !options.replaces());
+                NodeWrites marks = new NodeWrites(cluster, options);
+                Thread farewell = new Thread(() -> interrupted(marks, journal));
+                Runtime.getRuntime().addShutdownHook(farewell);
+                try {
+                    watched.watch(client, api);
+                    journal.acquire(options.timeout(), progress);
+                    if (options.command().isEmpty() && !options.replaces()) {
+                        progress.say(
+                                Event.note,
+                                List.of(),
+                                "No command is given: each node is emptied, and then uncordoned");
+                    }
+                    new Drain(
+                                    new DrainContext(
+                                            options,
+                                            cluster,
+                                            journal,
+                                            new NodeProcesses(options.command(), progress),
+                                            marks,
+                                            progress),
+                                    chosen)
+                            .run();
+                } finally {
+                    forget(farewell);
+                }
+            }
+        }
+    }
+
+    /** No error: after a stop, such a pod may be gone. */
+    private void warnOfIdleConsent(Questions read) {
+        Set<String> idle = new TreeSet<>(options.lossOf());
+        read.situation().view().forEachPod(pod -> idle.remove(AcceptedPauses.nameForLoss(pod)));
+        for (String name : idle) {
+            err.println(
+                    "holdfast: warning: --accept-data-loss %s accepts nothing; name a pod of a StatefulSet or an operator, or a Deployment"
+                            .formatted(Printable.escape(name)));
+        }
+        err.flush();
+    }
+
+    /** Nodes that a drain has replaced or relabelled are no mistake when it goes on. */
+    private List<String> chosen(Questions read, DrainHistory history) throws Unanswerable {
+        ClusterView view = read.situation().view();
+        return history.goesOn() || (options.replaces() && history.own().isPresent())
+                ? choice.present(view)
+                : choice.in(view);
+    }
+
+    private static Predicate<PodState> on(List<String> nodes) {
+        Set<String> names = Set.copyOf(nodes);
+        return pod -> pod.node().filter(names::contains).isPresent();
+    }
+
+    private static Set<String> namespaces(Questions read, List<String> nodes) {
+        Set<String> namespaces = new HashSet<>();
+        Predicate<PodState> there = on(nodes);
+        read.situation()
+                .view()
+                .forEachPod(pod -> {
+                    if (there.test(pod) && !NodeDrain.leaves(pod)) {
+                        namespaces.add(pod.namespace());
+                    }
+                });
+        return namespaces;
+    }
+
+    /** Says each warning once: the cluster is read many times. */
+    private Questions read(Predicate<PodState> about, boolean asks) throws CommandFailed {
+        StringWriter warnings = new StringWriter();
+        try (PrintWriter notes = new PrintWriter(warnings)) {
+            Questions read = reader.read(notes);
+            return asks ? reader.asked(read, about, notes) : read;
+        } finally {
+            warnings.toString().lines().filter(warned::add).forEach(err::println);
+            err.flush();
+        }
+    }
+
+    private void interrupted(NodeWrites marks, LeaseJournal journal) {
+        marks.freeze();
+        journal.close();
+        err.println("holdfast: the drain was interrupted");
+        Drain.farewell(marks, options).forEach(err::println);
+        err.flush();
+    }
+
+    private static void forget(Thread hook) throws CommandFailed {
+        try {
+            Runtime.getRuntime().removeShutdownHook(hook);
+        } catch (IllegalStateException _) {
+            // The process ends already, and the shutdown hook has the last word.
+            PatientApi.sleep(Duration.ofMinutes(1));
+        }
+    }
+}

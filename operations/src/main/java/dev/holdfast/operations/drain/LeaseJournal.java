@@ -1,0 +1,316 @@
+package dev.holdfast.operations.drain;
+
+import static java.net.HttpURLConnection.HTTP_CONFLICT;
+import static java.net.HttpURLConnection.HTTP_NOT_FOUND;
+
+import dev.holdfast.cluster.object.Field;
+import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.exit.ExitCode;
+import dev.holdfast.policy.WellKnown;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.Base64;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The journal as an annotation of a Lease, which also keeps two drains apart. Each write holds for
+ * one version of it. Safe for concurrent use.
+ */
+final class LeaseJournal implements DrainJournal, AutoCloseable {
+    static final String NAMESPACE = WellKnown.DRAIN_LEASE_NAMESPACE;
+    static final String NAME = WellKnown.DRAIN_LEASE;
+
+    private static final String LEASES =
+            "/apis/coordination.k8s.io/v1/namespaces/" + NAMESPACE + "/leases";
+    private static final String LEASE = LEASES + "/" + NAME;
+    private static final Duration LASTS = Duration.ofSeconds(20);
+    private static final Duration RENEWAL = Duration.ofSeconds(4);
+    private static final Duration LAST_WRITE = Duration.ofSeconds(3);
+    private static final Pattern HOLDER = Pattern.compile("(.*) pid ([0-9]{1,18}) (\\S+) \\w+");
+    private static final DateTimeFormatter MICRO_TIME =
+            DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSS'Z'", Locale.ROOT)
+                    .withZone(ZoneId.of("UTC"));
+    private static final JsonMapper JSON = new JsonMapper();
+
+    private final PatientApi api;
+    private final String host = host();
+    private final String run;
+    private final String identity;
+    private final ScheduledExecutorService renewer =
+            Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().factory());
+    private volatile List<Entry> entries = List.of();
+    private volatile boolean held;
+
+    /**
+     * @param run see {@link DrainOptions#run}
+     */
+    LeaseJournal(PatientApi api, String run) {
+        this.api = api;
+        this.run = run;
+        this.identity =
+                String.join(
+                        " ",
+                        host,
+                        "pid",
+                        Long.toString(ProcessHandle.current().pid()),
+                        run,
+                        UUID.randomUUID().toString().substring(0, 8));
+    }
+
+    private static String host() {
+        try {
+            return InetAddress.getLocalHost().getHostName();
+        } catch (UnknownHostException _) {
+            return "host-" + UUID.randomUUID();
+        }
+    }
+
+    /** The entries as they are, for whoever does not hold it; none without the permission. */
+    List<Entry> peek() throws CommandFailed {
+        PatientApi.Answer answer = api.get(LEASE);
+        return answer.isOk() ? decode(answer.body()) : List.of();
+    }
+
+    /**
+     * Waits until no other drain runs.
+     *
+     * @throws CommandFailed when another one still runs after the timeout, or does the same as this
+     *     one
+     */
+    void acquire(Duration timeout, DrainProgress progress) throws CommandFailed {
+        Instant start = Instant.now();
+        // By this clock alone: that of the holder may be wrong.
+        Instant changed = start;
+        String version = "";
+        Optional<String> twin = Optional.empty();
+        while (true) {
+            PatientApi.Answer found = api.get(LEASE);
+            boolean exists = found.code() != HTTP_NOT_FOUND;
+            String holder = exists ? holder(found.required()) : "";
+            // It removes its marks when it ends, so this one would take every node again.
+            if (twin.isPresent()
+                    && !holder.equals(identity)
+                    && !version.equals(version(found.body()))) {
+                throw new CommandFailed(
+                        ExitCode.NO,
+                        "the same drain runs on %s, or has just ended there; this one cordoned no node"
+                                .formatted(place(twin.get())));
+            }
+            twin = Optional.of(holder).filter(this::doesTheSame);
+            if (exists && !version.equals(version(found.body()))) {
+                version = version(found.body());
+                changed = Instant.now();
+            }
+            if (holder.isEmpty()
+                    || holder.equals(identity)
+                    || hasEnded(holder)
+                    || Instant.now().isAfter(changed.plus(LASTS))) {
+                entries = exists ? decode(found.body()) : List.of();
+                PatientApi.Answer answer =
+                        exists
+                                ? api.send("PUT", LEASE, lease(identity, version))
+                                : api.send("POST", LEASES, lease(identity, ""));
+                if (answer.code() != HTTP_CONFLICT) {
+                    answer.required();
+                    held = true;
+                    var _ =
+                            renewer.scheduleWithFixedDelay(
+                                    this::renew,
+                                    RENEWAL.toSeconds(),
+                                    RENEWAL.toSeconds(),
+                                    TimeUnit.SECONDS);
+                    return;
+                }
+            } else if (Instant.now().isAfter(start.plus(timeout))) {
+                throw new CommandFailed(
+                        ExitCode.NO,
+                        "another drain runs on %s, and holds the Lease %s/%s; this one cordoned no node. Run it again when the other has ended"
+                                .formatted(place(holder), NAMESPACE, NAME));
+            } else {
+                progress.waiting(
+                        List.of(),
+                        "Waiting for the drain on %s. If it has crashed, this takes %s"
+                                .formatted(place(holder), DrainProgress.text(LASTS)));
+            }
+            PatientApi.sleep(Duration.ofMillis(500));
+        }
+    }
+
+    private static String place(String holder) {
+        Matcher process = HOLDER.matcher(holder);
+        return process.matches() ? process.group(1) + " (pid " + process.group(2) + ")" : holder;
+    }
+
+    private boolean doesTheSame(String holder) {
+        Matcher process = HOLDER.matcher(holder);
+        return process.matches() && process.group(3).equals(run);
+    }
+
+    private boolean hasEnded(String holder) {
+        Matcher process = HOLDER.matcher(holder);
+        return process.matches()
+                && process.group(1).equals(host)
+                && ProcessHandle.of(Long.parseLong(process.group(2))).isEmpty();
+    }
+
+    @Override
+    public List<Entry> entries() {
+        return entries;
+    }
+
+    @Override
+    public void write(List<Entry> next) throws CommandFailed {
+        entries = List.copyOf(next);
+        confirm();
+    }
+
+    @Override
+    public synchronized void confirm() throws CommandFailed {
+        while (true) {
+            PatientApi.Answer found = api.get(LEASE);
+            if (!held
+                    || found.code() == HTTP_NOT_FOUND
+                    || !holder(found.required()).equals(identity)) {
+                held = false;
+                throw new CommandFailed(
+                        ExitCode.NO,
+                        "this drain no longer holds the Lease %s/%s; another one may have taken over"
+                                .formatted(NAMESPACE, NAME));
+            }
+            PatientApi.Answer answer =
+                    api.send("PUT", LEASE, lease(identity, version(found.body())));
+            if (answer.code() != HTTP_CONFLICT) {
+                answer.required();
+                return;
+            }
+        }
+    }
+
+    private void renew() {
+        try {
+            confirm();
+        } catch (CommandFailed _) {
+            // The drain confirms before it takes anything down, and then fails itself.
+        }
+    }
+
+    /** Lets the next drain begin. Where that fails or takes long, the Lease runs out. */
+    @Override
+    public void close() {
+        renewer.shutdownNow();
+        if (held) {
+            held = false;
+            try {
+                var _ = Thread.ofVirtual().start(this::release).join(LAST_WRITE);
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    private void release() {
+        try {
+            PatientApi.Answer answer;
+            do {
+                PatientApi.Answer found = api.once("GET", LEASE, Map.of());
+                if (!found.isOk() || !holder(found.body()).equals(identity)) {
+                    return;
+                }
+                String version = version(found.body());
+                answer =
+                        entries.isEmpty()
+                                ? api.once(
+                                        "DELETE",
+                                        LEASE,
+                                        Map.of("preconditions", Map.of("resourceVersion", version)))
+                                : api.once("PUT", LEASE, lease("", version));
+            } while (answer.code() == HTTP_CONFLICT);
+        } catch (CommandFailed _) {
+            // Only an interrupt ends here.
+        }
+    }
+
+    private static String holder(Field lease) {
+        return lease.at("spec").at("holderIdentity").text();
+    }
+
+    private static String version(Field lease) {
+        return lease.at("metadata").at("resourceVersion").text();
+    }
+
+    private Map<String, Object> lease(String holder, String version) {
+        return Map.of(
+                "apiVersion",
+                "coordination.k8s.io/v1",
+                "kind",
+                "Lease",
+                "metadata",
+                Map.of(
+                        "name",
+                        NAME,
+                        "namespace",
+                        NAMESPACE,
+                        "resourceVersion",
+                        version,
+                        "annotations",
+                        Map.of(WellKnown.DRAIN, encode(entries))),
+                "spec",
+                Map.of(
+                        "holderIdentity",
+                        holder,
+                        "leaseDurationSeconds",
+                        LASTS.toSeconds(),
+                        "renewTime",
+                        MICRO_TIME.format(Instant.now())));
+    }
+
+    /**
+     * Compressed: the annotations of an object may have 256 KiB, and a wave thousands of members.
+     */
+    static String encode(List<Entry> entries) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (OutputStream zipped = new GZIPOutputStream(bytes)) {
+            zipped.write(JSON.writeValueAsBytes(entries));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return Base64.getEncoder().encodeToString(bytes.toByteArray());
+    }
+
+    private static List<Entry> decode(Field lease) {
+        return decode(lease.at("metadata").at("annotations").at(WellKnown.DRAIN).text());
+    }
+
+    /** What cannot be read is left out. The marks of the nodes still tell how far a drain came. */
+    static List<Entry> decode(String text) {
+        try (InputStream zipped =
+                new GZIPInputStream(new ByteArrayInputStream(Base64.getDecoder().decode(text)))) {
+            return List.of(JSON.readValue(zipped, Entry[].class));
+        } catch (IOException | IllegalArgumentException | JacksonException _) {
+            return List.of();
+        }
+    }
+}

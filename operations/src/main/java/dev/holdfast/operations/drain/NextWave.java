@@ -1,0 +1,113 @@
+package dev.holdfast.operations.drain;
+
+import dev.holdfast.dryrun.Questions;
+import dev.holdfast.dryrun.Unanswerable;
+import dev.holdfast.dryrun.drain.DrainCheck;
+import dev.holdfast.dryrun.waves.WaveBlocker;
+import dev.holdfast.dryrun.waves.WaveOptions;
+import dev.holdfast.dryrun.waves.Waves;
+import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.exit.ExitCode;
+import dev.holdfast.reason.Kubectl;
+import dev.holdfast.reason.Remedy;
+import dev.holdfast.reason.RiskRemedy;
+import dev.holdfast.status.Wording;
+import dev.holdfast.view.NodeState;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The nodes to take now.
+ *
+ * @param nodes empty when none can go
+ * @param blocked by node, why it cannot go
+ * @param passing those of them that waiting may help
+ * @param held those of them that a PodDisruptionBudget keeps
+ */
+record NextWave(
+        List<String> nodes,
+        List<String> warnings,
+        NavigableMap<String, String> blocked,
+        List<String> passing,
+        List<String> held) {
+    /** The engine's first wave among the nodes that the drain can bring back. */
+    static NextWave of(DrainContext context, Questions state, List<String> remaining)
+            throws CommandFailed {
+        NavigableMap<String, String> blocked = new TreeMap<>();
+        for (String node : remaining) {
+            obstacle(context, state, node).ifPresent(why -> blocked.put(node, why));
+        }
+        List<String> free = remaining.stream().filter(node -> !blocked.containsKey(node)).toList();
+        if (free.isEmpty()) {
+            return new NextWave(List.of(), List.of(), blocked, List.of(), List.of());
+        }
+        Waves waves = plan(state, free, context.options());
+        if (!waves.unknown().isEmpty()) {
+            throw new CommandFailed(
+                    ExitCode.CANNOT_TELL,
+                    "whether a node may go is unknown: " + String.join(", ", waves.unknown()));
+        }
+        waves.blocked().forEach(each -> blocked.put(each.node(), text(each.blocker())));
+        Optional<Waves.Wave> first = waves.waves().stream().findFirst();
+        return new NextWave(
+                first.map(Waves.Wave::nodes).orElse(List.of()),
+                first.map(Waves.Wave::warnings).orElse(List.of()),
+                blocked,
+                waves.blocked().stream()
+                        .filter(each -> each.blocker().passes())
+                        .map(Waves.Blocked::node)
+                        .toList(),
+                waves.blocked().stream()
+                        .filter(each -> each.blocker() instanceof WaveBlocker.Held)
+                        .map(Waves.Blocked::node)
+                        .toList());
+    }
+
+    /** All waves of nodes that are there. */
+    static Waves plan(Questions state, List<String> nodes, DrainOptions options) {
+        try {
+            return state.waves(new WaveOptions(nodes, options.max(), options.replaces()));
+        } catch (Unanswerable e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private static String text(WaveBlocker blocker) {
+        List<Remedy> all = blocker.remedies();
+        return String.join("; ", blocker.reasons())
+                + Stream.concat(
+                                all.stream().limit(1),
+                                all.stream().filter(RiskRemedy.class::isInstance))
+                        .distinct()
+                        .map(remedy -> ". To do: " + remedy.text())
+                        .collect(Collectors.joining());
+    }
+
+    private static Optional<String> obstacle(DrainContext context, Questions state, String name)
+            throws CommandFailed {
+        DrainCluster cluster = context.cluster();
+        List<String> lacking = DrainPod.lackingFlags(cluster.pods(name), context.options());
+        return lacking.isEmpty()
+                ? stranding(state, name, context.options())
+                : Optional.of(lacking.getFirst());
+    }
+
+    /** The drain would not uncordon such a node, so a member that needs it would stay down. */
+    static Optional<String> stranding(Questions state, String name, DrainOptions options) {
+        @Nullable NodeState node = state.situation().view().node(name);
+        if (node == null || node.schedulable() || options.replaces()) {
+            return Optional.empty();
+        }
+        return WaveApproval.check(state, List.of(name), false)
+                .flatMap(DrainCheck::stranded)
+                .filter(members -> !members.isEmpty())
+                .map(members ->
+                        "somebody else has cordoned it, and %s can run on no other node. If that is over, run: %s"
+                                .formatted(Wording.names(members), Kubectl.uncordon(name)));
+    }
+}

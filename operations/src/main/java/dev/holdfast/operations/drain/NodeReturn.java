@@ -1,0 +1,171 @@
+package dev.holdfast.operations.drain;
+
+import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.operations.drain.DrainProgress.Event;
+import dev.holdfast.status.Wording;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Whether a node is back after its command. A command that reboots often ends before the node goes
+ * down, so a node that is still Ready is not back yet.
+ */
+final class NodeReturn {
+    /** By then Kubernetes has marked a node NotReady whose kubelet is silent. */
+    static final Duration SILENCE = Duration.ofSeconds(60);
+
+    /** Kubelets renew their Leases every ten seconds. */
+    private static final Duration BETWEEN_READS = Duration.ofSeconds(1);
+
+    /** How a node stands. */
+    enum State {
+        RESTARTED,
+        /** It has not gone down for so long that its command is taken to restart nothing. */
+        STAYED_UP,
+        /** It is gone, as {@code --replace} expects. */
+        REPLACED,
+        STILL_UP,
+        DOWN,
+        MISSING
+    }
+
+    private final DrainCluster cluster;
+    private final DrainOptions options;
+    private final String name;
+    private final DrainNode.Life before;
+    private final Instant ended;
+    private final Optional<Duration> timeToGoDown;
+    private final int outagesAtStart;
+    private final int outagesAtEnd;
+    private boolean seenDown;
+    private Optional<String> heartbeat = Optional.empty();
+    private Optional<Instant> firstRead = Optional.empty();
+    private Instant nextRead = Instant.MIN;
+
+    /**
+     * From the end of the command on.
+     *
+     * @param started the node when its command was started
+     * @param timeToGoDown see {@link DrainOptions#timeToGoDown}
+     */
+    NodeReturn(
+            DrainCluster cluster,
+            DrainOptions options,
+            DrainNode started,
+            Optional<Duration> timeToGoDown) {
+        this.timeToGoDown = timeToGoDown;
+        this.cluster = cluster;
+        this.options = options;
+        this.name = started.name();
+        this.before = started.mark().map(DrainAnnotation::before).orElse(started.life());
+        this.ended = cluster.now();
+        this.outagesAtStart = started.outages();
+        this.outagesAtEnd = cluster.nodes().getOrDefault(name, started).outages();
+    }
+
+    /** Whether a node has gone down since it had this life, by its object alone. */
+    static boolean wentDown(DrainNode.Life before, DrainNode now) {
+        DrainNode.Life life = now.life();
+        // With the same bootID only the kubelet or its network was away.
+        boolean hasBootId = !before.boot().isEmpty() && !life.boot().isEmpty();
+        boolean restarted =
+                hasBootId
+                        ? !life.boot().equals(before.boot())
+                        : !life.readySince().equals(before.readySince());
+        return restarted || !life.uid().equals(before.uid());
+    }
+
+    State state() throws CommandFailed {
+        State watched = of(Optional.ofNullable(cluster.nodes().get(name)));
+        if (watched == State.STAYED_UP && !isAlive()) {
+            return State.STILL_UP;
+        }
+        return switch (watched) {
+            case RESTARTED, STAYED_UP, REPLACED -> of(cluster.read(name));
+            case STILL_UP, DOWN, MISSING -> watched;
+        };
+    }
+
+    private State of(Optional<DrainNode> found) {
+        if (found.isEmpty()) {
+            return options.replaces() ? State.REPLACED : State.MISSING;
+        }
+        DrainNode node = found.get();
+        if (!node.ready()) {
+            seenDown = true;
+            return State.DOWN;
+        }
+        int outages = before.boot().isEmpty() ? outagesAtStart : outagesAtEnd;
+        if (seenDown || node.outages() > outages || wentDown(before, node)) {
+            return State.RESTARTED;
+        }
+        return timeToGoDown.isEmpty() || cluster.now().isBefore(ended.plus(timeToGoDown.get()))
+                ? State.STILL_UP
+                : State.STAYED_UP;
+    }
+
+    /** A node that has just gone down is Ready for most of a minute, but renews no Lease. */
+    private boolean isAlive() throws CommandFailed {
+        Instant now = cluster.now();
+        if (options.restartWait().isZero()) {
+            return true;
+        }
+        if (now.isBefore(nextRead)) {
+            return false;
+        }
+        if (firstRead.isEmpty()) {
+            heartbeat = cluster.heartbeat(name);
+            // After the answer: the API server itself may have been away.
+            firstRead = Optional.of(cluster.now());
+        }
+        nextRead = now.plus(BETWEEN_READS);
+        return heartbeat.isEmpty()
+                || !heartbeat.equals(cluster.heartbeat(name))
+                || now.isAfter(firstRead.get().plus(SILENCE));
+    }
+
+    /** What a node lacks to be back, as a clause. */
+    static Optional<String> lacks(State state) {
+        return switch (state) {
+            case RESTARTED, STAYED_UP, REPLACED -> Optional.empty();
+            case STILL_UP -> Optional.of("has not gone down");
+            case DOWN -> Optional.of("is not Ready");
+            case MISSING -> Optional.of("is deleted, and --replace is not given");
+        };
+    }
+
+    /** Tells how some nodes stand, and when the wait for the first of them ends. */
+    static void tell(DrainContext context, State state, List<String> nodes, Instant deadline) {
+        DrainProgress progress = context.progress();
+        String names = Wording.names(nodes);
+        switch (state) {
+            case RESTARTED -> progress.about(Event.back, nodes, "Back after a restart: %s");
+            case REPLACED -> progress.about(Event.back, nodes, "Gone: %s");
+            case STAYED_UP ->
+                    progress.about(Event.back, nodes, "Ready, and no restart was seen: %s");
+            case STILL_UP -> progress.waiting(nodes, stillUp(context.options(), names), deadline);
+            case DOWN -> progress.waiting(nodes, "Waiting for " + names + " to be Ready", deadline);
+            case MISSING ->
+                    progress.waiting(
+                            nodes,
+                            "Waiting for "
+                                    + names
+                                    + " to register again. If the command replaces nodes, press Ctrl-C and add --replace --resume",
+                            deadline);
+        }
+    }
+
+    private static String stillUp(DrainOptions options, String names) {
+        if (options.command().isEmpty()) {
+            return "Waiting for somebody to "
+                    + (options.replaces() ? "replace " : "restart ")
+                    + names;
+        }
+        return "Waiting up to %s for %s to go down, because a command may end before its node does. If yours takes no node down, or waits for it itself, press Ctrl-C and add --restart-wait 0s"
+                .formatted(
+                        DrainProgress.text(options.timeToGoDown().orElse(options.timeout())),
+                        names);
+    }
+}

@@ -1,0 +1,140 @@
+package dev.holdfast.operations.drain;
+
+import dev.holdfast.operations.drain.DrainProgress.Event;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** How far one node of a {@link Wave} is. */
+final class NodeStep {
+    /** A pod that tolerates the cordon can come back to its node after each eviction. */
+    private static final int ROUNDS = 3;
+
+    /** Detaching takes seconds. If the node goes down first, Kubernetes waits six minutes. */
+    private static final Duration DETACH = Duration.ofMinutes(2);
+
+    /** In their order. */
+    enum Stage {
+        EVICTING,
+        /** Waits for its turn under {@code --parallel}, or for the engine. */
+        EMPTY,
+        RUNNING,
+        RETURNING,
+        BACK,
+        /** Uncordoned, gone, or given up. */
+        OVER
+    }
+
+    final String name;
+
+    /** As it was last written. */
+    DrainNode node;
+
+    Stage stage = Stage.EVICTING;
+    Instant since;
+    Instant nextEviction = Instant.MIN;
+
+    /** Why it cannot go on; empty while it does. */
+    Optional<String> obstacle = Optional.empty();
+
+    /** The uids of the pods whose eviction was accepted. */
+    final Set<String> evicted = new HashSet<>();
+
+    Optional<NodeCommands.Started> command = Optional.empty();
+    Optional<NodeReturn> comeback = Optional.empty();
+
+    private final DrainContext context;
+    private final Set<String> toEvict = new HashSet<>();
+
+    /** When its last pod went; empty once nothing is to be detached any more. */
+    private Optional<Instant> emptiedAt = Optional.empty();
+
+    private Optional<Instant> notReadyAt = Optional.empty();
+    private int round = 1;
+    private int evictedBeforeRound;
+
+    NodeStep(DrainContext context, DrainNode node) {
+        this.context = context;
+        this.name = node.name();
+        this.node = node;
+        this.since = context.cluster().now();
+    }
+
+    void enter(Stage next) {
+        stage = next;
+        since = context.cluster().now();
+        obstacle = Optional.empty();
+    }
+
+    /** Its pods are gone. */
+    void empties() {
+        enter(Stage.EMPTY);
+        emptiedAt = Optional.of(since).filter(_ -> !context.options().command().isEmpty());
+    }
+
+    /**
+     * Whether the volumes of the evicted pods have left the node, or were waited for long enough.
+     */
+    boolean isDetached() {
+        DrainNode now = context.cluster().nodes().getOrDefault(name, node);
+        int kept = context.cluster().pods(name).stream().mapToInt(DrainPod::claims).sum();
+        if (emptiedAt.isEmpty() || !now.ready() || now.attached() <= kept) {
+            return true;
+        }
+        Duration limit = Collections.min(List.of(DETACH, context.options().timeout()));
+        if (context.isOver(emptiedAt.get(), limit)) {
+            emptiedAt = Optional.empty();
+            context.progress()
+                    .about(
+                            Event.note,
+                            List.of(name),
+                            "Going on although volumes are still attached to %s");
+            return true;
+        }
+        if (context.isOver(emptiedAt.get(), Wave.QUIET)) {
+            context.progress()
+                    .waiting(
+                            List.of(name),
+                            "Waiting for the volumes of " + name + " to be detached",
+                            emptiedAt.get().plus(limit));
+        }
+        return false;
+    }
+
+    /** Whether no kubelet will end its pods, and the command ends them with the node. */
+    boolean isDeadAndReplaced() {
+        boolean ready = context.cluster().nodes().getOrDefault(name, node).ready();
+        notReadyAt =
+                ready
+                        ? Optional.empty()
+                        : notReadyAt.or(() -> Optional.of(context.cluster().now()));
+        return context.options().replaces()
+                && notReadyAt.filter(time -> context.isOver(time, context.grace())).isPresent();
+    }
+
+    /** Its command has ended well. */
+    void returns() {
+        DrainOptions options = context.options();
+        comeback =
+                Optional.of(
+                        new NodeReturn(context.cluster(), options, node, options.timeToGoDown()));
+        enter(Stage.RETURNING);
+    }
+
+    /** Those of its pods that have to go first. Pods that keep coming after evictions do not. */
+    List<DrainPod> leaving(List<DrainPod> pods) {
+        List<String> uids = pods.stream().filter(pod -> !pod.stays()).map(DrainPod::uid).toList();
+        if (!toEvict.containsAll(uids) && evicted.size() > evictedBeforeRound) {
+            evictedBeforeRound = evicted.size();
+            round++;
+        }
+        if (round <= ROUNDS) {
+            toEvict.addAll(uids);
+        }
+        return pods.stream().filter(pod -> toEvict.contains(pod.uid())).toList();
+    }
+}

@@ -1,0 +1,122 @@
+package dev.holdfast.operations.drain;
+
+import dev.holdfast.dryrun.Questions;
+import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.operations.drain.DrainAnnotation.Phase;
+import dev.holdfast.operations.drain.DrainProgress.Event;
+import dev.holdfast.status.Wording;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Waits before and after a wave, for what the nodes do not show yet. Each ends by itself. */
+final class NodeWaits {
+    /** A kubelet reports within this time. */
+    private static final Duration MOMENT = Duration.ofSeconds(10);
+
+    private final DrainContext context;
+    private final DrainCluster cluster;
+    private final DrainOptions options;
+    private final DrainProgress progress;
+
+    NodeWaits(DrainContext context) {
+        this.context = context;
+        this.cluster = context.cluster();
+        this.options = context.options();
+        this.progress = context.progress();
+    }
+
+    /**
+     * The command of an earlier drain may be taking a node down that is still Ready. It must not
+     * run twice, and no other node may go on the word of that one.
+     */
+    void awaitEarlierCommands(List<DrainNode> nodes) throws CommandFailed {
+        Map<String, NodeReturn> unsure = new TreeMap<>();
+        for (DrainNode node : nodes) {
+            node.mark()
+                    .map(this::timeToGoDown)
+                    .filter(Duration::isPositive)
+                    .ifPresent(time ->
+                            unsure.put(
+                                    node.name(),
+                                    new NodeReturn(cluster, options, node, Optional.of(time))));
+        }
+        while (true) {
+            for (String each : new ArrayList<>(unsure.keySet())) {
+                if (Objects.requireNonNull(unsure.get(each)).state() != NodeReturn.State.STILL_UP) {
+                    unsure.remove(each);
+                }
+            }
+            if (unsure.isEmpty()) {
+                return;
+            }
+            List<String> names = List.copyOf(unsure.keySet());
+            progress.waiting(
+                    names,
+                    "Waiting to see whether the command of an earlier drain takes "
+                            + Wording.names(names)
+                            + " down");
+            cluster.pause(DrainContext.TICK);
+        }
+    }
+
+    private Duration timeToGoDown(DrainAnnotation mark) {
+        Duration age = context.since(mark.at());
+        if (mark.phase() == Phase.Running && age.compareTo(DrainHistory.ABANDONED) < 0) {
+            return Collections.min(List.of(MOMENT, options.restartWait()));
+        }
+        return mark.phase() == Phase.Returning
+                ? Collections.min(List.of(options.restartWait().minus(age), options.restartWait()))
+                : Duration.ZERO;
+    }
+
+    /** After a quick reboot a member that stayed, such as etcd, still has its old status Ready. */
+    void awaitStatus(Questions before, List<String> nodes) throws CommandFailed {
+        if (!options.command().isEmpty() && WaveApproval.keepsMember(before, Set.copyOf(nodes))) {
+            progress.waiting(
+                    nodes,
+                    "Waiting "
+                            + DrainProgress.text(MOMENT)
+                            + " for the status of the members that stayed on their nodes");
+            cluster.pause(MOMENT);
+        }
+    }
+
+    /** How many nodes of each zone take pods. */
+    Map<String, Long> openNodes() {
+        return cluster.nodes().values().stream()
+                .filter(DrainNode::serves)
+                .collect(Collectors.groupingBy(DrainNode::zone, Collectors.counting()));
+    }
+
+    /** Not for ever: an autoscaler makes a node only for pods that need one. */
+    void awaitReplacements(Map<String, Long> before) throws CommandFailed {
+        Instant since = cluster.now();
+        while (true) {
+            Map<String, Long> now = openNodes();
+            if (before.entrySet().stream()
+                    .allMatch(zone -> now.getOrDefault(zone.getKey(), 0L) >= zone.getValue())) {
+                return;
+            }
+            if (context.isOver(since, options.restartWait())) {
+                progress.say(
+                        Event.note, List.of(), "Going on with fewer nodes than before the wave");
+                return;
+            }
+            progress.waiting(
+                    List.of(),
+                    "Waiting up to "
+                            + DrainProgress.text(options.restartWait())
+                            + " for new nodes");
+            cluster.pause(DrainContext.TICK);
+        }
+    }
+}

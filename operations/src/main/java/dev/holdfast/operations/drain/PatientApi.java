@@ -1,0 +1,182 @@
+package dev.holdfast.operations.drain;
+
+import dev.holdfast.cluster.object.Field;
+import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.exit.ExitCode;
+import dev.holdfast.kube.ApiErrors;
+import dev.holdfast.kube.ApiFailure;
+import dev.holdfast.kube.Permission;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.http.HttpClient;
+import io.fabric8.kubernetes.client.http.HttpRequest;
+import io.fabric8.kubernetes.client.http.HttpResponse;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Plain requests to the API server. The typed client hides managedFields, and retries a 429
+ * silently.
+ */
+final class PatientApi {
+
+    private static final JsonMapper JSON = new JsonMapper();
+    private static final Duration REQUEST = Duration.ofSeconds(40);
+    private static final Duration RETRY = Duration.ofMillis(500);
+
+    private final KubernetesClient client;
+    private final Duration timeout;
+    private final DrainProgress progress;
+
+    /**
+     * @param timeout for so long an API server may be away
+     */
+    PatientApi(KubernetesClient client, Duration timeout, DrainProgress progress) {
+        this.client = client;
+        this.timeout = timeout;
+        this.progress = progress;
+    }
+
+    /**
+     * What the API server said.
+     *
+     * @param code 0 when it said nothing
+     */
+    record Answer(int code, Field body) {
+        boolean isOk() {
+            return code / 100 == 2;
+        }
+
+        boolean isTemporary() {
+            return !isOk() && ApiFailure.of(code) == ApiFailure.TEMPORARY;
+        }
+
+        String message() {
+            return body.at("message").nonEmptyText().orElse("the API server answered " + code);
+        }
+
+        /** The body of a request that had to succeed. */
+        Field required() throws CommandFailed {
+            if (isOk()) {
+                return body;
+            }
+            throw failed(code, message());
+        }
+    }
+
+    KubernetesClient client() {
+        return client;
+    }
+
+    /** Tries again while the API server is away or busy. */
+    boolean isGranted(Permission permission) throws CommandFailed {
+        Instant start = Instant.now();
+        while (true) {
+            try {
+                return permission.isGranted(client);
+            } catch (KubernetesClientException e) {
+                if (ApiFailure.of(e) != ApiFailure.TEMPORARY) {
+                    throw failed(e.getCode(), ApiErrors.message(e));
+                }
+                away(start, ApiErrors.message(e));
+            }
+        }
+    }
+
+    private static CommandFailed failed(int code, String message) {
+        return new CommandFailed(
+                ExitCode.UNAVAILABLE,
+                switch (ApiFailure.of(code)) {
+                    case UNAUTHORIZED ->
+                            "the API server does not accept your credential; sign in again";
+                    case FORBIDDEN -> "the API server refuses: " + message;
+                    case GONE, CONFLICT, TEMPORARY, DENIED -> "a request failed: " + message;
+                });
+    }
+
+    Answer get(String path) throws CommandFailed {
+        return send("GET", path, Map.of());
+    }
+
+    /** Tries again while the API server is away or busy. */
+    Answer send(String method, String path, Map<String, ?> body) throws CommandFailed {
+        Instant start = Instant.now();
+        while (true) {
+            Answer answer = once(method, path, body);
+            if (!answer.isTemporary()) {
+                return answer;
+            }
+            away(start, answer.message());
+        }
+    }
+
+    /**
+     * Waits before the next attempt.
+     *
+     * @param since the first attempt
+     * @throws CommandFailed when the time is over
+     */
+    void away(Instant since, String cause) throws CommandFailed {
+        if (Instant.now().isAfter(since.plus(timeout))) {
+            throw new CommandFailed(
+                    ExitCode.UNAVAILABLE,
+                    "the API server did not answer for %s: %s"
+                            .formatted(DrainProgress.text(timeout), cause));
+        }
+        progress.waiting(List.of(), "Waiting for the API server: " + cause);
+        sleep(RETRY);
+    }
+
+    static void sleep(Duration time) throws CommandFailed {
+        try {
+            Thread.sleep(time);
+        } catch (InterruptedException _) {
+            throw ParallelRequests.interrupted();
+        }
+    }
+
+    Answer once(String method, String path, Map<String, ?> body) throws CommandFailed {
+        HttpClient http = client.getHttpClient();
+        HttpRequest.Builder request =
+                http.newHttpRequestBuilder()
+                        .uri(client.getMasterUrl().toString().replaceFirst("/+$", "") + path)
+                        .timeout(REQUEST.toSeconds(), TimeUnit.SECONDS)
+                        .header("Accept", "application/json");
+        if (!method.equals("GET")) {
+            request.method(
+                    method,
+                    method.equals("PATCH") ? "application/merge-patch+json" : "application/json",
+                    JSON.writeValueAsString(body));
+        }
+        try {
+            HttpResponse<byte[]> response =
+                    http.sendAsync(request.build(), byte[].class)
+                            .get(REQUEST.toSeconds(), TimeUnit.SECONDS);
+            return new Answer(response.code(), tree(response.body()));
+        } catch (ExecutionException | TimeoutException | KubernetesClientException e) {
+            return new Answer(0, Field.root(Map.of("message", ApiErrors.of(e))));
+        } catch (InterruptedException _) {
+            throw ParallelRequests.interrupted();
+        }
+    }
+
+    /** A proxy may answer with a page. */
+    private static Field tree(byte @Nullable [] body) {
+        try {
+            return Field.root(
+                    body != null && JSON.readValue(body, Object.class) instanceof Map<?, ?> object
+                            ? object
+                            : Map.of());
+        } catch (JacksonException _) {
+            return Field.root(Map.of());
+        }
+    }
+}

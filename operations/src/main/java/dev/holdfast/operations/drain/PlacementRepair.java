@@ -1,0 +1,231 @@
+package dev.holdfast.operations.drain;
+
+import dev.holdfast.dryrun.PodName;
+import dev.holdfast.dryrun.Questions;
+import dev.holdfast.dryrun.Unanswerable;
+import dev.holdfast.eviction.EvictionAnswer;
+import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.exit.ExitCode;
+import dev.holdfast.fit.NodeFit;
+import dev.holdfast.move.Moves;
+import dev.holdfast.move.StayReason;
+import dev.holdfast.operations.drain.DrainProgress.Event;
+import dev.holdfast.reason.HoldfastCommand;
+import dev.holdfast.reason.Reason;
+import dev.holdfast.reason.ShellCommand;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.NodeState;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.PolicyMembers;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Evicts members one at a time, until a database is placed no worse than before the wave. */
+final class PlacementRepair {
+    /**
+     * Without {@code Enforce} kube-scheduler alone chooses, and may choose the wrong zone again.
+     */
+    private static final int TRIES = 3;
+
+    private final DrainContext context;
+    private final DrainCluster cluster;
+    private final RoleBaseline before;
+    private final Predicate<PodState> about;
+
+    PlacementRepair(DrainContext context, RoleBaseline before, Predicate<PodState> about) {
+        this.context = context;
+        this.cluster = context.cluster();
+        this.before = before;
+        this.about = about;
+    }
+
+    /**
+     * A member that is misplaced.
+     *
+     * @param to nodes where it belongs
+     */
+    private record Candidate(PodState pod, List<String> to) {}
+
+    /**
+     * Returns the state after the last move.
+     *
+     * @throws CommandFailed when the database stays worse placed, and that is not allowed
+     */
+    Questions run(Questions first) throws CommandFailed {
+        Questions state = first;
+        Instant start = cluster.now();
+        Map<String, Integer> tries = new HashMap<>();
+        int left = TRIES * before.places().size();
+        while (true) {
+            ClusterView view = state.databases().view();
+            Optional<RoleBaseline> now = before.now(view);
+            Optional<String> worse = now.flatMap(before::worse);
+            if (worse.isEmpty()) {
+                return state;
+            }
+            PolicyMembers policy = view.policy(before.policy()).orElseThrow();
+            Moves moves = new Moves(view, policy, new NodeFit(view)::takes, view.time());
+            List<Candidate> candidates = candidates(view, policy, moves, now.orElseThrow());
+            Optional<Candidate> chosen = Optional.empty();
+            Optional<String> obstacle = Optional.empty();
+            for (Candidate each : candidates) {
+                Optional<String> against =
+                        left == 0 || tries.getOrDefault(each.pod.name(), 0) >= TRIES
+                                ? Optional.of(
+                                        "kube-scheduler keeps placing "
+                                                + each.pod.name()
+                                                + " elsewhere; a policy with enforcement: Enforce prevents that")
+                                : obstacle(state, moves, each);
+                if (against.isEmpty()) {
+                    chosen = Optional.of(each);
+                    break;
+                }
+                obstacle = obstacle.or(() -> against);
+            }
+            if (chosen.isEmpty()) {
+                giveUp(worse.get(), obstacle.orElse("no move of one member helps"), candidates);
+                return state;
+            }
+            Optional<String> refusal = evict(chosen.get(), worse.get());
+            if (refusal.isEmpty()) {
+                tries.merge(chosen.get().pod.name(), 1, Integer::sum);
+                left--;
+                state =
+                        new WaveRecovery(
+                                        context,
+                                        List.of(now.get().taking(chosen.get().pod.name())),
+                                        about)
+                                .await(chosen.get().to.subList(0, 1));
+                start = cluster.now();
+            } else if (context.isOver(start, context.options().patience())) {
+                giveUp(worse.get(), refusal.get(), List.of(chosen.get()));
+                return state;
+            } else {
+                context.progress()
+                        .waiting(
+                                List.of(),
+                                "Waiting to move " + chosen.get().pod.key() + ": " + refusal.get());
+                cluster.pause(context.retry(start));
+                state = context.look(about);
+            }
+        }
+    }
+
+    /** Members that left their zone or rack come first, then those that a goal wants elsewhere. */
+    private List<Candidate> candidates(
+            ClusterView view, PolicyMembers policy, Moves moves, RoleBaseline now) {
+        List<Candidate> surplus = new ArrayList<>();
+        List<Candidate> gaining = new ArrayList<>();
+        for (PodState pod : moves.members()) {
+            RoleBaseline.@Nullable Place is = now.places().get(pod.name());
+            RoleBaseline.@Nullable Place was = before.places().get(pod.name());
+            if (is == null || is.equals(was)) {
+                continue;
+            }
+            Predicate<String> lacks = cell -> now.in(cell) < before.in(cell);
+            if (now.in(is.cell()) > before.in(is.cell())
+                    && (was == null || !was.cell().equals(is.cell()))) {
+                Predicate<String> home =
+                        was != null && lacks.test(was.cell()) ? was.cell()::equals : lacks;
+                surplus.add(new Candidate(pod, nodes(view, policy, pod, home)));
+            } else {
+                List<String> better = moves.better(pod);
+                if (!better.isEmpty()) {
+                    gaining.add(new Candidate(pod, better));
+                }
+            }
+        }
+        surplus.addAll(gaining);
+        return surplus;
+    }
+
+    private static List<String> nodes(
+            ClusterView view, PolicyMembers policy, PodState pod, Predicate<String> cells) {
+        return view.nodes().stream()
+                .filter(node -> Moves.isOpen(pod, node))
+                .map(NodeState::name)
+                .filter(node -> cells.test(RoleBaseline.place(view, policy, node).cell()))
+                .toList();
+    }
+
+    private static Optional<String> obstacle(Questions state, Moves moves, Candidate candidate) {
+        PodState pod = candidate.pod;
+        if (candidate.to.isEmpty()) {
+            return Optional.of("no node is Ready and uncordoned where " + pod.name() + " was");
+        }
+        return moves.obstacle(pod, candidate.to)
+                .map(StayReason::text)
+                .or(() -> refusal(state, pod));
+    }
+
+    /**
+     * This also asks for the evidence of {@code --require}, and for the databases that it needs.
+     */
+    private static Optional<String> refusal(Questions state, PodState pod) {
+        try {
+            EvictionAnswer answer = state.evict(new PodName(pod.namespace(), pod.name())).answer();
+            return answer.allowed()
+                    ? Optional.empty()
+                    : Optional.of(Reason.withFixes(answer.reasons()));
+        } catch (Unanswerable e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /** Returns why the member may not go now. Under {@code Enforce} the mark leads it home. */
+    private Optional<String> evict(Candidate move, String worse) throws CommandFailed {
+        PodState pod = move.pod;
+        context.journal().confirm();
+        Optional<DrainPod> found =
+                cluster.readPods(pod.node().orElseThrow()).stream()
+                        .filter(each -> each.uid().equals(pod.uid()))
+                        .findFirst();
+        if (found.isEmpty()) {
+            return Optional.of(pod.name() + " has just changed");
+        }
+        List<String> lacking = DrainPod.lackingFlags(List.of(found.get()), context.options());
+        if (!lacking.isEmpty()) {
+            return Optional.of(lacking.getFirst());
+        }
+        context.marks().hold(move.to.getFirst(), List.of(pod.key()));
+        Optional<String> refusal = cluster.evict(found.get());
+        if (refusal.isPresent()) {
+            context.marks().hold(move.to.getFirst(), List.of());
+        } else {
+            context.progress()
+                    .say(
+                            Event.moved,
+                            List.of(found.get().node()),
+                            "Evicted %s to move it back. %s: %s"
+                                    .formatted(pod.key(), before.policy(), worse));
+        }
+        return refusal;
+    }
+
+    private void giveUp(String worse, String obstacle, List<Candidate> candidates)
+            throws CommandFailed {
+        String fact =
+                "%s is placed worse than before: %s. The drain cannot fix that: %s"
+                        .formatted(before.policy(), worse, obstacle);
+        String command =
+                candidates.isEmpty()
+                        ? ShellCommand.of("holdfast", "advise", "-n", before.namespace())
+                        : HoldfastCommand.move(
+                                before.namespace(), candidates.getFirst().pod.name());
+        if (!context.options().has(DrainOptions.Flag.ALLOW_WORSE_PLACEMENT)) {
+            throw CommandFailed.ofLines(
+                    ExitCode.NO,
+                    List.of(
+                            fact,
+                            "To fix it, run: " + command,
+                            "With --allow-worse-placement the drain goes on all the same."));
+        }
+        context.progress().say(Event.note, List.of(), fact + ". To fix it, run: " + command);
+    }
+}

@@ -1,0 +1,279 @@
+package dev.holdfast.operations.drain;
+
+import static dev.holdfast.operations.drain.NodeSteps.names;
+
+import dev.holdfast.dryrun.waves.StatelessWorkloads;
+import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.operations.drain.DrainAnnotation.Phase;
+import dev.holdfast.operations.drain.DrainProgress.Event;
+import dev.holdfast.operations.drain.NodeStep.Stage;
+import dev.holdfast.status.Wording;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Takes the nodes of one wave from their cordon to their uncordon. Each node goes on as soon as it
+ * can: a budget may let the pods of one node go only when another node is back.
+ */
+final class Wave {
+    /** Shorter waits are not told. */
+    static final Duration QUIET = Duration.ofSeconds(2);
+
+    /** A command that runs for longer is told of. */
+    private static final Duration SLOW = Duration.ofMinutes(1);
+
+    private final DrainContext context;
+    private final DrainCluster cluster;
+    private final DrainOptions options;
+    private final NodeWrites marks;
+    private final DrainProgress progress;
+    private final WaveApproval permit;
+    private final NodeSteps steps;
+    private final WaveEvictions evictions;
+
+    Wave(DrainContext context, WaveApproval permit, StatelessWorkloads workloads) {
+        this.context = context;
+        this.cluster = context.cluster();
+        this.options = context.options();
+        this.marks = context.marks();
+        this.progress = context.progress();
+        this.permit = permit;
+        this.steps = new NodeSteps(context);
+        this.evictions = new WaveEvictions(context, permit, workloads, steps);
+    }
+
+    /**
+     * Returns when all nodes are back.
+     *
+     * @param members by node, those that are to wait for its zone and rack; a key for each node to
+     *     cordon
+     * @param commanded nodes whose command an earlier drain has run
+     * @throws CommandFailed when one is not. The others are then as far as they can come without a
+     *     new command
+     */
+    void run(NavigableMap<String, List<String>> members, List<DrainNode> commanded)
+            throws CommandFailed {
+        ParallelRequests.each(
+                        members.entrySet(), each -> marks.begin(each.getKey(), each.getValue()))
+                .forEach(node -> node.ifPresent(steps::add));
+        progress.about(
+                Event.cordoned,
+                names(steps.all().stream().filter(step -> step.node.hasOurCordon()).toList()),
+                "Cordoned %s");
+        commanded.forEach(node -> steps.add(node).returns());
+        while (true) {
+            evictions.advance();
+            start();
+            collect();
+            watch();
+            uncordon();
+            if (steps.haveFailed()) {
+                putBack();
+            }
+            if (steps.areOver()) {
+                break;
+            }
+            cluster.pause(DrainContext.TICK);
+        }
+        if (steps.haveFailed()) {
+            throw steps.failure();
+        }
+    }
+
+    private void start() throws CommandFailed {
+        List<NodeStep> next =
+                steps.in(Stage.EMPTY).stream()
+                        .filter(NodeStep::isDetached)
+                        .limit(options.parallel() - steps.in(Stage.RUNNING).size())
+                        .toList();
+        if (next.isEmpty() || steps.haveFailed()) {
+            // The wait for a turn has no limit of its own.
+            steps.in(Stage.EMPTY).forEach(step -> step.enter(Stage.EMPTY));
+            return;
+        }
+        // Copies of volumes, members of DaemonSets and pods that came back go only now.
+        List<DrainPod> late =
+                next.stream()
+                        .flatMap(step -> cluster.pods(step.name).stream())
+                        .filter(pod -> !pod.stays() && !pod.terminating())
+                        .toList();
+        Optional<String> refusal = permit.refusal(steps.goingDown(), late);
+        if (refusal.isPresent()) {
+            steps.in(Stage.EMPTY).forEach(step -> step.obstacle = refusal);
+            steps.tell(next.getFirst(), refusal.get());
+            return;
+        }
+        progress.about(
+                Event.note,
+                late.stream().map(DrainPod::node).distinct().toList(),
+                "These pods were scheduled in spite of the cordon, and stay on %s: "
+                        + Wording.names(late.stream().map(DrainPod::key).sorted().toList()));
+        List<Optional<DrainNode>> written = ParallelRequests.each(names(next), marks::running);
+        List<NodeStep> started = new ArrayList<>();
+        for (int i = 0; i < next.size(); i++) {
+            NodeStep step = next.get(i);
+            step.node = written.get(i).orElse(step.node);
+            if (written.get(i).flatMap(DrainNode::mark).isEmpty() && step.node.mark().isPresent()) {
+                progress.about(
+                        Event.note, List.of(step.name), "%s is gone, so its command is not run");
+                step.enter(Stage.OVER);
+            } else if (!step.node.unschedulable() || step.node.mark().isEmpty()) {
+                steps.fail(
+                        "somebody uncordoned "
+                                + step.name
+                                + " or removed its drain annotation, so its command was not run");
+            } else {
+                started.add(step);
+            }
+        }
+        if (!options.command().isEmpty()) {
+            progress.about(Event.command, names(started), "Running the command for %s");
+        }
+        for (NodeStep step : started) {
+            step.command =
+                    options.command().isEmpty()
+                            ? Optional.empty()
+                            : Optional.of(context.commands().start(step.name));
+            step.enter(Stage.RUNNING);
+        }
+    }
+
+    private void collect() throws CommandFailed {
+        List<String> ended = new ArrayList<>();
+        List<NodeStep> slow = new ArrayList<>();
+        for (NodeStep step : steps.in(Stage.RUNNING)) {
+            Optional<NodeCommands.Ending> ending =
+                    step.command.isPresent()
+                            ? step.command.get().ending()
+                            : Optional.of(new NodeCommands.Ending(Optional.empty(), false));
+            if (ending.isEmpty()) {
+                if (context.isOver(step.since, options.timeout())) {
+                    step.command.ifPresent(NodeCommands.Started::kill);
+                    steps.giveUp(
+                            step,
+                            "the command for %s did not end within %s, and was stopped"
+                                    .formatted(step.name, DrainProgress.text(options.timeout())));
+                    marks.enter(step.name, Phase.Evicting);
+                } else if (context.isOver(step.since, SLOW)) {
+                    slow.add(step);
+                }
+            } else if (ending.get().failure().isPresent()) {
+                steps.giveUp(
+                        step, "the command for " + step.name + " " + ending.get().failure().get());
+                if (!ending.get().interrupted()) {
+                    marks.enter(step.name, Phase.Evicting);
+                }
+            } else {
+                step.returns();
+                ended.add(step.name);
+            }
+        }
+        if (!slow.isEmpty()) {
+            progress.waiting(
+                    names(slow),
+                    "Waiting up to %s for the command for %s"
+                            .formatted(
+                                    DrainProgress.text(options.timeout()),
+                                    Wording.names(names(slow))));
+        }
+        ParallelRequests.each(ended, name -> marks.enter(name, Phase.Returning));
+    }
+
+    private void watch() throws CommandFailed {
+        Map<NodeReturn.State, List<NodeStep>> by = new TreeMap<>();
+        for (NodeStep step : steps.in(Stage.RETURNING)) {
+            NodeReturn.State state = step.comeback.orElseThrow().state();
+            Optional<String> lacks = NodeReturn.lacks(state);
+            // A node that stays up gets all of --restart-wait, and the time to show its Lease.
+            Duration limit =
+                    state == NodeReturn.State.STILL_UP && options.timeToGoDown().isPresent()
+                            ? options.restartWait().plus(options.timeout()).plus(NodeReturn.SILENCE)
+                            : options.timeout();
+            if (lacks.isEmpty()) {
+                step.enter(Stage.BACK);
+            } else if (context.isOver(step.since, limit)) {
+                steps.giveUp(
+                        step,
+                        "%s did not come back within %s: it %s"
+                                .formatted(
+                                        step.name,
+                                        DrainProgress.text(options.timeout()),
+                                        lacks.get()));
+                continue;
+            } else if (!context.isOver(step.since, QUIET)) {
+                continue;
+            }
+            by.computeIfAbsent(state, _ -> new ArrayList<>()).add(step);
+        }
+        by.forEach((state, some) ->
+                NodeReturn.tell(
+                        context,
+                        state,
+                        names(some),
+                        some.stream()
+                                .map(step -> step.since)
+                                .min(Comparator.naturalOrder())
+                                .orElseThrow()
+                                .plus(
+                                        state == NodeReturn.State.STILL_UP
+                                                ? options.timeToGoDown().orElse(options.timeout())
+                                                : options.timeout())));
+    }
+
+    /** Together if they can: all members that wait for the zone would start on its first node. */
+    private void uncordon() throws CommandFailed {
+        List<NodeStep> back = steps.in(Stage.BACK);
+        List<NodeStep> others =
+                steps.in(Stage.EVICTING, Stage.EMPTY, Stage.RUNNING, Stage.RETURNING);
+        if (back.isEmpty()
+                || (others.stream().anyMatch(step -> step.obstacle.isEmpty())
+                        && back.stream()
+                                .noneMatch(step -> context.isOver(step.since, context.grace())))) {
+            return;
+        }
+        // A drain that slept may have lost its nodes to another.
+        context.journal().confirm();
+        List<DrainNode> after =
+                ParallelRequests.each(names(back), marks::finish).stream()
+                        .flatMap(Optional::stream)
+                        .toList();
+        back.forEach(step -> step.enter(Stage.OVER));
+        progress.about(
+                Event.uncordoned,
+                after.stream().filter(node -> !node.unschedulable()).map(DrainNode::name).toList(),
+                "Uncordoned %s");
+        progress.about(
+                Event.note,
+                after.stream().filter(DrainNode::unschedulable).map(DrainNode::name).toList(),
+                "Left cordoned, because somebody else did that: %s");
+    }
+
+    /** After a failure no command starts. A node that never had one can serve again. */
+    private void putBack() throws CommandFailed {
+        List<NodeStep> waiting = steps.in(Stage.EVICTING, Stage.EMPTY);
+        List<String> untouched =
+                names(
+                        waiting.stream()
+                                .filter(step ->
+                                        step.node.mark().filter(DrainAnnotation::tried).isEmpty())
+                                .toList());
+        waiting.forEach(step -> step.enter(Stage.OVER));
+        if (!untouched.isEmpty()) {
+            context.journal().confirm();
+        }
+        List<DrainNode> after =
+                ParallelRequests.each(untouched, marks::putBack).stream()
+                        .flatMap(Optional::stream)
+                        .toList();
+        progress.about(
+                Event.uncordoned,
+                after.stream().filter(node -> !node.unschedulable()).map(DrainNode::name).toList(),
+                "Uncordoned without running the command: %s");
+    }
+}

@@ -1,0 +1,131 @@
+package dev.holdfast.operations.drain;
+
+import dev.holdfast.dryrun.Questions;
+import dev.holdfast.dryrun.Unanswerable;
+import dev.holdfast.dryrun.drain.DrainCheck;
+import dev.holdfast.eviction.NodeDrain;
+import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.policy.PolicyStatus.Result;
+import dev.holdfast.reason.Reason;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.VolumeState;
+import dev.holdfast.view.VolumeState.Copies;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The engine's yes to the nodes of a wave. It lasts for some seconds, and only for the pods that
+ * the engine saw. Without an installed guard nothing else stands before an eviction.
+ */
+final class WaveApproval {
+    private static final Duration LASTS = Duration.ofSeconds(5);
+
+    private final DrainContext context;
+    private Questions seen;
+    private Instant until;
+
+    /** Whether the engine has allowed the wave, and an empty node takes nothing more with it. */
+    private final boolean emptyIsHarmless;
+
+    private Instant nextQuestion = Instant.MIN;
+    private Optional<String> refusal = Optional.empty();
+
+    /**
+     * @param allowed the nodes that the engine has allowed in this state; may be none
+     */
+    WaveApproval(DrainContext context, Questions seen, List<String> allowed) {
+        this.context = context;
+        this.seen = seen;
+        this.until = allowed.isEmpty() ? Instant.MIN : seen.situation().now().plus(LASTS);
+        this.emptyIsHarmless =
+                !allowed.isEmpty()
+                        && !context.options().replaces()
+                        && !keepsData(seen, Set.copyOf(allowed));
+    }
+
+    /** Whether a node may serve a database after its drain: by a pod that stays, or by a copy. */
+    private static boolean keepsData(Questions state, Set<String> nodes) {
+        List<VolumeState> volumes = new ArrayList<>();
+        state.databases().view().forEachVolume(volumes::add);
+        return keepsMember(state, nodes)
+                || volumes.stream()
+                        .map(VolumeState::copies)
+                        .anyMatch(copies ->
+                                copies instanceof Copies.Listed
+                                        || copies instanceof Copies.Unknown);
+    }
+
+    /** Whether a member stays on one of these nodes: a static pod, or one of a DaemonSet. */
+    static boolean keepsMember(Questions state, Set<String> nodes) {
+        ClusterView view = state.databases().view();
+        List<PodState> pods = new ArrayList<>();
+        view.forEachPod(pods::add);
+        return pods.stream()
+                .anyMatch(pod ->
+                        NodeDrain.leaves(pod)
+                                && pod.node().filter(nodes::contains).isPresent()
+                                && !view.policiesOf(pod).isEmpty());
+    }
+
+    /**
+     * Why nothing may be taken down now; empty when it may.
+     *
+     * @param nodes all that are down or may go down
+     * @param pods those that are to be evicted, or to go down with their node
+     */
+    Optional<String> refusal(List<String> nodes, List<DrainPod> pods) throws CommandFailed {
+        Instant start = context.cluster().now();
+        if (start.isBefore(until) && pods.stream().allMatch(this::wasSeen)) {
+            return Optional.empty();
+        }
+        if (refusal.isPresent() && start.isBefore(nextQuestion)) {
+            return refusal;
+        }
+        context.journal().confirm();
+        if (pods.isEmpty() && emptyIsHarmless) {
+            return Optional.empty();
+        }
+        Set<String> names = Set.copyOf(nodes);
+        seen = context.look(pod -> pod.node().filter(names::contains).isPresent());
+        refusal = refusal(seen, nodes, context.options().replaces());
+        Instant now = context.cluster().now();
+        until = refusal.isEmpty() ? now.plus(LASTS) : Instant.MIN;
+        nextQuestion = now.plusSeconds(1).plus(context.since(start));
+        return refusal;
+    }
+
+    private boolean wasSeen(DrainPod pod) {
+        @Nullable PodState known = seen.situation().view().pod(pod.namespace(), pod.name());
+        return known != null
+                && known.uid().equals(pod.uid())
+                && known.node().equals(Optional.of(pod.node()));
+    }
+
+    private static Optional<String> refusal(
+            Questions cluster, List<String> nodes, boolean replace) {
+        return check(cluster, nodes, replace)
+                .filter(check -> check.verdict() != Result.HOLD)
+                .map(check -> Reason.withFixes(check.answer().reasons()));
+    }
+
+    /** The answer about those of some nodes that are there; empty when none is. */
+    static Optional<DrainCheck> check(Questions cluster, List<String> nodes, boolean replace) {
+        List<String> present =
+                nodes.stream()
+                        .filter(node -> cluster.situation().view().nodeId(node) >= 0)
+                        .toList();
+        try {
+            return present.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(cluster.drain(present, replace));
+        } catch (Unanswerable e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}

@@ -1,0 +1,151 @@
+package dev.holdfast.operations.drain;
+
+import static dev.holdfast.operations.drain.NodeSteps.names;
+
+import dev.holdfast.dryrun.waves.StatelessWorkloads;
+import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.operations.drain.DrainProgress.Event;
+import dev.holdfast.operations.drain.NodeStep.Stage;
+import dev.holdfast.status.Wording;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Empties the nodes of a {@link Wave}, as far as the engine and the API server let their pods go.
+ */
+final class WaveEvictions {
+
+    private final DrainContext context;
+    private final DrainCluster cluster;
+    private final DrainOptions options;
+    private final WaveApproval permit;
+    private final LastPods lastPods;
+    private final NodeSteps steps;
+
+    WaveEvictions(
+            DrainContext context,
+            WaveApproval permit,
+            StatelessWorkloads workloads,
+            NodeSteps steps) {
+        this.context = context;
+        this.cluster = context.cluster();
+        this.options = context.options();
+        this.permit = permit;
+        this.lastPods = new LastPods(cluster, workloads);
+        this.steps = steps;
+    }
+
+    /** One round: evicts what is due, and marks the nodes that are empty. */
+    void advance() throws CommandFailed {
+        List<DrainPod> due = new ArrayList<>();
+        List<NodeStep> empty = new ArrayList<>();
+        List<NodeStep> asking = new ArrayList<>();
+        List<NodeStep> evicting = steps.in(Stage.EVICTING);
+        Map<String, List<DrainPod>> pods = leaving(evicting);
+        for (NodeStep step : evicting) {
+            List<DrainPod> left = pods.getOrDefault(step.name, List.of());
+            List<DrainPod> staying =
+                    left.stream()
+                            .filter(pod -> !pod.terminating() && !step.evicted.contains(pod.uid()))
+                            .toList();
+            List<String> lacking = DrainPod.lackingFlags(staying, options);
+            if (left.isEmpty() || (staying.isEmpty() && step.isDeadAndReplaced())) {
+                step.empties();
+                empty.add(step);
+            } else if (!lacking.isEmpty()) {
+                steps.fail(lacking.getFirst());
+            } else if (staying.isEmpty()) {
+                step.obstacle = Optional.empty();
+                steps.tell(
+                        step,
+                        "these pods are terminating: "
+                                + Wording.names(left.stream().map(DrainPod::key).sorted().toList())
+                                + (cluster.nodes().getOrDefault(step.name, step.node).ready()
+                                        ? ""
+                                        : ". The node is not Ready, so no kubelet ends them. Repair it, leave it out, or give --replace"));
+            } else if (!cluster.now().isBefore(step.nextEviction)) {
+                due.addAll(staying);
+                asking.add(step);
+            }
+        }
+        context.progress().about(Event.evicted, names(empty), "Evicted the pods of %s");
+        if (!due.isEmpty() && !steps.haveFailed()) {
+            evict(asking, due);
+        }
+    }
+
+    /** Only a list says that a node is empty: the watch may be behind. */
+    private Map<String, List<DrainPod>> leaving(List<NodeStep> some) throws CommandFailed {
+        Map<String, List<DrainPod>> pods = new HashMap<>();
+        some.forEach(step -> pods.put(step.name, step.leaving(cluster.pods(step.name))));
+        List<NodeStep> unsure =
+                some.stream()
+                        .filter(step -> pods.getOrDefault(step.name, List.of()).isEmpty())
+                        .toList();
+        ParallelRequests.each(
+                        unsure,
+                        step -> Map.entry(step.name, step.leaving(cluster.readPods(step.name))))
+                .forEach(each -> pods.put(each.getKey(), each.getValue()));
+        return pods;
+    }
+
+    private void evict(List<NodeStep> asking, List<DrainPod> all) throws CommandFailed {
+        List<DrainPod> kept =
+                lastPods.among(
+                        all,
+                        steps.all().stream()
+                                .flatMap(step -> step.evicted.stream())
+                                .collect(Collectors.toSet()));
+        List<DrainPod> due = all.stream().filter(pod -> !kept.contains(pod)).toList();
+        Optional<String> refusal =
+                due.isEmpty() ? Optional.empty() : permit.refusal(steps.goingDown(), due);
+        Map<String, NodeStep> byName = new HashMap<>();
+        for (NodeStep step : asking) {
+            byName.put(step.name, step);
+            step.obstacle =
+                    refusal.or(() ->
+                            kept.stream()
+                                    .filter(pod -> pod.node().equals(step.name))
+                                    .findFirst()
+                                    .map(LastPods::why));
+        }
+        if (refusal.isEmpty()) {
+            List<Optional<String>> answers;
+            try {
+                answers = ParallelRequests.each(due, cluster::evict);
+            } catch (CommandFailed e) {
+                // The commands of other nodes must not be left behind half done.
+                steps.fail(e);
+                return;
+            }
+            for (int i = 0; i < due.size(); i++) {
+                DrainPod pod = due.get(i);
+                NodeStep step = Objects.requireNonNull(byName.get(pod.node()));
+                if (answers.get(i).isEmpty()) {
+                    step.evicted.add(pod.uid());
+                } else if (step.obstacle.isEmpty()) {
+                    step.obstacle = answers.get(i).map(why -> pod.key() + " may not go: " + why);
+                }
+            }
+        }
+        for (NodeStep step : asking) {
+            step.nextEviction = cluster.now().plus(context.retry(step.since));
+            step.obstacle.ifPresent(why -> steps.tell(step, why));
+            if (step.obstacle.isPresent() && context.isOver(step.since, context.grace())) {
+                release(step);
+            }
+        }
+    }
+
+    /** The next pod may wait for a member that waits for this very node. */
+    private void release(NodeStep step) throws CommandFailed {
+        if (!step.node.hold().members().isEmpty()) {
+            step.node = context.marks().hold(step.name, List.of()).orElse(step.node);
+        }
+    }
+}

@@ -1,0 +1,221 @@
+package dev.holdfast.operations.drain;
+
+import dev.holdfast.dryrun.Questions;
+import dev.holdfast.eviction.AcceptedPauses;
+import dev.holdfast.eviction.MemberLag;
+import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.exit.ExitCode;
+import dev.holdfast.operations.drain.DrainProgress.Event;
+import dev.holdfast.reason.HoldfastCommand;
+import dev.holdfast.reason.Kubectl;
+import dev.holdfast.replica.DataVolume;
+import dev.holdfast.view.Change;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.NodeState;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.VolumeState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Waits until the members of a wave's databases are back and current, as the engine sees them. */
+final class WaveRecovery {
+    private static final Duration QUIET = Duration.ofSeconds(1);
+
+    private final DrainContext context;
+    private final DrainCluster cluster;
+    private final List<RoleBaseline> before;
+    private final Predicate<PodState> about;
+    private final Set<String> givenUp = new HashSet<>();
+
+    /**
+     * @param about the pods whose databases {@code --ask} asks
+     */
+    WaveRecovery(DrainContext context, List<RoleBaseline> before, Predicate<PodState> about) {
+        this.context = context;
+        this.cluster = context.cluster();
+        this.before = before;
+        this.about = about;
+    }
+
+    /**
+     * One member that is waited for.
+     *
+     * @param stuck why it will not come back by itself, and what to do
+     */
+    private record Awaited(String key, MemberLag lag, Optional<String> stuck) {
+        String text() {
+            return key + " " + stuck.orElse(lag.text());
+        }
+    }
+
+    /**
+     * Returns the state in which they are back.
+     *
+     * @param holding the nodes whose marks make members wait; these marks are removed
+     * @throws CommandFailed when they are not back in time
+     */
+    Questions await(List<String> holding) throws CommandFailed {
+        Instant start = cluster.now();
+        boolean holds = true;
+        List<String> lastDown = List.of();
+        while (true) {
+            Instant asked = cluster.now();
+            Questions state = context.look(about);
+            Duration read = context.since(asked);
+            List<Awaited> awaited =
+                    awaited(state.databases().view(), context.isOver(start, context.grace()));
+            // A zone that has no room for its member must not keep it from running elsewhere.
+            if (holds && (awaited.isEmpty() || context.isOver(start, context.grace()))) {
+                ParallelRequests.each(holding, node -> context.marks().hold(node, List.of()));
+                holds = false;
+            }
+            if (awaited.isEmpty()) {
+                return withoutHolds(state, holding);
+            }
+            tell(awaited, start);
+            List<String> down =
+                    awaited.stream()
+                            .filter(each -> each.lag.kind() == MemberLag.Kind.DOWN)
+                            .map(Awaited::key)
+                            .toList();
+            boolean news =
+                    !down.isEmpty()
+                            && !(down.equals(lastDown) && down.stream().allMatch(cluster::isReady));
+            pause(context.retry(start, read), news ? down : List.of());
+            lastDown = down;
+        }
+    }
+
+    /** The watch tells when members turn Ready, so the cluster is seldom read for them. */
+    private void pause(Duration time, List<String> down) throws CommandFailed {
+        Instant start = cluster.now();
+        Duration limit = down.isEmpty() ? time : time.plus(QUIET);
+        while (!context.isOver(start, limit)
+                && (down.isEmpty() || !down.stream().allMatch(cluster::isReady))) {
+            cluster.pause(DrainContext.TICK);
+        }
+    }
+
+    private static Questions withoutHolds(Questions state, List<String> nodes) {
+        List<Change> changes =
+                nodes.stream()
+                        .flatMap(name -> Stream.ofNullable(state.situation().view().node(name)))
+                        .filter(node -> !node.drained().members().isEmpty())
+                        .<Change>map(
+                                node -> new Change.NodePut(node.with(NodeState.Drained.NOBODY)))
+                        .toList();
+        return changes.isEmpty()
+                ? state
+                : new Questions(state.situation().with(changes), System::nanoTime);
+    }
+
+    private void tell(List<Awaited> awaited, Instant start) throws CommandFailed {
+        List<Awaited> stuck = awaited.stream().filter(each -> each.stuck.isPresent()).toList();
+        Duration limit =
+                stuck.isEmpty() ? context.options().timeout() : context.options().patience();
+        List<String> texts =
+                (stuck.isEmpty() ? awaited : stuck).stream().map(Awaited::text).distinct().toList();
+        // Each member that is stuck needs a command of its own.
+        int shown = stuck.isEmpty() ? 3 : texts.size();
+        String text =
+                String.join("; ", texts.stream().limit(shown).toList())
+                        + (texts.size() > shown ? "; and " + (texts.size() - shown) + " more" : "");
+        if (context.isOver(start, limit)) {
+            throw CommandFailed.ofLines(
+                    ExitCode.NO,
+                    List.of(
+                            "members are not back after %s: %s"
+                                    .formatted(DrainProgress.text(limit), text),
+                            "With --skip-recovery the drain goes on without them, as far as their databases allow it."));
+        }
+        if (context.isOver(start, QUIET)) {
+            context.progress()
+                    .waiting(List.of(), "Waiting for members: " + text, start.plus(limit));
+        }
+    }
+
+    /**
+     * @param late whether a database that has no pod by now was deleted
+     */
+    private List<Awaited> awaited(ClusterView view, boolean late) {
+        List<Awaited> awaited = new ArrayList<>();
+        for (RoleBaseline role : before) {
+            if (late && role.now(view).isEmpty()) {
+                continue;
+            }
+            for (MemberLag lag : role.awaited(view)) {
+                if (isGivenUp(view, role, lag.member())) {
+                    continue;
+                }
+                Optional<String> stuck =
+                        Optional.ofNullable(view.pod(role.namespace(), lag.member()))
+                                .filter(PodState::isPending)
+                                .flatMap(pod -> stuck(view, pod, role));
+                awaited.add(new Awaited(role.namespace() + "/" + lag.member(), lag, stuck));
+            }
+        }
+        return awaited;
+    }
+
+    /**
+     * Whether its data went with its node, as the user has accepted. It does not start by itself.
+     */
+    private boolean isGivenUp(ClusterView view, RoleBaseline role, String member) {
+        @Nullable PodState pod = view.pod(role.namespace(), member);
+        if (pod == null
+                || !pod.isPending()
+                || !context.options().lossOf().contains(AcceptedPauses.nameForLoss(pod))) {
+            return false;
+        }
+        if (givenUp.add(pod.key())) {
+            context.progress()
+                    .say(
+                            Event.note,
+                            List.of(),
+                            "Not waiting for %s, whose data is lost.".formatted(pod.key())
+                                    + DataVolume.allOf(view, pod).stream()
+                                            .filter(data -> data.hasLostItsNode(view))
+                                            .map(data ->
+                                                    " To start it empty, run: "
+                                                            + Kubectl.of(
+                                                                    pod.namespace(),
+                                                                    "delete",
+                                                                    "pvc/" + data.mount().claim(),
+                                                                    "pod/" + pod.name()))
+                                            .findFirst()
+                                            .orElse(""));
+        }
+        return true;
+    }
+
+    private static Optional<String> stuck(ClusterView view, PodState pod, RoleBaseline role) {
+        // A zonal disk only waits for the first new node of its zone.
+        boolean lost =
+                DataVolume.allOf(view, pod).stream()
+                        .flatMap(data -> Stream.ofNullable(data.volume()))
+                        .anyMatch(volume ->
+                                !volume.affinity().isEmpty()
+                                        && view.matching(volume.affinity()).length == 0
+                                        && (VolumeState.isOnANode(volume.driver())
+                                                || role.hasNodeNear(pod.name(), view)));
+        if (lost) {
+            return Optional.of(
+                    "has a volume that no node can attach. Add a node that can, or start it empty: "
+                            + HoldfastCommand.move(pod.namespace(), pod.name()));
+        }
+        return Optional.ofNullable(role.places().get(pod.name()))
+                .map(place -> view.node(place.node()))
+                .filter(node -> !node.schedulable())
+                .map(node ->
+                        "has no node, and somebody else has cordoned %s, where it ran. If that is over, run: %s"
+                                .formatted(node.name(), Kubectl.uncordon(node.name())));
+    }
+}

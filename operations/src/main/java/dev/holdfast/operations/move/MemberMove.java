@@ -1,0 +1,271 @@
+package dev.holdfast.operations.move;
+
+import dev.holdfast.dryrun.Questions;
+import dev.holdfast.dryrun.Unanswerable;
+import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.exit.ExitCode;
+import dev.holdfast.move.check.MoveDecision;
+import dev.holdfast.move.check.MoveDecision.Aim;
+import dev.holdfast.move.check.MoveDecision.Go;
+import dev.holdfast.move.check.MoveDecision.Refused;
+import dev.holdfast.move.check.MoveDecision.Way;
+import dev.holdfast.operations.move.MemberApi.Notes;
+import dev.holdfast.operations.move.MemberApi.Pod;
+import dev.holdfast.reason.HoldfastCommand;
+import dev.holdfast.view.ClaimState;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
+
+/**
+ * One run of {@code holdfast move}. Until a claim is deleted, a failure lets the member start again
+ * with its data. After that the move only goes forward, in this run or the next.
+ */
+public final class MemberMove {
+    /** A report takes so long to say who leads after the member has stopped. */
+    private static final Duration TO_KNOW = Duration.ofSeconds(45);
+
+    private static final String AGAIN = "Run the same command again to go on.";
+
+    private final MemberApi member;
+    private final MemberSteps steps;
+    private final MoveEnvironment around;
+    private final boolean trustsNewVolumes;
+
+    public MemberMove(MemberSteps steps, MoveEnvironment around, boolean trustsNewVolumes) {
+        this.trustsNewVolumes = trustsNewVolumes;
+        this.member = steps.member();
+        this.steps = steps;
+        this.around = around;
+    }
+
+    /** Only says what {@link #run} would do. */
+    public void rehearse() throws CommandFailed, Unanswerable {
+        Optional<MoveProgress> begun = member.notes().flatMap(Notes::progress);
+        if (begun.isPresent() && left(begun.get()).isEmpty()) {
+            steps.say()
+                    .accept("The old claims are deleted already. It would start " + name() + ".");
+            return;
+        }
+        Questions cluster = around.read();
+        around.review(cluster, decide(cluster, begun));
+    }
+
+    /** Moves the member, and returns its node once it is Ready. */
+    public String run() throws CommandFailed, Unanswerable {
+        Notes notes = member.notes().orElse(Notes.NONE);
+        Optional<MoveProgress> begun = notes.progress();
+        if (begun.isPresent()) {
+            steps.say().accept("Going on with the move of " + name() + ".");
+            if (left(begun.get()).isEmpty()) {
+                return finish(begun.get());
+            }
+            steps.awaitPod();
+        }
+        Go go;
+        try {
+            go = agreed(begun);
+        } catch (CommandFailed e) {
+            if (begun.isEmpty()) {
+                throw e;
+            }
+            boolean refused = e.exitCode() == ExitCode.NO || e.exitCode() == ExitCode.CANNOT_TELL;
+            throw refused
+                    ? undone(e, begun.get())
+                    : e.followedBy(
+                            List.of(
+                                    "The move that was begun stays as it is. To give it up: "
+                                            + HoldfastCommand.unpark(
+                                                    member.name().namespace(), name())));
+        }
+        if (go.claims().isEmpty()) {
+            return evict(go, begun);
+        }
+        MoveProgress progress =
+                begun.isPresent() && isUnderWay(begun.get())
+                        ? begun.get()
+                        : new MoveProgress(
+                                uids(go),
+                                go.aim(),
+                                begun.map(MoveProgress::wasParked).orElse(notes.parked()));
+        return empty(go, progress, notes.parked());
+    }
+
+    private String name() {
+        return member.name().name();
+    }
+
+    /** The claims of a move that nobody has deleted yet. */
+    private Map<String, String> left(MoveProgress progress) throws CommandFailed {
+        Map<String, String> left = new TreeMap<>();
+        for (var old : progress.claims().entrySet()) {
+            member.claim(old.getKey())
+                    .filter(claim -> claim.uid().equals(old.getValue()) && !claim.terminating())
+                    .ifPresent(claim -> left.put(old.getKey(), claim.uid()));
+        }
+        return left;
+    }
+
+    private boolean isUnderWay(MoveProgress progress) throws CommandFailed {
+        return left(progress).size() < progress.claims().size();
+    }
+
+    private static Map<String, String> uids(Go go) {
+        Map<String, String> uids = new TreeMap<>();
+        go.claims().forEach(claim -> uids.put(claim.name(), claim.uid()));
+        return uids;
+    }
+
+    private MoveDecision ask(Questions cluster, Optional<MoveProgress> begun)
+            throws CommandFailed, Unanswerable {
+        if (begun.isEmpty()) {
+            return cluster.move(member.name(), Aim.BETTER_PLACE, trustsNewVolumes);
+        }
+        if (!isUnderWay(begun.get())) {
+            return cluster.move(member.name(), begun.get().aim(), trustsNewVolumes);
+        }
+        // The StatefulSet may have made some claims again. The old data is not whole any more.
+        MoveDecision decision = cluster.move(member.name(), Aim.ANY_PLACE, true);
+        Map<String, String> old = begun.get().claims();
+        return decision instanceof Go go
+                ? go.deleting(claim -> claim.uid().equals(old.get(claim.name())))
+                : decision;
+    }
+
+    private Go decide(Questions cluster, Optional<MoveProgress> begun)
+            throws CommandFailed, Unanswerable {
+        return MoveText.allowed(ask(cluster, begun), member.name(), "moved");
+    }
+
+    private Go agreed(Optional<MoveProgress> begun) throws CommandFailed, Unanswerable {
+        Questions cluster = around.read();
+        Go go = decide(cluster, begun);
+        around.review(cluster, go);
+        if (go.deletesData()) {
+            around.confirm(go);
+            // The user may have taken long.
+            MoveText.requireSame(go, decide(around.read(), begun));
+        }
+        return go;
+    }
+
+    private String evict(Go go, Optional<MoveProgress> begun) throws CommandFailed {
+        if (begun.isPresent()) {
+            if (isUnderWay(begun.get())) {
+                throw new CommandFailed(
+                        ExitCode.NO,
+                        "%s has started with new claims and with the old %s; look at the member, then end the move: %s"
+                                .formatted(
+                                        member.name(),
+                                        String.join(", ", left(begun.get()).keySet()),
+                                        HoldfastCommand.unpark(member.name().namespace(), name())));
+            }
+            member.write(new Notes(begun.get().wasParked(), Optional.empty()));
+        }
+        if (go.way() == Way.WAIT) {
+            return steps.awaitReady("");
+        }
+        steps.evict(go.pod().uid());
+        try {
+            return steps.awaitReady(go.pod().uid());
+        } catch (CommandFailed e) {
+            throw e.followedBy(List.of(AGAIN));
+        }
+    }
+
+    private String empty(Go go, MoveProgress progress, boolean parked) throws CommandFailed {
+        boolean parks = go.way() == Way.PARK_AND_EMPTY;
+        steps.say().accept("If this is stopped, the same command goes on.");
+        member.write(new Notes(parks || parked, Optional.of(progress)));
+        try {
+            hold(go, parks);
+            for (ClaimState claim : checkedAgain(go, progress)) {
+                steps.say().accept("Deleting claim " + claim.name() + ".");
+                member.deleteClaim(claim.name(), claim.uid());
+            }
+        } catch (CommandFailed e) {
+            throw undone(e, progress);
+        }
+        return finish(progress);
+    }
+
+    private void hold(Go go, boolean parks) throws CommandFailed {
+        if (parks) {
+            steps.say().accept("Parking " + name() + ".");
+            steps.awaitGate(go.pod().uid());
+        } else if (go.pod().node().isPresent()) {
+            steps.evict(go.pod().uid());
+            steps.awaitPod();
+        }
+    }
+
+    /** The claims to delete, by the state of this moment. */
+    private List<ClaimState> checkedAgain(Go before, MoveProgress progress) throws CommandFailed {
+        AtomicReference<Optional<MoveDecision>> last = new AtomicReference<>(Optional.empty());
+        steps.waiting()
+                .until(
+                        TO_KNOW,
+                        () -> {
+                            try {
+                                MoveDecision decision = ask(around.read(), Optional.of(progress));
+                                last.set(Optional.of(decision));
+                                return !(decision instanceof Refused refused && refused.unknown());
+                            } catch (Unanswerable e) {
+                                throw CommandFailed.because(ExitCode.CANNOT_TELL, e);
+                            }
+                        });
+        Go go = MoveText.allowed(last.get().orElseThrow(), member.name(), "moved");
+        boolean held =
+                member.pod()
+                        .filter(pod -> pod.uid().equals(go.pod().uid()) && pod.node().isEmpty())
+                        .isPresent();
+        if (!held || !uids(go).equals(uids(before))) {
+            throw new CommandFailed(
+                    ExitCode.NO,
+                    "the pod or the claims of %s have changed meanwhile".formatted(member.name()));
+        }
+        return go.claims();
+    }
+
+    /** Lets the member start with its data, if it still has all of it. */
+    private CommandFailed undone(CommandFailed failure, MoveProgress progress) {
+        try {
+            if (isUnderWay(progress)) {
+                return failure.followedBy(List.of("Some of its claims are deleted. " + AGAIN));
+            }
+            member.write(new Notes(progress.wasParked(), Optional.empty()));
+            return failure.followedBy(
+                    List.of(
+                            "Nothing was deleted"
+                                    + (progress.wasParked() ? "." : ", and it is not parked.")));
+        } catch (CommandFailed e) {
+            return failure.followedBy(
+                    List.of(
+                            String.valueOf(e.getMessage()),
+                            name() + " may still be parked. " + AGAIN));
+        }
+    }
+
+    private String finish(MoveProgress progress) throws CommandFailed {
+        try {
+            steps.awaitDeletion(progress.claims());
+            Optional<Pod> pod = member.pod();
+            if (member.notes().filter(Notes::parked).isPresent()) {
+                steps.say().accept("Unparking " + name() + ".");
+                member.write(new Notes(false, Optional.of(progress)));
+            } else if (pod.filter(it -> it.node().isEmpty() && !it.gated()).isPresent()) {
+                // A StatefulSet does not watch claims. It makes the new ones with the next pod.
+                steps.evict(pod.orElseThrow().uid());
+            }
+            steps.awaitNoGate();
+            String node = steps.awaitReady("");
+            member.write(Notes.NONE);
+            return node;
+        } catch (CommandFailed e) {
+            throw e.followedBy(List.of("Its old claims are deleted. " + AGAIN));
+        }
+    }
+}

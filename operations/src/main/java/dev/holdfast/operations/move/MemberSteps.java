@@ -1,0 +1,155 @@
+package dev.holdfast.operations.move;
+
+import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.exit.ExitCode;
+import dev.holdfast.operations.move.MemberApi.Notes;
+import dev.holdfast.operations.move.MemberApi.Pod;
+import dev.holdfast.reason.HoldfastCommand;
+import dev.holdfast.reason.Kubectl;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/** The steps that the commands share. Each may be done again after it was broken off. */
+public record MemberSteps(MemberApi member, MoveDeadline waiting, Consumer<String> say) {
+    /** The leader evicts a parked member within seconds, if it may. */
+    private static final Duration TO_STOP = Duration.ofSeconds(60);
+
+    /** The guard refuses for a moment while it is busy. */
+    private static final Duration TO_EVICT = Duration.ofSeconds(10);
+
+    /** The leader deletes the gated pod within seconds, if there is one. */
+    private static final Duration TO_UNGATE = Duration.ofSeconds(10);
+
+    private String name() {
+        return member.name().name();
+    }
+
+    private boolean podIs(Predicate<Pod> test) throws CommandFailed {
+        return member.pod().filter(test).isPresent();
+    }
+
+    private boolean hasGone(String uid) throws CommandFailed {
+        return !podIs(pod -> pod.uid().equals(uid) && !pod.terminating());
+    }
+
+    void evict(String uid) throws CommandFailed {
+        say.accept("Evicting " + name() + ".");
+        AtomicReference<String> refusal = new AtomicReference<>("");
+        boolean evicted =
+                waiting.until(
+                        TO_EVICT,
+                        () -> {
+                            Optional<String> refused = member.evict(uid);
+                            refused.ifPresent(refusal::set);
+                            return refused.isEmpty();
+                        });
+        if (!evicted) {
+            throw new CommandFailed(
+                    ExitCode.NO,
+                    "the eviction of %s was refused: %s".formatted(member.name(), refusal.get()));
+        }
+    }
+
+    /** Waits until a member that its StatefulSet parks has the gate. */
+    void awaitGate(String uid) throws CommandFailed {
+        if (!waiting.until(TO_STOP, () -> podIs(Pod::gated) || hasGone(uid))) {
+            throw new CommandFailed(
+                    ExitCode.UNAVAILABLE,
+                    "Holdfast did not stop %s: another member went down, a PodDisruptionBudget is in the way, or Holdfast has no leader"
+                            .formatted(member.name()));
+        }
+        if (!waiting.until(() -> podIs(pod -> pod.gated() && !pod.terminating()))) {
+            throw late("is not parked yet");
+        }
+    }
+
+    /** Waits until the member has a pod that is not ending. */
+    void awaitPod() throws CommandFailed {
+        if (!waiting.until(() -> podIs(pod -> !pod.terminating()))) {
+            throw late("has no next pod yet");
+        }
+    }
+
+    /** Waits until none of these claims is left, by name and uid. */
+    void awaitDeletion(Map<String, String> claims) throws CommandFailed {
+        for (var old : claims.entrySet()) {
+            boolean gone =
+                    waiting.until(() ->
+                            member.claim(old.getKey())
+                                    .filter(claim -> claim.uid().equals(old.getValue()))
+                                    .isEmpty());
+            if (!gone) {
+                throw new CommandFailed(
+                        ExitCode.UNAVAILABLE,
+                        "claim %s is still being deleted; see what holds it: %s"
+                                .formatted(
+                                        old.getKey(),
+                                        Kubectl.of(
+                                                member.name().namespace(),
+                                                "describe",
+                                                "pvc",
+                                                old.getKey())));
+            }
+        }
+    }
+
+    /** Waits until the member's pod has no gate. Without Holdfast nobody else deletes that pod. */
+    void awaitNoGate() throws CommandFailed {
+        Optional<Pod> gated = member.pod().filter(Pod::gated);
+        while (gated.isPresent()) {
+            String uid = gated.get().uid();
+            if (!waiting.until(TO_UNGATE, () -> hasGone(uid))) {
+                member.deleteGated(uid);
+            }
+            if (!waiting.until(() -> podIs(pod -> !pod.uid().equals(uid)))) {
+                throw late("has no pod without the gate yet");
+            }
+            if (member.notes().filter(Notes::parked).isPresent()) {
+                return;
+            }
+            gated = member.pod().filter(Pod::gated);
+        }
+    }
+
+    /**
+     * Waits until the member is Ready, and returns its node.
+     *
+     * @param old the uid of a pod that does not count; may be empty
+     */
+    String awaitReady(String old) throws CommandFailed {
+        say.accept("Waiting until " + name() + " is Ready.");
+        AtomicReference<String> node = new AtomicReference<>("");
+        boolean ready =
+                waiting.until(() -> {
+                    Optional<Pod> pod =
+                            member.pod().filter(it -> !it.uid().equals(old) && !it.terminating());
+                    if (pod.filter(Pod::gated).isPresent()) {
+                        throw new CommandFailed(
+                                ExitCode.NO,
+                                "%s is parked; start it with: %s"
+                                        .formatted(
+                                                name(),
+                                                HoldfastCommand.unpark(
+                                                        member.name().namespace(), name())));
+                    }
+                    pod.flatMap(Pod::node).ifPresent(node::set);
+                    return pod.filter(Pod::ready).isPresent();
+                });
+        if (!ready) {
+            throw late("is not Ready yet");
+        }
+        return node.get();
+    }
+
+    private CommandFailed late(String what) throws CommandFailed {
+        String why = member.pod().map(Pod::waitsFor).orElse("it has no pod");
+        return new CommandFailed(
+                ExitCode.UNAVAILABLE,
+                "--timeout is over, and %s %s%s"
+                        .formatted(member.name(), what, why.isEmpty() ? "" : ": " + why));
+    }
+}

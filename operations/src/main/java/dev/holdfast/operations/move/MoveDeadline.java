@@ -1,0 +1,58 @@
+package dev.holdfast.operations.move;
+
+import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.exit.ExitCode;
+import java.time.Duration;
+import java.util.function.LongSupplier;
+
+/** The time that one command has. What the user takes to answer does not count. */
+public final class MoveDeadline {
+    private static final Duration POLL = Duration.ofSeconds(1);
+
+    /** Something that is read from the cluster. */
+    @FunctionalInterface
+    interface Condition {
+        boolean holds() throws CommandFailed;
+    }
+
+    /** Lets time pass. */
+    @FunctionalInterface
+    public interface Sleep {
+        void sleep(Duration time) throws InterruptedException;
+    }
+
+    private final LongSupplier nanos;
+    private final Sleep sleep;
+    private Duration left;
+
+    public MoveDeadline(Duration timeout, LongSupplier nanos, Sleep sleep) {
+        this.left = timeout;
+        this.nanos = nanos;
+        this.sleep = sleep;
+    }
+
+    /** Whether it came to hold before the command's time was over. */
+    boolean until(Condition condition) throws CommandFailed {
+        return until(left, condition);
+    }
+
+    /** The same, for no longer than this. */
+    boolean until(Duration most, Condition condition) throws CommandFailed {
+        Duration limit = most.compareTo(left) < 0 ? most : left;
+        long start = nanos.getAsLong();
+        try {
+            while (!condition.holds()) {
+                if (Duration.ofNanos(nanos.getAsLong() - start).compareTo(limit) >= 0) {
+                    return false;
+                }
+                sleep.sleep(POLL);
+            }
+            return true;
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new CommandFailed(ExitCode.UNAVAILABLE, "interrupted");
+        } finally {
+            left = left.minusNanos(nanos.getAsLong() - start);
+        }
+    }
+}

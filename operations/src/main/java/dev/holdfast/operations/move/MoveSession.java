@@ -1,0 +1,141 @@
+package dev.holdfast.operations.move;
+
+import dev.holdfast.dryrun.PodName;
+import dev.holdfast.dryrun.Questions;
+import dev.holdfast.dryrun.text.Lines;
+import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.exit.ExitCode;
+import dev.holdfast.move.check.MoveDecision.Go;
+import dev.holdfast.move.check.MoveDecision.Way;
+import dev.holdfast.operations.ClusterReader;
+import dev.holdfast.view.ClusterView;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimSpec;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.Console;
+import java.io.PrintWriter;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** A running cluster, and the user at the terminal. */
+public final class MoveSession implements MoveEnvironment {
+    private final KubernetesClient client;
+    private final ClusterReader reader;
+    private final PodName name;
+    private final boolean yes;
+    private final PrintWriter out;
+    private final MovePrerequisites prerequisites;
+    private final boolean everywhere;
+
+    /** What cannot be read is told once. */
+    private PrintWriter warnings;
+
+    /** The client stays the caller's. */
+    public MoveSession(
+            KubernetesClient client,
+            ClusterReader reader,
+            PodName name,
+            boolean yes,
+            PrintWriter out,
+            PrintWriter err)
+            throws CommandFailed {
+        this.client = client;
+        this.reader = reader;
+        this.name = name;
+        this.yes = yes;
+        this.out = out;
+        this.warnings = err;
+        this.prerequisites = new MovePrerequisites(client, name.namespace());
+        this.everywhere = prerequisites.mayListAllPods();
+    }
+
+    @Override
+    public Questions read() throws CommandFailed {
+        PrintWriter err = warnings;
+        warnings = new PrintWriter(PrintWriter.nullWriter());
+        Questions read = everywhere ? reader.read(err) : reader.read(name.namespace(), err);
+        return reader.asked(read, pod -> pod.key().equals(name.toString()), err);
+    }
+
+    @Override
+    public void review(Questions cluster, Go go) throws CommandFailed {
+        ClusterView view = cluster.databases().view();
+        prerequisites.requirePermissions(go);
+        Optional<String> absent =
+                prerequisites.withoutHoldfast(view.policiesOf(go.pod()).getFirst().policy().name());
+        if (absent.isPresent() && (go.way() == Way.PARK || go.way() == Way.PARK_AND_EMPTY)) {
+            throw new CommandFailed(
+                    ExitCode.UNAVAILABLE,
+                    absent.get()
+                            + ", so nothing would keep "
+                            + name
+                            + " away; nothing was changed");
+        }
+        VolumeDetails disks =
+                new VolumeDetails(
+                        go.claims().isEmpty()
+                                ? List.of()
+                                : ApiServerMember.call(
+                                        "list volumes",
+                                        () -> client.persistentVolumes().list().getItems()));
+        Lines plan = MoveText.plan(view, go, disks.byName());
+        if (!go.claims().isEmpty()) {
+            Map<String, PersistentVolumeClaimSpec> templates = templates(go);
+            disks.requireFree(view, go, templates);
+            disks.smaller(go, templates).forEach(warning -> plan.add("", warning));
+        }
+        absent.filter(_ -> go.way() != Way.WAIT)
+                .ifPresent(why ->
+                        plan.add(
+                                "",
+                                "Warning: %s, so kube-scheduler may choose any node."
+                                        .formatted(why)));
+        out.print(plan.text());
+        out.flush();
+    }
+
+    private Map<String, PersistentVolumeClaimSpec> templates(Go go) throws CommandFailed {
+        String owner = go.pod().owner().orElseThrow().name();
+        Map<String, PersistentVolumeClaimSpec> templates = new HashMap<>();
+        ApiServerMember.call(
+                        "read StatefulSet " + owner,
+                        () ->
+                                client.apps()
+                                        .statefulSets()
+                                        .inNamespace(name.namespace())
+                                        .withName(owner)
+                                        .require())
+                .getSpec()
+                .getVolumeClaimTemplates()
+                .forEach(claim ->
+                        templates.put(
+                                claim.getMetadata().getName() + "-" + name.name(),
+                                claim.getSpec()));
+        return templates;
+    }
+
+    // Since Java 25 there is again no console without a terminal.
+    @SuppressWarnings("SystemConsoleNull")
+    @Override
+    public void confirm(Go go) throws CommandFailed {
+        if (yes) {
+            return;
+        }
+        @Nullable Console console = System.console();
+        if (console == null || !console.isTerminal()) {
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    "this deletes the data of %s, and there is no terminal to ask on; add --yes"
+                            .formatted(name));
+        }
+        @Nullable String answer =
+                console.readLine("Delete the data of %s? You cannot undo this. [y/N] ", name);
+        if (answer == null
+                || !List.of("y", "yes").contains(answer.strip().toLowerCase(Locale.ROOT))) {
+            throw new CommandFailed(ExitCode.NO, "you did not agree; nothing was deleted");
+        }
+    }
+}

@@ -1,0 +1,147 @@
+package dev.holdfast.operations.move;
+
+import dev.holdfast.dryrun.PodName;
+import dev.holdfast.dryrun.Questions;
+import dev.holdfast.dryrun.survive.SurviveText;
+import dev.holdfast.dryrun.text.Lines;
+import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.exit.ExitCode;
+import dev.holdfast.move.check.MoveDecision;
+import dev.holdfast.move.check.MoveDecision.Go;
+import dev.holdfast.move.check.MoveDecision.Refused;
+import dev.holdfast.policy.Domain;
+import dev.holdfast.status.Wording;
+import dev.holdfast.view.ClaimState;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.NamedPlaces;
+import dev.holdfast.view.PodState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** What the user reads about a decision. */
+public final class MoveText {
+    private MoveText() {}
+
+    /**
+     * The plan of a decision.
+     *
+     * @param done for example {@code moved}
+     * @throws CommandFailed when it is a refusal
+     */
+    public static Go allowed(MoveDecision decision, PodName pod, String done) throws CommandFailed {
+        return switch (decision) {
+            case Go go -> go;
+            case Refused refused -> {
+                Lines lines = new Lines().command("", "%s cannot be %s now:".formatted(pod, done));
+                refused.why().forEach(why -> lines.add("  - ", why));
+                refused.toDo().forEach(lines::toDo);
+                throw CommandFailed.ofLines(
+                        refused.unknown() ? ExitCode.CANNOT_TELL : ExitCode.NO,
+                        lines.text().lines().toList());
+            }
+        };
+    }
+
+    /** Checks that a plan is still the one that the user agreed to. */
+    static void requireSame(Go agreed, Go now) throws CommandFailed {
+        if (agreed.way() != now.way()
+                || !agreed.pod().uid().equals(now.pod().uid())
+                || !agreed.claims().equals(now.claims())) {
+            throw new CommandFailed(
+                    ExitCode.NO,
+                    "the pod or the claims of %s have changed meanwhile; run the command again"
+                            .formatted(agreed.pod().key()));
+        }
+    }
+
+    /**
+     * What is to be done.
+     *
+     * @param disks by the name of the volume; a dump has none
+     */
+    public static Lines plan(ClusterView view, Go go, Map<String, VolumeDetails.Disk> disks) {
+        PodState pod = go.pod();
+        String from = pod.node().map(node -> " from " + place(view, node)).orElse("");
+        String to = Wording.names(go.to().stream().map(node -> place(view, node)).toList());
+        String moves =
+                "%s can move%s to %s%s"
+                        .formatted(pod.key(), from, go.to().size() > 1 ? "one of " : "", to);
+        Lines lines = new Lines();
+        lines.add(
+                "",
+                switch (go.way()) {
+                    case WAIT -> pod.key() + " is ending or starting already.";
+                    case PARK -> pod.key() + " can be parked. Its claims stay.";
+                    case EVICT -> moves + ", by an eviction.";
+                    case PARK_AND_EMPTY, EVICT_AND_EMPTY -> moves + ", but only without its data.";
+                });
+        if (!go.claims().isEmpty()) {
+            lines.add("", "These claims are deleted:");
+            go.claims().forEach(claim -> lines.add("  - ", claim(view, claim, disks)));
+        } else if (go.deletesData()) {
+            lines.add("", "Its data is deleted with its pod.");
+        }
+        if (go.deletesData()) {
+            lines.add(
+                    "",
+                    "It starts empty, and the other members must fill it. Some databases need a step of their own for that: see the manual of yours.");
+        }
+        go.cautions().forEach(caution -> lines.add("", caution));
+        return lines;
+    }
+
+    private static String claim(
+            ClusterView view, ClaimState claim, Map<String, VolumeDetails.Disk> disks) {
+        if (claim.volume().isEmpty()) {
+            return claim.name() + ": it has no volume";
+        }
+        String name = claim.volume().get();
+        List<String> facts = new ArrayList<>(List.of("volume " + name));
+        Optional<VolumeDetails.Disk> disk = Optional.ofNullable(disks.get(name));
+        disk.ifPresent(it -> facts.add(it.size()));
+        Optional.ofNullable(view.volume(name))
+                .map(volume -> NamedPlaces.of(volume.affinity()))
+                .filter(places -> places.kind() != NamedPlaces.Kind.Nothing)
+                .ifPresent(places ->
+                        facts.add(
+                                (places.kind() == NamedPlaces.Kind.Zones ? "in zone " : "on ")
+                                        + Wording.names(
+                                                places.values().stream().sorted().toList())));
+        disk.ifPresent(it ->
+                facts.add(
+                        "reclaim policy %s: the volume %s"
+                                .formatted(
+                                        it.reclaimPolicy(),
+                                        it.reclaimPolicy().equals("Retain")
+                                                ? "stays until you delete it"
+                                                : "is deleted, too")));
+        return claim.name() + ": " + String.join(", ", facts);
+    }
+
+    private static String place(ClusterView view, String node) {
+        return node
+                + Optional.ofNullable(view.node(node))
+                        .map(state -> state.labels().get(Domain.ZONE.key()))
+                        .map(zone -> " (zone " + zone + ")")
+                        .orElse("");
+    }
+
+    /** Where a member runs, and what its database survives now. */
+    public static String result(Questions cluster, PodName name, String node) {
+        ClusterView view = cluster.databases().view();
+        StringBuilder text =
+                new StringBuilder(
+                        new Lines()
+                                .add("", "%s runs on %s.".formatted(name, place(view, node)))
+                                .text());
+        Optional.ofNullable(view.pod(name.namespace(), name.name())).stream()
+                .flatMap(pod -> view.policiesOf(pod).stream())
+                .map(policy -> cluster.surviveBy(policy.policy().key()))
+                .forEach(answer ->
+                        text.append('\n').append(SurviveText.of(answer, Set.of()).text()));
+        return text.toString();
+    }
+}

@@ -1,0 +1,48 @@
+package dev.holdfast.operations.report;
+
+import dev.holdfast.cluster.live.Kinds;
+import dev.holdfast.kube.ApiLists;
+import dev.holdfast.report.DataReport;
+import dev.holdfast.reporters.target.Target;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Function;
+
+/** Finds databases and asks them one time, without a watch. */
+final class SingleRound {
+    private static final int AT_ONCE = 16;
+
+    private SingleRound() {}
+
+    /**
+     * The databases of a namespace, sorted by namespace and name.
+     *
+     * @param namespace empty: all
+     * @param inventory a new one
+     * @throws KubernetesClientException when pods or StatefulSets cannot be listed
+     */
+    static List<Target> targets(
+            KubernetesClient client, String namespace, DatabaseInventory inventory) {
+        ApiLists.pages(client, Kinds.POD, namespace, inventory::put);
+        ApiLists.pages(client, Kinds.STATEFUL_SET, namespace, inventory::put);
+        return inventory.changed().stream()
+                .flatMap(it -> inventory.targets(it, new ListedResources(client)).stream())
+                .toList();
+    }
+
+    /** Their reports, in the same order. */
+    static List<DataReport> ask(List<Target> targets, Function<Target, DataReport> round) {
+        try (ExecutorService askers =
+                Executors.newFixedThreadPool(AT_ONCE, Thread.ofVirtual().factory())) {
+            List<CompletableFuture<DataReport>> asked =
+                    targets.stream()
+                            .map(it -> CompletableFuture.supplyAsync(() -> round.apply(it), askers))
+                            .toList();
+            return asked.stream().map(CompletableFuture::join).toList();
+        }
+    }
+}

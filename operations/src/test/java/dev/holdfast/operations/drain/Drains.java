@@ -1,0 +1,82 @@
+package dev.holdfast.operations.drain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.exit.ExitCode;
+import dev.holdfast.operations.drain.DrainOptions.Flag;
+import dev.holdfast.testkit.SmallCluster;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+
+/** Runs drains of a {@link FakeCluster}. */
+abstract class Drains {
+    static final List<String> SIX = List.of("a1", "a2", "b1", "b2", "c1", "c2");
+    static final String ONE_EACH = "replication: {factor: 3}, survive: [{lose: {zone: 1}}]";
+
+    final StringWriter out = new StringWriter();
+    FakeCluster cluster = new FakeCluster(pinned(ONE_EACH));
+    List<String> command = List.of("reboot");
+    Set<String> lossOf = Set.of();
+    int max = Integer.MAX_VALUE;
+    int parallel = Integer.MAX_VALUE;
+
+    /** A member on a local volume in each zone. */
+    static SmallCluster pinned(String role) {
+        return new SmallCluster()
+                .nodes(SIX.toArray(String[]::new))
+                .enforce(role)
+                .db("db-0@a1", "db-1@b1", "db-2@c1")
+                .local("db-0", "a1")
+                .local("db-1", "b1")
+                .local("db-2", "c1");
+    }
+
+    void drain(List<String> nodes, Flag... flags) throws CommandFailed {
+        drain(nodes.toString(), nodes, flags);
+    }
+
+    void drain(String selection, List<String> nodes, Flag... flags) throws CommandFailed {
+        DrainOptions options =
+                new DrainOptions(
+                        selection,
+                        command,
+                        max,
+                        parallel,
+                        Duration.ofMinutes(10),
+                        Duration.ofMinutes(1),
+                        Duration.ofSeconds(command.isEmpty() ? 0 : 90),
+                        Set.of(flags),
+                        lossOf);
+        DrainProgress progress = new DrainProgress(new PrintWriter(out), false, cluster::now);
+        new Drain(
+                        new DrainContext(
+                                options,
+                                cluster,
+                                cluster,
+                                cluster,
+                                new NodeWrites(cluster, options),
+                                progress),
+                        nodes)
+                .run();
+    }
+
+    /** The message of a drain that stops. */
+    String stopped(List<String> nodes, Flag... flags) {
+        CommandFailed failed = catchThrowableOfType(CommandFailed.class, () -> drain(nodes, flags));
+        assertThat(failed).as(out.toString()).isNotNull();
+        assertThat(failed.exitCode()).isEqualTo(ExitCode.NO);
+        return String.valueOf(failed.getMessage());
+    }
+
+    void assertNothingIsLeft() {
+        assertThat(cluster.cordoned()).isEmpty();
+        assertThat(cluster.entries).isEmpty();
+        assertThat(cluster.nodes.values())
+                .allMatch(node -> node.mark().isEmpty() && node.hold().members().isEmpty());
+    }
+}

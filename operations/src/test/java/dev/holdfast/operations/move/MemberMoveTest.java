@@ -1,0 +1,191 @@
+package dev.holdfast.operations.move;
+
+import static dev.holdfast.testkit.Answers.NOW;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.holdfast.dryrun.Questions;
+import dev.holdfast.dryrun.Unanswerable;
+import dev.holdfast.dryrun.situation.Situation;
+import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.exit.ExitCode;
+import dev.holdfast.move.check.MoveDecision;
+import dev.holdfast.operations.move.MemberApi.Notes;
+import dev.holdfast.presets.format.PresetResources;
+import dev.holdfast.view.NodeState;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The steps of move, park and unpark, with failures between them. */
+final class MemberMoveTest implements MoveEnvironment {
+    private static final List<String> OLD = List.of("old-data-db-0", "old-log-db-0");
+
+    private SimulatedMember member = new SimulatedMember(true);
+    private Runnable whileAsked = () -> {};
+    private boolean agrees = true;
+    private long nanos;
+
+    @Override
+    public Questions read() {
+        return new Questions(
+                new Situation(
+                        member.cluster.view(),
+                        List.of(),
+                        PresetResources.NONE,
+                        NOW,
+                        true,
+                        List.of()),
+                () -> 0);
+    }
+
+    @Override
+    public void review(Questions cluster, MoveDecision.Go go) {
+        assertThat(go.claims()).allMatch(claim -> OLD.contains(claim.uid()));
+    }
+
+    @Override
+    public void confirm(MoveDecision.Go go) throws CommandFailed {
+        whileAsked.run();
+        if (!agrees) {
+            throw new CommandFailed(ExitCode.NO, "no");
+        }
+    }
+
+    private MemberSteps steps() {
+        MoveDeadline waiting =
+                new MoveDeadline(
+                        Duration.ofMinutes(5),
+                        () -> nanos,
+                        time -> {
+                            nanos += time.toNanos();
+                            member.tick();
+                        });
+        return new MemberSteps(member, waiting, _ -> {});
+    }
+
+    private String move() throws CommandFailed, Unanswerable {
+        return new MemberMove(steps(), this, false).run();
+    }
+
+    private void assertUntouched() {
+        assertThat(member.deleted).isEmpty();
+        assertThat(member.notes).isEqualTo(Notes.NONE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "true,1", "true,2", "true,3", "true,4", "false,1", "false,2", "false,3", "false,4",
+        "false,5"
+    })
+    void afterACrashAtAnyWriteTheSameCommandGoesOnAndDeletesNoNewClaim(boolean parallel, int writes)
+            throws CommandFailed, Unanswerable {
+        for (int ticks = 0; ticks < 4; ticks++) {
+            member = new SimulatedMember(parallel);
+            if (!parallel) {
+                member.cluster.change(NodeState::cordoned, "a1", "a2");
+            }
+            member.writesUntilCrash = writes;
+            assertThatThrownBy(this::move).isInstanceOf(SimulatedMember.Crash.class);
+            for (int tick = 0; tick < ticks; tick++) {
+                member.tick();
+            }
+
+            assertThat(move()).isEqualTo("c1");
+
+            assertThat(member.deleted).isEqualTo(OLD);
+            assertThat(member.notes).isEqualTo(Notes.NONE);
+        }
+    }
+
+    @Test
+    void aSecondMoveIsRefused() throws CommandFailed, Unanswerable {
+        move();
+
+        assertThatThrownBy(this::move).hasMessageContaining("no other place is better");
+        assertThat(member.deleted).isEqualTo(OLD);
+    }
+
+    @Test
+    void aDryRunOrANoChangesNothing() throws CommandFailed, Unanswerable {
+        new MemberMove(steps(), this, false).rehearse();
+        new MemberParking(steps()).park(this, true);
+        agrees = false;
+        assertThatThrownBy(this::move).hasMessage("no");
+
+        assertUntouched();
+    }
+
+    @Test
+    void aMemberThatGoesDownWhileTheUserIsAskedStopsTheMove() {
+        whileAsked = () -> member.cluster.change("db-2", pod -> pod.ready = false);
+
+        assertThatThrownBy(this::move).hasMessageContaining("cannot be moved now");
+        assertUntouched();
+    }
+
+    @Test
+    void aMemberThatGoesDownAfterTheParkingLetsTheOtherStartWithItsData() {
+        member.whenStopped = () -> member.cluster.change("db-2", pod -> pod.ready = false);
+
+        assertThatThrownBy(this::move).hasMessageContaining("Nothing was deleted");
+        assertUntouched();
+    }
+
+    @Test
+    void aBetterNodeThatClosesAfterTheParkingDeletesNothing() {
+        member.whenStopped = () -> member.cluster.change(NodeState::cordoned, "c1");
+
+        assertThatThrownBy(this::move).hasMessageContaining("no better node has room");
+        assertUntouched();
+    }
+
+    @Test
+    void aMemberThatNobodyStopsIsNotLeftToBeParkedLater() {
+        member.hasLeader = false;
+
+        assertThatThrownBy(this::move).hasMessageContaining("did not stop");
+        assertThatThrownBy(() -> new MemberParking(steps()).park(this, false))
+                .hasMessageContaining("It is not parked");
+        assertUntouched();
+    }
+
+    @Test
+    void aMoveThatIsRefusedAfterACrashLetsTheMemberStart() {
+        member.writesUntilCrash = 1;
+        assertThatThrownBy(this::move).isInstanceOf(SimulatedMember.Crash.class);
+        member.tick();
+        member.cluster.change("db-2", pod -> pod.ready = false);
+
+        assertThatThrownBy(this::move).hasMessageContaining("it is not parked");
+        assertUntouched();
+    }
+
+    @Test
+    void aMemberThatAPersonParkedStaysParkedIfItsMoveFails() throws CommandFailed, Unanswerable {
+        new MemberParking(steps()).park(this, false);
+        member.writesUntilCrash = 1;
+        assertThatThrownBy(this::move).isInstanceOf(SimulatedMember.Crash.class);
+        member.cluster.change("db-2", pod -> pod.ready = false);
+
+        assertThatThrownBy(this::move).hasMessageContaining("Nothing was deleted.");
+        assertThat(member.notes.parked()).isTrue();
+        assertThat(member.deleted).isEmpty();
+    }
+
+    @Test
+    void unparkStartsAMemberAlsoWithoutHoldfast() throws CommandFailed, Unanswerable {
+        new MemberParking(steps()).park(this, false);
+        new MemberParking(steps()).park(this, false);
+        assertThat(member.pod().orElseThrow().gated()).isTrue();
+        member.hasLeader = false;
+
+        new MemberParking(steps()).unpark(false);
+
+        assertThat(member.pod().orElseThrow().node()).isEqualTo(Optional.of("a1"));
+        assertUntouched();
+    }
+}

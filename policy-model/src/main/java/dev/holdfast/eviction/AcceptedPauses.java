@@ -1,0 +1,85 @@
+package dev.holdfast.eviction;
+
+import dev.holdfast.reason.Remedy;
+import dev.holdfast.reason.RiskRemedy;
+import dev.holdfast.view.AcceptedRisks;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.NamedPlaces;
+import dev.holdfast.view.NodeState;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.PolicyMembers;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** When a database may stop until the node of a member is back, because somebody accepts that. */
+public final class AcceptedPauses {
+    private AcceptedPauses() {}
+
+    /** Whether the member runs again with its data once its node is back. */
+    static boolean endsWithReturn(GroupState state, PodState pod) {
+        ClusterView view = state.context().view();
+        // The pod of a hostPath would start on another node without its data.
+        boolean strays =
+                pod.claims().isEmpty()
+                        && pod.needs().storesOnNode()
+                        && view.matching(pod.constraints().affinity()).length > 1;
+        boolean losesItsNode =
+                state.replaced().isPresent()
+                        && NamedPlaces.of(pod.constraints().affinity()).kind()
+                                == NamedPlaces.Kind.Nodes;
+        return !strays
+                && !losesItsNode
+                && state.storage()
+                        .or(pod::node)
+                        .map(view::node)
+                        .filter(NodeState::isChosenByAutoscaler)
+                        .isEmpty();
+    }
+
+    static boolean isAccepted(GroupState state, PodState pod) {
+        AcceptedRisks accepted = state.context().view().facts(pod.namespace()).accepted();
+        return accepted.pause().contains(pod.name())
+                && (endsWithReturn(state, pod)
+                        || (state.replaced().isPresent()
+                                && accepted.lossWithNode().contains(pod.name())));
+    }
+
+    /** Whether a role has one copy of its data, and the pause of all its members is accepted. */
+    public static boolean areAccepted(ClusterView view, PolicyMembers policy, String role) {
+        Set<String> accepted = view.facts(policy.policy().namespace()).accepted().pause();
+        return policy.roles().stream()
+                .anyMatch(its ->
+                        its.role().name().equals(role)
+                                && its.role().replication().factor() == 1
+                                && !its.all().isEmpty()
+                                && its.all().values().stream()
+                                        .map(PodState::name)
+                                        .allMatch(accepted::contains));
+    }
+
+    /**
+     * The name by which a drain accepts the loss of a pod's data. The next pod of a Deployment has
+     * another name.
+     */
+    public static String nameForLoss(PodState pod) {
+        return pod.workload().startsWith("deployment/")
+                ? pod.workload().replaceFirst("deployment", pod.namespace())
+                : pod.key();
+    }
+
+    /**
+     * How to accept the pause of a pod. Its operator may recreate a workload, so its resource comes
+     * first.
+     */
+    public static Remedy remedy(ClusterView view, PodState pod) {
+        Map<String, String> resources = view.facts(pod.namespace()).accepted().resources();
+        String object =
+                view.policiesOf(pod).stream()
+                        .flatMap(policy -> Stream.ofNullable(resources.get(policy.policy().key())))
+                        .findFirst()
+                        .orElseGet(pod::workload);
+        return new RiskRemedy.AcceptPause(
+                pod.namespace(), pod.name(), object, !Eviction.enforcing(view, pod).isEmpty());
+    }
+}

@@ -1,0 +1,233 @@
+package dev.holdfast.fit;
+
+import dev.holdfast.fit.Obstacle.Kind;
+import dev.holdfast.replica.DataVolume;
+import dev.holdfast.replica.UsableNodes;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.NodeState;
+import dev.holdfast.view.PodNeeds;
+import dev.holdfast.view.PodState;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+
+/**
+ * Kubernetes' own reasons against a node, as far as the pods and nodes of a view tell: whether it
+ * takes pods, its taints, the affinity of the pod and of its volumes, required podAntiAffinity,
+ * spread constraints, and what is left of its resources. For one thread.
+ */
+public final class NodeFit {
+    private final ClusterView view;
+    private final Neighbours neighbours;
+
+    /** What the pods on a node request, in thousandths of the resource's unit. */
+    @FunctionalInterface
+    public interface Requested {
+        long on(String node, String resource);
+    }
+
+    /**
+     * With the room that the bound pods of a view leave. The view has the claims of all pods to be
+     * placed.
+     */
+    public NodeFit(ClusterView view) {
+        this(view, view::requested);
+    }
+
+    /**
+     * The same for a view that lacks some namespaces: the caller knows what the nodes' pods
+     * request.
+     */
+    public NodeFit(ClusterView view, Requested requested) {
+        this(view, new Neighbours(view, requested));
+    }
+
+    private NodeFit(ClusterView view, Neighbours neighbours) {
+        this.view = view;
+        this.neighbours = neighbours;
+    }
+
+    /**
+     * The same for a view that was made from this one. It looks at the pods of one namespace only:
+     * those of the others must be unchanged.
+     */
+    public NodeFit in(ClusterView changed, String namespace) {
+        NodeFit fit = new NodeFit(changed, neighbours.unchanged());
+        fit.neighbours.follow(changed, namespace);
+        return fit;
+    }
+
+    /** Whether the node says how much room it has. */
+    public static boolean isKnown(NodeState node) {
+        return !node.allocatable().isEmpty();
+    }
+
+    /** The first reason against a node; empty when the pod can start there. */
+    public Optional<Obstacle> obstacle(PodState pod, NodeState node) {
+        return ofBoth(view, pod, node)
+                .map(kind -> Obstacle.of(kind, ""))
+                .or(() ->
+                        neighbours
+                                .inTheWay(pod, node)
+                                .map(other -> Obstacle.of(Kind.PodAntiAffinity, other)))
+                .or(() ->
+                        followsSpread(view, pod) && neighbours.skews(view, pod, node)
+                                ? Optional.of(Obstacle.of(Kind.TopologySpread, ""))
+                                : Optional.empty())
+                .or(() -> tooLittle(pod, node));
+    }
+
+    /** What may exclude more nodes for a pod, and is not checked. */
+    public static List<String> notModelled(ClusterView view, PodState pod) {
+        return pod.needs().notModelled().stream()
+                .filter(what -> !what.equals(PodNeeds.SPREAD) || !followsSpread(view, pod))
+                .toList();
+    }
+
+    /**
+     * Only while the pod's volumes are still to be made. Pods that volumes tie to a domain get
+     * their nodes in an order that nobody knows, and one order may fail where another does not.
+     */
+    private static boolean followsSpread(ClusterView view, PodState pod) {
+        return !pod.needs().spread().isEmpty()
+                && DataVolume.allOf(view, pod).stream().allMatch(DataVolume::unbound);
+    }
+
+    /** Whether a node would take a pod if nothing else ran in the cluster. */
+    public static boolean admits(ClusterView view, PodState pod, NodeState node) {
+        return ofBoth(view, pod, node).isEmpty();
+    }
+
+    /** What keeps a pod from a node whatever else runs there. */
+    private static Optional<Kind> ofBoth(ClusterView view, PodState pod, NodeState node) {
+        if (pod.isParked()) {
+            return Optional.of(Kind.Parked);
+        }
+        if (!node.ready()) {
+            return Optional.of(Kind.NotReady);
+        }
+        if (!node.schedulable()) {
+            return Optional.of(Kind.Cordoned);
+        }
+        if (!pod.constraints().affinity().matches(node)) {
+            return Optional.of(Kind.NodeAffinity);
+        }
+        if (!UsableNodes.attaches(view, pod, node)) {
+            return Optional.of(Kind.Volume);
+        }
+        return pod.constraints().toleratesTaintsOf(node)
+                ? Optional.empty()
+                : Optional.of(Kind.Taint);
+    }
+
+    private Optional<Obstacle> tooLittle(PodState pod, NodeState node) {
+        Map<String, Long> requests = pod.needs().requests();
+        FreeRoom free = neighbours.roomFor(pod, node);
+        return free.lacking(requests)
+                .filter(_ -> isKnown(node))
+                .map(resource -> tooLittle(free, resource, requests.getOrDefault(resource, 0L)));
+    }
+
+    private static Obstacle tooLittle(FreeRoom free, String resource, long request) {
+        long all = free.allocatable(resource);
+        boolean full = all >= request;
+        return new Obstacle(
+                full ? Kind.Full : Kind.TooSmall,
+                resource,
+                Optional.of(text(resource, request)),
+                Optional.of(text(resource, full ? Math.max(0, free.left(resource)) : all)));
+    }
+
+    /** Thousandths for people; bytes in Gi or Mi. */
+    private static String text(String resource, long thousandths) {
+        boolean bytes = resource.matches("memory|ephemeral-storage|hugepages-.*");
+        BigDecimal amount = BigDecimal.valueOf(thousandths).movePointLeft(3);
+        if (!bytes) {
+            return amount.stripTrailingZeros().toPlainString();
+        }
+        boolean large = thousandths >= 1000L << 30;
+        return amount.divide(BigDecimal.valueOf(1L << (large ? 30 : 20)), 1, RoundingMode.HALF_UP)
+                        .stripTrailingZeros()
+                        .toPlainString()
+                + (large ? "Gi" : "Mi");
+    }
+
+    /** Whether a node is Ready, schedulable, and has no taint that the pod does not tolerate. */
+    static boolean isOpenTo(PodState pod, NodeState node) {
+        return node.ready() && node.schedulable() && pod.constraints().toleratesTaintsOf(node);
+    }
+
+    /** One part of {@link #fits}: whether the node has what the pod requests, or does not say. */
+    public boolean hasRoom(PodState pod, NodeState node) {
+        return !isKnown(node)
+                || neighbours.roomFor(pod, node).lacking(pod.needs().requests()).isEmpty();
+    }
+
+    /** Another part: whether no required podAntiAffinity keeps the pod from the node. */
+    public boolean isApart(PodState pod, NodeState node) {
+        return neighbours.inTheWay(pod, node).isEmpty();
+    }
+
+    /** Whether the pod could start on the node now, without any preemption. */
+    public boolean fits(PodState pod, NodeState node) {
+        return obstacle(pod, node).isEmpty();
+    }
+
+    /**
+     * Whether the next pod of a member can start on a node while all other pods stay. Then its
+     * spread constraints tell, whatever its volumes are.
+     */
+    public boolean takes(PodState pod, NodeState node) {
+        return fits(pod, node)
+                && (pod.needs().spread().isEmpty() || !neighbours.skews(view, pod, node));
+    }
+
+    /** How much is left on the node, to choose between equals; more is better. */
+    public double left(NodeState node) {
+        return new FreeRoom(node, resource -> neighbours.used(node, resource)).share();
+    }
+
+    /** Counts the pod as on no node from here on. */
+    public void remove(PodState pod) {
+        neighbours.put(pod, Optional.empty());
+    }
+
+    /** Counts the pod as placed on the node from here on. */
+    public void take(PodState pod, NodeState node) {
+        neighbours.put(pod, Optional.of(new PlacedPod(pod, node)));
+    }
+
+    /**
+     * Gives pods that no policy places the nodes with the most room, so that others find what these
+     * leave.
+     *
+     * @param pods from nodes that take no pods now
+     */
+    public void settle(List<PodState> pods, List<NodeState> nodes) {
+        record Room(NodeState node, int order, double left) {}
+        TreeSet<Room> rooms =
+                new TreeSet<>(
+                        Comparator.comparingDouble(Room::left)
+                                .reversed()
+                                .thenComparingInt(Room::order));
+        for (NodeState node : nodes) {
+            if (node.ready() && node.schedulable()) {
+                rooms.add(new Room(node, rooms.size(), left(node)));
+            }
+        }
+        for (PodState pod : pods) {
+            rooms.stream()
+                    .filter(room -> fits(pod, room.node))
+                    .findFirst()
+                    .ifPresent(room -> {
+                        take(pod, room.node);
+                        rooms.remove(room);
+                        rooms.add(new Room(room.node, room.order, left(room.node)));
+                    });
+        }
+    }
+}

@@ -1,0 +1,82 @@
+package dev.holdfast.fit;
+
+import dev.holdfast.view.NodeAffinity;
+import java.util.Optional;
+
+/**
+ * Kubernetes' own reason against a node for a pod.
+ *
+ * @param subject the resource that the node lacks, or the pod that is in the way; else empty
+ * @param observed what the pod asks for, where it is a matter of numbers
+ * @param limit what the node has of it, or has left
+ */
+public record Obstacle(
+        Kind kind, String subject, Optional<String> observed, Optional<String> limit) {
+    /** What is in the way, from what is easiest to remove. */
+    public enum Kind {
+        /** A scheduling gate keeps the member from all nodes. */
+        Parked,
+        /** The node is unschedulable. */
+        Cordoned,
+        /** Other pods have what the pod asks for. */
+        Full,
+        /** The node is not Ready. */
+        NotReady,
+        /** A required podAntiAffinity, of the pod or of another. */
+        PodAntiAffinity,
+        /** A topologySpreadConstraint of the pod with DoNotSchedule. */
+        TopologySpread,
+        /** The node has less than the pod asks for. */
+        TooSmall,
+        /** A taint that the pod does not tolerate. */
+        Taint,
+        /** The pod's nodeSelector or required node affinity. */
+        NodeAffinity,
+        /** The node affinity of a volume, or the topology of its StorageClass. */
+        Volume
+    }
+
+    static Obstacle of(Kind kind, String subject) {
+        return new Obstacle(kind, subject, Optional.empty(), Optional.empty());
+    }
+
+    /** A clause that names no node, so that it is the same for many. */
+    public String message() {
+        return switch (kind) {
+            case Parked -> "the pod is parked";
+            case Cordoned -> "the node is cordoned";
+            case Full -> "the node has too little " + subject + " left";
+            case NotReady -> "the node is not Ready";
+            case PodAntiAffinity -> "required podAntiAffinity keeps the pod away from others there";
+            case TopologySpread -> "the pod's topologySpreadConstraints exclude the node";
+            case TooSmall -> "the node has too little " + subject;
+            case Taint -> "the pod does not tolerate a taint of the node";
+            case NodeAffinity -> "the pod's nodeSelector or node affinity excludes the node";
+            case Volume -> "a volume of the pod cannot be attached or made there";
+        };
+    }
+
+    /**
+     * What removes it, as a clause.
+     *
+     * @param node the node's name, or words that stand for it
+     */
+    public String fix(String node) {
+        return switch (kind) {
+            case Parked -> "unpark the pod";
+            case Cordoned -> "uncordon " + node;
+            case Full -> "free " + subject + " on " + node + ", or add a node like it";
+            case NotReady -> "bring " + node + " back";
+            case PodAntiAffinity ->
+                    "move the pod that is in the way, or add a node that is apart from it";
+            case TopologySpread ->
+                    "give the pod a node in the domain with the fewest pods, or relax its topologySpreadConstraints";
+            case TooSmall ->
+                    "ask for less " + subject + ", or add a node that is larger than " + node;
+            case Taint -> "remove the taint of " + node + ", or tolerate it in the pod template";
+            case NodeAffinity ->
+                    "let the nodeSelector or node affinity of the pod template allow " + node;
+            case Volume -> "add a node where its volumes are";
+        };
+    }
+}

@@ -1,0 +1,62 @@
+package dev.holdfast.placement;
+
+import dev.holdfast.reason.HoldfastCommand;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.PolicyMembers;
+import dev.holdfast.view.RoleMembers;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Holdfast keeps a pending member from nodes that kube-scheduler could give it.
+ *
+ * @param until when it lets the member go at the latest; empty if time alone does not end the hold
+ */
+public record PlacementHold(PodState pod, Cause cause, Optional<Instant> until) {
+    /** Each costs a placement, and a new database has many pending members. */
+    private static final int MOST_PODS = 3;
+
+    /** What the member waits for. */
+    public enum Cause {
+        BETTER_PLACE,
+        /** The zone and the rack that a drain took it from. */
+        DRAIN,
+        /** A node that no rule excludes. */
+        RULE
+    }
+
+    /** The holds of the first few pending members of a role. */
+    public static List<PlacementHold> of(
+            ClusterView view, PolicyMembers policy, RoleMembers role, Instant now) {
+        if (!policy.isEnforced()) {
+            return List.of();
+        }
+        return role.all().values().stream()
+                .filter(pod -> pod.isPending() && !pod.isParked())
+                .sorted(
+                        Comparator.comparing((PodState pod) -> !pod.refused())
+                                .thenComparing(PodState::name))
+                .limit(MOST_PODS)
+                .flatMap(pod -> Placement.decide(view, pod, now).hold().stream())
+                .toList();
+    }
+
+    /** For people, without a full stop. */
+    public String text() {
+        String place =
+                switch (cause) {
+                    case BETTER_PLACE -> "a better place";
+                    case DRAIN -> "the zone that it was drained from";
+                    case RULE -> "a node that its policy allows";
+                };
+        return "Holdfast holds %s for %s, %s; \"%s\" says why"
+                .formatted(
+                        pod.name(),
+                        place,
+                        until.map(end -> "until " + end).orElse("with no time limit"),
+                        HoldfastCommand.why(pod.namespace(), pod.name()));
+    }
+}

@@ -1,0 +1,115 @@
+package dev.holdfast.placement;
+
+import dev.holdfast.policy.WellKnown;
+import dev.holdfast.reason.Reason;
+import dev.holdfast.reason.ReasonCode;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.NodeState;
+import dev.holdfast.view.Topology;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Says to people why a node is refused, with names. */
+final class RefusalExplanation {
+    private RefusalExplanation() {}
+
+    static Reason of(ClusterView view, PolicyPlacement policy, int id, ReasonCode code) {
+        @Nullable NodeState node = view.node(id);
+        String name = node == null ? "the node" : node.name();
+        List<String> said =
+                switch (code) {
+                    case DOMAIN_LABEL_MISSING -> {
+                        String label = node == null ? "" : missingLabel(policy.topology(), node);
+                        yield List.of(
+                                name + " has no label " + label,
+                                "label the node: kubectl label node " + name + " " + label + "=...",
+                                "or set onMissing: Alone for the domain");
+                    }
+                    case SPREAD ->
+                            List.of(
+                                    "the spread of the policy allows no more members there",
+                                    "add nodes in another domain",
+                                    "or raise max, or make the spread Preferred");
+                    case VOLUME_ELSEWHERE ->
+                            List.of("its volume cannot be attached there", "wait for a node");
+                    case NO_CURRENT_COPY ->
+                            List.of("no copy of its volume is there", "rebuild a copy there");
+                    case COPY_NOT_CURRENT ->
+                            List.of("the copy of its volume is out of date", "wait for it");
+                    case COPIES_UNKNOWN ->
+                            List.of(
+                                    "where the copies of its volume are is unknown",
+                                    "add the storage system's objects to what Holdfast reads");
+                    case BETTER_ELSEWHERE, RACK_ELSEWHERE -> better(policy, id, code);
+                    case GROUP_UNKNOWN ->
+                            List.of(
+                                    "the pod lacks the label or name that says whose data it holds",
+                                    "add the label to the pod template");
+                    case STORAGE_DOWN ->
+                            List.of("its storage system is down there", "bring it back");
+                    case COPIES_OUTSIDE ->
+                            List.of(
+                                    "most copies of its volume are in another domain",
+                                    "run the pod where most copies are");
+                    case NOT_FOR_POD ->
+                            List.of(
+                                    "its nodeSelector or node affinity excludes the node, or it does not tolerate a taint there",
+                                    "change the pod template if it is to run there");
+                    case DRAINED_ELSEWHERE ->
+                            List.of(
+                                    "holdfast drain took it from another zone or rack, and it waits for a node there",
+                                    "wait until the drain uncordons the nodes",
+                                    "or remove the annotation "
+                                            + WellKnown.DRAINED_MEMBERS
+                                            + " from its former node");
+                    case NODE_LOST -> List.of(name + " is down for good", "replace the node");
+                    default -> List.of(code.text());
+                };
+        return Reason.ofField(
+                code, said.getFirst(), policy.field(code), said.subList(1, said.size()));
+    }
+
+    private static List<String> better(PolicyPlacement policy, int id, ReasonCode code) {
+        int best = Arrays.stream(policy.bestNodes()).findFirst().orElse(-1);
+        @Nullable NodeState there = policy.view().node(best);
+        @Nullable PlaceValue value = best < 0 ? null : policy.valueOf(best);
+        @Nullable PlaceValue here = policy.valueOf(id);
+        if (there == null || value == null || here == null) {
+            return List.of(code.text());
+        }
+        String wait =
+                "wait: the pod is allowed here after the policy's maxWait, 10 minutes by default";
+        if (policy.isExpected(best)) {
+            Topology topology = policy.topology();
+            String zone = named(topology, 0, topology.value(0, best));
+            return List.of(
+                    zone + " " + value.advantageOver(here) + ", but has no node for the pod yet",
+                    wait,
+                    "or add a node in " + zone);
+        }
+        return List.of(
+                place(policy.topology(), id, best, there) + " " + value.advantageOver(here),
+                wait,
+                "or free room on the better nodes");
+    }
+
+    /** The outermost domain in which two nodes differ, or the node itself. */
+    private static String place(Topology topology, int here, int there, NodeState node) {
+        for (int domain = 0; domain < topology.labelled(); domain++) {
+            int value = topology.value(domain, there);
+            if (value >= 0 && value != topology.value(domain, here)) {
+                return named(topology, domain, value);
+            }
+        }
+        return "node " + node.name();
+    }
+
+    private static String named(Topology topology, int domain, int value) {
+        return topology.domains().get(domain).name() + " " + topology.name(domain, value);
+    }
+
+    private static String missingLabel(Topology topology, NodeState node) {
+        return topology.missingLabel(node).orElse("");
+    }
+}

@@ -1,0 +1,166 @@
+package dev.holdfast.replica;
+
+import dev.holdfast.policy.DataLocality;
+import dev.holdfast.policy.Domain;
+import dev.holdfast.policy.Role;
+import dev.holdfast.quorum.Assume;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.NodeAffinity;
+import dev.holdfast.view.NodeClasses;
+import dev.holdfast.view.NodeState;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.Topology;
+import dev.holdfast.view.VolumeState;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
+
+/** Which nodes a pod and its volumes can use. */
+public final class UsableNodes {
+    private UsableNodes() {}
+
+    /** The ids of the nodes that match all of these affinities and pass a test, ascending. */
+    static int[] matching(RoleContext role, List<NodeAffinity> affinities, IntPredicate test) {
+        int[] fewest = role.view().matching(NodeAffinity.ANYWHERE);
+        int all = fewest.length;
+        List<NodeAffinity> narrowing = new ArrayList<>();
+        for (NodeAffinity affinity : affinities) {
+            int[] matched = role.view().matching(affinity);
+            fewest = matched.length < fewest.length ? matched : fewest;
+            if (matched.length < all) {
+                narrowing.add(affinity);
+            }
+        }
+        return Arrays.stream(fewest)
+                .filter(node -> {
+                    @Nullable NodeState state = role.view().node(node);
+                    return state != null
+                            && test.test(node)
+                            && (narrowing.size() < 2
+                                    || narrowing.stream().allMatch(each -> each.matches(state)));
+                })
+                .toArray();
+    }
+
+    /** Where the volumes of a pod, data or not, can be attached or made, as far as that matters. */
+    public static List<NodeAffinity> volumeAffinities(ClusterView view, PodState pod) {
+        List<NodeAffinity> affinities = new ArrayList<>();
+        DataVolume.allOf(view, pod).forEach(data -> affinities.add(data.affinity()));
+        affinities.removeIf(NodeAffinity::isEmpty);
+        return affinities;
+    }
+
+    /** Whether all volumes of a pod can be attached or made on a node. */
+    public static boolean attaches(ClusterView view, PodState pod, NodeState node) {
+        return volumeAffinities(view, pod).stream().allMatch(affinity -> affinity.matches(node));
+    }
+
+    /** The zone without a node at the moment that one of these affinities asks for. */
+    public static Optional<String> emptyZone(Topology topology, List<NodeAffinity> affinities) {
+        Domain zone = topology.domains().getFirst();
+        if (topology.labelled() == 0) {
+            return Optional.empty();
+        }
+        return affinities.stream()
+                .flatMap(affinity -> affinity.terms().stream())
+                .flatMap(term -> term.labels().stream())
+                .filter(label -> label.key().equals(zone.key()))
+                .filter(label -> label.operator().equals("In") && label.values().size() == 1)
+                .map(label -> label.values().getFirst())
+                .filter(value -> !topology.hasNodes(0, value))
+                .findFirst();
+    }
+
+    /**
+     * Whether a member's data is only where it runs: it has no claim, or one that may go. A witness
+     * has no data, and that of {@code volume.copies: 0} is always there.
+     */
+    public static boolean keepsDataAtHome(RoleContext role, PodState pod) {
+        if (pod.claims().isEmpty()) {
+            return !role.firstRole(pod).volume().opaque()
+                    && role.role().replication().data(pod.labels()) > 0;
+        }
+        return DataVolume.of(role.view(), role.firstRole(pod), pod).stream()
+                .anyMatch(data -> data.followsPod() || data.goesWith(pod));
+    }
+
+    /** Whether a member may only run where its volumes have a copy. */
+    static boolean needsLocalCopy(RoleContext role, PodState pod) {
+        return role.firstRole(pod).dataLocality().mode() == DataLocality.Mode.Required;
+    }
+
+    /** Equal for pods that may restart on the same nodes. */
+    static Object key(RoleContext role, PodState pod, Assume assume) {
+
+        return List.of(
+                pod.constraints(),
+                volumeAffinities(role.view(), pod),
+                needsLocalCopy(role, pod) ? pod.name() + assume : "");
+    }
+
+    /**
+     * The Ready and schedulable nodes where a member may restart: its own constraints and its
+     * volumes allow it, and they have a current copy where dataLocality is Required.
+     *
+     * @param assume how copies count whose state is unknown
+     */
+    static int[] forRestart(RoleContext role, PodState pod, Assume assume) {
+        Role first = role.firstRole(pod);
+
+        List<DataVolume> local =
+                needsLocalCopy(role, pod) ? DataVolume.of(role.view(), first, pod) : List.of();
+        List<NodeAffinity> affinities = new ArrayList<>(volumeAffinities(role.view(), pod));
+        affinities.add(pod.constraints().affinity());
+        NodeClasses classes = role.view().classes(role.policy().policy());
+        return matching(
+                role,
+                affinities,
+                node -> {
+                    NodeClasses.Condition condition = classes.condition(classes.of(node));
+                    return condition.schedulable()
+                            && !condition.outOfService()
+                            && role.isAlive(node)
+                            && role.topology().cell(node) != Topology.UNKNOWN
+                            && pod.constraints().tolerates(condition.taints())
+                            && local.stream().allMatch(each -> isOn(role, each, node, assume));
+                });
+    }
+
+    /** Whether a storage system has a current copy there, or lists none of this volume at all. */
+    private static boolean isOn(RoleContext role, DataVolume data, int node, Assume assume) {
+        @Nullable NodeState state = role.view().node(node);
+        @Nullable VolumeState volume = data.volume();
+        if (state == null || volume == null) {
+            return false;
+        }
+        return !(volume.copies() instanceof VolumeState.Copies.Listed listed)
+                || listed.hasCurrent(state.name())
+                || (assume == Assume.BEST && listed.mayHaveCurrent(state.name()));
+    }
+
+    /** Whether some zone has nodes, and none of them is Ready. */
+    static boolean isAZoneDown(ClusterView view) {
+        return !view.allReady()
+                && view.shared(
+                        Boolean.class,
+                        "a zone is down",
+                        () -> {
+                            Map<String, Boolean> up = new HashMap<>();
+                            for (int id = 0; id < view.nodeBound(); id++) {
+                                @Nullable NodeState node = view.node(id);
+                                if (node != null) {
+                                    up.merge(
+                                            node.labels().getOrDefault(Domain.ZONE.key(), ""),
+                                            node.ready(),
+                                            Boolean::logicalOr);
+                                }
+                            }
+                            return up.containsValue(false);
+                        });
+    }
+}

@@ -1,0 +1,66 @@
+package dev.holdfast.status;
+
+import dev.holdfast.policy.LabelSelector;
+import dev.holdfast.replica.ClaimOwner;
+import dev.holdfast.view.ClaimState;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.PolicyMembers;
+import dev.holdfast.view.StatefulSetState;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * A database that has no pod and is not about to get one: it was scaled to zero, or hibernates.
+ *
+ * @param claims the names of those that keep its data, sorted; may be none
+ */
+public record StoppedDatabase(List<String> claims) {
+    /** Empty for a database that has members, and where nothing shows that it ever had any. */
+    public static Optional<StoppedDatabase> of(ClusterView view, PolicyMembers policy) {
+        if (policy.roles().stream().anyMatch(role -> !role.all().isEmpty())) {
+            return Optional.empty();
+        }
+        String namespace = policy.policy().namespace();
+        LabelSelector selector = policy.policy().spec().selector();
+        List<StatefulSetState> owners = view.statefulSets(namespace, selector);
+        List<PodState> pods = view.pods(namespace, selector);
+        Set<String> claims = new TreeSet<>();
+        view.idleClaims(namespace).stream()
+                .filter(claim -> isOf(view, policy, claim))
+                .forEach(claim -> claims.add(claim.name()));
+        pods.stream()
+                .filter(PodState::finished)
+                .flatMap(pod -> pod.claims().stream())
+                .forEach(mount -> claims.add(mount.claim()));
+        boolean stopped =
+                owners.stream().allMatch(owner -> owner.replicas() == 0)
+                        && pods.stream().allMatch(pod -> pod.finished() || pod.claims().isEmpty())
+                        && !(owners.isEmpty() && claims.isEmpty());
+        return stopped ? Optional.of(new StoppedDatabase(List.copyOf(claims))) : Optional.empty();
+    }
+
+    /** CloudNativePG's claims lack a label of its members, and have those of its initializers. */
+    private static boolean isOf(ClusterView view, PolicyMembers policy, ClaimState claim) {
+        return policy.policy().spec().selector().matches(claim.labels())
+                || policy.roles().stream()
+                        .flatMap(role -> role.role().initializers().stream())
+                        .anyMatch(selector -> selector.matches(claim.labels()))
+                || ClaimOwner.of(view, claim.namespace(), claim.name())
+                        .filter(owner -> policy.selects(owner.pod()))
+                        .isPresent();
+    }
+
+    /** A clause for people. */
+    public String text() {
+        return "it is stopped: no member has a pod"
+                + (claims.isEmpty()
+                        ? ""
+                        : ", and its data is on the %s %s"
+                                .formatted(
+                                        claims.size() == 1 ? "claim" : "claims",
+                                        Wording.names(claims)));
+    }
+}

@@ -1,0 +1,62 @@
+package dev.holdfast.eviction;
+
+import static dev.holdfast.testkit.Answers.NOW;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.policy.Amount;
+import dev.holdfast.testkit.SmallCluster;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** What members lack until they are back and current. */
+class MemberLagTest {
+    private final SmallCluster cluster =
+            new SmallCluster()
+                    .nodes("a1", "a2", "b1", "c1")
+                    .enforce("replication: {factor: 3}")
+                    .db("db-0@a1", "db-1@b1", "db-2@c1");
+
+    private List<String> lags() {
+        return MemberLag.of(cluster.view().at(NOW), cluster.members("p"), 0, NOW).stream()
+                .map(lag -> lag.kind() + " " + lag.member() + " " + lag.text())
+                .toList();
+    }
+
+    @Test
+    void aMemberThatIsNotReadyIsDown() {
+        assertThat(lags()).isEmpty();
+
+        cluster.change("db-1", pod -> pod.ready = false);
+
+        assertThat(lags()).containsExactly("DOWN db-1 is not Ready on b1");
+    }
+
+    @Test
+    void aCopyOnANodeThatIsAwayIsLacking() {
+        cluster.replicated("db-0", Amount.Word.One, "a1", "a2");
+        assertThat(lags()).isEmpty();
+
+        cluster.change(node -> node.notReady(1), "a2");
+
+        assertThat(lags()).containsExactly("COPIES db-0 has a volume with 1 of 2 current copies");
+    }
+
+    @Test
+    void aReportMustConfirmTheVeryPodAsCurrent() {
+        cluster.change("db-2", pod -> pod.uid = "new")
+                .report(
+                        "db",
+                        """
+                        {database: x, observedAt: "%s",
+                         members: [{pod: db-0, uid: u, current: true}, {pod: db-1, uid: u, current: false}, {pod: db-2, uid: u, current: true}],
+                         groups: [{name: g, members: [db-0, db-1, db-2], read: 2, write: 2}]}
+                        """
+                                .formatted(NOW));
+        cluster.change("db-0", pod -> pod.uid = "u").change("db-1", pod -> pod.uid = "u");
+
+        assertThat(lags())
+                .containsExactlyInAnyOrder(
+                        "REPORT db-1 is behind by report db",
+                        "REPORT db-2 has restarted since report db");
+    }
+}

@@ -1,0 +1,136 @@
+package dev.holdfast.presets.facts;
+
+import dev.holdfast.presets.format.Preset;
+import dev.holdfast.presets.recognition.DatabaseSettings;
+import dev.holdfast.presets.recognition.RecognisedDatabase;
+import dev.holdfast.presets.recognition.Workload;
+import dev.holdfast.view.DatabaseNeed;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.Software;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Finds the database that a preset says its own needs.
+ *
+ * @param offers what a namespace has
+ * @param own the keys of the policies that judge the one in need
+ */
+record DependencyFinder(
+        Function<String, OfferedDatabases> offers,
+        RecognisedDatabase database,
+        Collection<String> own,
+        Preset.Need need) {
+    /** What a list of addresses has besides the names of hosts. */
+    private static final Pattern BETWEEN = Pattern.compile("[^-.a-zA-Z0-9]+");
+
+    private static final Pattern ORDINAL = Pattern.compile("-[0-9]{1,9}$");
+
+    /** Tenants write the addresses, and each costs a search. */
+    private static final int MOST_HOSTS = 256;
+
+    /**
+     * One meaning of a host's name.
+     *
+     * @param names of a Service, and perhaps of one of its pods
+     */
+    private record Host(String namespace, List<String> names) {}
+
+    /** Empty when the view has nothing like it. */
+    List<DatabaseNeed> find(DatabaseSettings settings) {
+        Optional<List<Host>> hosts = need.at().flatMap(at -> at.value(settings)).map(this::hosts);
+        String here = database.namespace();
+        List<OfferedDatabases.Database> all =
+                Stream.concat(
+                                Stream.of(here),
+                                hosts.orElse(List.of()).stream().map(Host::namespace))
+                        .distinct()
+                        .flatMap(this::alike)
+                        .toList();
+        List<OfferedDatabases.Database> named =
+                all.stream()
+                        .filter(one ->
+                                one.pods().stream()
+                                        .anyMatch(pod ->
+                                                hosts.map(them -> isNamed(pod, them))
+                                                        .orElseGet(() -> isKin(pod))))
+                        .toList();
+        if (!named.isEmpty()) {
+            return needs(named, true);
+        }
+        List<OfferedDatabases.Database> elsewhere =
+                all.stream().filter(one -> !one.namespace().equals(here)).toList();
+        return needs(elsewhere.isEmpty() ? all : elsewhere, false);
+    }
+
+    private List<DatabaseNeed> needs(List<OfferedDatabases.Database> found, boolean sure) {
+        return found.stream()
+                .map(one -> new DatabaseNeed(need.what(), one.key(), Set.of(), sure))
+                .toList();
+    }
+
+    private List<Host> hosts(Object addresses) {
+        return BETWEEN.splitAsStream(addresses.toString())
+                .distinct()
+                .limit(MOST_HOSTS)
+                .flatMap(this::meanings)
+                .toList();
+    }
+
+    /** As the cluster's DNS reads it: {@code [POD.]SERVICE[.NAMESPACE[.svc...]]}. */
+    private Stream<Host> meanings(String host) {
+        List<String> parts =
+                Stream.of(host.split("\\.", -1)).filter(part -> !part.isEmpty()).toList();
+        int svc = parts.lastIndexOf("svc");
+        int last = (svc > 1 ? svc : parts.size()) - 1;
+        Host near = new Host(database.namespace(), parts);
+        if (last < 1) {
+            return Stream.of(near);
+        }
+        Host far = new Host(parts.get(last), parts.subList(0, last));
+        // Two parts may also be a pod and its Service.
+        return parts.size() == 2 && ORDINAL.matcher(parts.getFirst()).find()
+                ? Stream.of(near, far)
+                : Stream.of(far);
+    }
+
+    private Stream<OfferedDatabases.Database> alike(String namespace) {
+        return offers.apply(namespace).databases().stream()
+                .filter(one -> !own.contains(one.key()))
+                .filter(one ->
+                        Stream.concat(
+                                        Stream.of(one.name()),
+                                        one.pods().stream().flatMap(DependencyFinder::images))
+                                .anyMatch(need.like().asPredicate()));
+    }
+
+    private static Stream<String> images(PodState pod) {
+        return pod.software().containers().stream().map(Software.Container::repository);
+    }
+
+    /** Charts call a Service as its StatefulSet, perhaps with an ending. */
+    private static boolean isNamed(PodState pod, List<Host> hosts) {
+        String name = Workload.name(pod);
+        List<String> names =
+                List.of(pod.name(), name, name + "-headless", name + "-client", name + "-hl");
+        return hosts.stream()
+                .filter(host -> host.namespace.equals(pod.namespace()))
+                .anyMatch(host -> host.names.stream().anyMatch(names::contains));
+    }
+
+    private boolean isKin(PodState pod) {
+        PodState mine = database.pods().getFirst();
+        return !need.same().isEmpty()
+                && need.same().stream()
+                        .allMatch(key ->
+                                mine.labels().containsKey(key)
+                                        && Objects.equals(
+                                                mine.labels().get(key), pod.labels().get(key)));
+    }
+}

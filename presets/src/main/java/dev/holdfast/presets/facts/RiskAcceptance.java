@@ -1,0 +1,99 @@
+package dev.holdfast.presets.facts;
+
+import dev.holdfast.eviction.AcceptedPauses;
+import dev.holdfast.eviction.Eviction;
+import dev.holdfast.eviction.StorageDrain;
+import dev.holdfast.policy.WellKnown;
+import dev.holdfast.policy.document.ValuePath;
+import dev.holdfast.presets.format.PresetResources;
+import dev.holdfast.presets.recognition.DatabaseSettings;
+import dev.holdfast.presets.recognition.RecognisedDatabase;
+import dev.holdfast.presets.recognition.Workload;
+import dev.holdfast.view.AcceptedRisks;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.PolicyMembers;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Reads the annotation {@link WellKnown#MAY_PAUSE}, and adds what a drain's options accept. */
+public final class RiskAcceptance {
+    /** Where the annotation stands in an object. */
+    public static final ValuePath ANNOTATION =
+            ValuePath.of("metadata.annotations['" + WellKnown.MAY_PAUSE + "']");
+
+    private RiskAcceptance() {}
+
+    /**
+     * @param databases those of the namespace
+     */
+    static AcceptedRisks of(
+            ClusterView view,
+            String namespace,
+            List<RecognisedDatabase> databases,
+            PresetResources resources,
+            DrainConsent consent) {
+        Set<String> pause = new HashSet<>();
+        Map<String, String> named = new HashMap<>();
+        for (RecognisedDatabase database : databases) {
+            Set<String> policies = database.policies(view);
+            database.preset()
+                    .resource()
+                    .filter(_ -> !policies.isEmpty())
+                    .ifPresent(kind ->
+                            new DatabaseSettings(view, resources, database)
+                                    .objects(kind)
+                                    .filter(all -> all.size() == 1)
+                                    .ifPresent(all ->
+                                            all.forEach((name, object) -> {
+                                                policies.forEach(policy ->
+                                                        named.put(
+                                                                policy,
+                                                                kind.plural()
+                                                                        + "."
+                                                                        + kind.group()
+                                                                        + "/"
+                                                                        + name));
+                                                if (ANNOTATION.text(object).equals("true")) {
+                                                    database.pods()
+                                                            .forEach(pod -> pause.add(pod.name()));
+                                                }
+                                            })));
+        }
+        Set<String> withPod = new HashSet<>();
+        Set<String> withNode = new HashSet<>();
+        for (PolicyMembers policy : view.policies(namespace)) {
+            for (PodState pod : StorageDrain.members(policy)) {
+                boolean unguarded = Eviction.enforcing(view, pod).isEmpty();
+                if (consent.lossOf().contains(AcceptedPauses.nameForLoss(pod))) {
+                    withNode.add(pod.name());
+                }
+                if (isAnnotated(view, resources, pod)
+                        || (unguarded && (consent.pause() || withNode.contains(pod.name())))) {
+                    pause.add(pod.name());
+                }
+                if (unguarded && consent.emptyDirs() && pause.contains(pod.name())) {
+                    withPod.add(pod.name());
+                }
+            }
+        }
+        return new AcceptedRisks(pause, withPod, withNode, named);
+    }
+
+    /** Whether a pod, its StatefulSet or its Deployment has the annotation. */
+    public static boolean isAnnotated(ClusterView view, PresetResources resources, PodState pod) {
+        return Workload.statefulSet(view, pod)
+                .map(owner -> owner.template().annotations().get(WellKnown.MAY_PAUSE))
+                .or(() ->
+                        Workload.deployment(resources, pod)
+                                .map(ANNOTATION::text)
+                                .filter(value -> !value.isEmpty()))
+                .or(() -> Optional.ofNullable(pod.annotations().get(WellKnown.MAY_PAUSE)))
+                .filter("true"::equals)
+                .isPresent();
+    }
+}

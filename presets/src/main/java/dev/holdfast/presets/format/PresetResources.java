@@ -1,0 +1,86 @@
+package dev.holdfast.presets.format;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** The objects that presets read settings from: operators' resources, and ConfigMaps. */
+@FunctionalInterface
+public interface PresetResources {
+    /** For a cluster of which none is known. */
+    PresetResources NONE = (_, _) -> Optional.of(Map.of());
+
+    /**
+     * The objects of a kind in a namespace as plain trees, by their names in order.
+     *
+     * @return empty when the kind could not be listed, for want of the permission or otherwise
+     */
+    Optional<Map<String, Map<?, ?>>> in(Kind kind, String namespace);
+
+    /** The same where only the object of this name is needed. Others may be left out. */
+    default Optional<Map<String, Map<?, ?>>> including(Kind kind, String namespace, String name) {
+        return in(kind, namespace);
+    }
+
+    /** Why {@link #in} is empty for a kind: the beginning of a sentence that ends in the kind. */
+    default String whyUnlisted(Kind kind, String namespace) {
+        return "You could not list " + kind.resource();
+    }
+
+    /**
+     * A kind of objects.
+     *
+     * @param group empty for the core group
+     */
+    record Kind(String group, String kind, String plural) {
+        /** Settings of pods stand there. */
+        public static final Kind CONFIG_MAP = new Kind("", "ConfigMap", "configmaps");
+
+        /** Its annotation may say what its data needs. */
+        public static final Kind DEPLOYMENT = new Kind("apps", "Deployment", "deployments");
+
+        /** As kubectl names it, for example {@code kafkas.kafka.strimzi.io}. */
+        public String resource() {
+            return group.isEmpty() ? plural : plural + "." + group;
+        }
+    }
+
+    /** These objects. One without a namespace is in {@code default}. */
+    static PresetResources of(Collection<? extends Map<?, ?>> objects) {
+        Map<List<String>, SortedMap<String, Map<?, ?>>> all = new HashMap<>();
+        for (Map<?, ?> object : objects) {
+            String version = text(object, "apiVersion", "");
+            Map<?, ?> metadata = object.get("metadata") instanceof Map<?, ?> its ? its : Map.of();
+            List<String> place =
+                    List.of(
+                            version.substring(0, Math.max(0, version.indexOf('/'))),
+                            text(object, "kind", ""),
+                            text(metadata, "namespace", "default"));
+            all.computeIfAbsent(place, _ -> new TreeMap<>())
+                    .put(text(metadata, "name", ""), object);
+        }
+        return (kind, in) ->
+                Optional.of(all.getOrDefault(List.of(kind.group, kind.kind, in), new TreeMap<>()));
+    }
+
+    private static String text(Map<?, ?> object, String field, String otherwise) {
+        return object.get(field) instanceof String text && !text.isEmpty() ? text : otherwise;
+    }
+
+    /** These after others were applied, which take the place of those with their names. */
+    default PresetResources with(PresetResources applied) {
+        return (kind, namespace) -> {
+            Map<String, Map<?, ?>> more = applied.in(kind, namespace).orElse(Map.of());
+            if (more.isEmpty()) {
+                return in(kind, namespace);
+            }
+            Map<String, Map<?, ?>> both = new TreeMap<>(in(kind, namespace).orElse(Map.of()));
+            both.putAll(more);
+            return Optional.of(both);
+        };
+    }
+}

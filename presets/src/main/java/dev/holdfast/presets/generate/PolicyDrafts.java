@@ -1,0 +1,63 @@
+package dev.holdfast.presets.generate;
+
+import dev.holdfast.policy.DataPlacementPolicy;
+import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.presets.recognition.EmbeddedEtcd;
+import dev.holdfast.presets.recognition.RecognisedDatabase;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PendingPolicy;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** The drafts for some databases. {@link Init} prints them, and the leader stores them. */
+final class PolicyDrafts {
+    private PolicyDrafts() {}
+
+    /** Those that can be applied come first, and skeletons last. */
+    static List<PolicyDraft> of(Databases databases, Predicate<String> shown) {
+        List<PolicyDraft> all =
+                databases.known().keySet().stream()
+                        .filter(shown.and(key -> !EmbeddedEtcd.POLICIES.contains(key)))
+                        .map(key -> new PolicyDraft(databases, key))
+                        .sorted(
+                                Comparator.comparing(PolicyDraft::isSkeleton)
+                                        .thenComparing(draft -> !draft.isReady()))
+                        .toList();
+        DisjointSelectors.narrow(all);
+        return all;
+    }
+
+    /**
+     * Gives the drafts of one namespace the names of the policies that the leader keeps for their
+     * databases, and the others names that are free.
+     *
+     * @return the leader's policies that no draft follows
+     */
+    static List<DataPlacementPolicy> name(
+            List<PolicyDraft> drafts, ClusterView view, String namespace) {
+        List<DataPlacementPolicy> left = new ArrayList<>(view.kept(namespace));
+        Set<String> taken = new HashSet<>();
+        left.forEach(policy -> taken.add(policy.name()));
+        view.policies(namespace).forEach(members -> taken.add(members.policy().name()));
+        view.pending(namespace).stream().map(PendingPolicy::name).forEach(taken::add);
+        for (PolicyDraft draft : drafts) {
+            Optional<DataPlacementPolicy> stored =
+                    left.stream()
+                            .filter(draft::hasPodsOf)
+                            .max(Comparator.comparing(policy -> policy.key().equals(draft.key())));
+            stored.ifPresent(left::remove);
+            stored.ifPresent(draft::follow);
+        }
+        for (PolicyDraft draft : drafts) {
+            if (draft.stored().isEmpty()) {
+                draft.rename(RecognisedDatabase.freeName(draft.name(), name -> !taken.add(name)));
+            }
+        }
+        return left;
+    }
+}

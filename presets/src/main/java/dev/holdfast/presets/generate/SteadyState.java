@@ -1,0 +1,120 @@
+package dev.holdfast.presets.generate;
+
+import dev.holdfast.policy.LabelSelector;
+import dev.holdfast.policy.check.LabelSyntax;
+import dev.holdfast.presets.format.Preset;
+import dev.holdfast.presets.format.PresetResources;
+import dev.holdfast.presets.recognition.RecognisedDatabase;
+import dev.holdfast.presets.recognition.Recognition;
+import dev.holdfast.presets.recognition.WantedPods;
+import dev.holdfast.view.Change;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.PolicyMembers;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * One namespace without what is of the moment: all wanted pods run, none has failed over, and there
+ * are no reports, no claims and none of the leader's policies. Policies that last are made from it.
+ */
+final class SteadyState {
+    private final WantedPods wanted;
+    private final Map<String, PodState> pods = new TreeMap<>();
+    private final Map<String, RecognisedDatabase> databases = new HashMap<>();
+    private final List<Change> others = new ArrayList<>();
+
+    SteadyState(
+            ClusterView view, String namespace, List<Preset> presets, PresetResources resources) {
+        wanted = new WantedPods(view, namespace, presets, resources);
+        wanted.all().forEach(pod -> pods.put(pod.name(), steady(pod)));
+        view.statefulSets(namespace).forEach(set -> others.add(new Change.StatefulSetPut(set)));
+        view.policies(namespace).stream()
+                .map(PolicyMembers::policy)
+                .filter(policy -> policy.kept().isEmpty())
+                .forEach(policy -> others.add(new Change.PolicyPut(policy)));
+        for (RecognisedDatabase database :
+                Recognition.of(in(ClusterView.EMPTY), pods(), presets, resources)) {
+            database.pods().forEach(pod -> databases.put(pod.name(), database));
+            database.preset().roles().forEach(role -> labelAsAtTheStart(database, role));
+        }
+    }
+
+    private static PodState steady(PodState pod) {
+        return pod.with(its -> {
+            its.ready = true;
+            its.terminating = false;
+            its.labels = new HashMap<>(its.labels);
+            its.labels.keySet().removeIf(LabelSyntax::changes);
+        });
+    }
+
+    /** A role that a failover moves is there before a pod has its label, and while none has. */
+    private void labelAsAtTheStart(RecognisedDatabase database, Preset.PresetRole role) {
+        Map<String, String> moving = new HashMap<>(labelsOf(role));
+        moving.keySet().removeIf(key -> !LabelSyntax.changes(key));
+        if (moving.isEmpty()) {
+            return;
+        }
+        Map<String, String> start =
+                database.preset().roles().stream()
+                        .filter(other -> role.sizeOf().equals(Optional.of(other.name())))
+                        .findFirst()
+                        .map(SteadyState::labelsOf)
+                        .orElse(Map.of());
+        for (PodState pod : database.pods()) {
+            if (pod.labels().entrySet().containsAll(start.entrySet())) {
+                pods.computeIfPresent(
+                        pod.name(),
+                        (_, now) ->
+                                now.with(its -> {
+                                    its.labels = new HashMap<>(its.labels);
+                                    its.labels.putAll(moving);
+                                }));
+            }
+        }
+    }
+
+    private static Map<String, String> labelsOf(Preset.PresetRole role) {
+        Map<String, String> labels = new HashMap<>();
+        if (role.role().get("selector") instanceof Map<?, ?> selector
+                && selector.get("matchLabels") instanceof Map<?, ?> its) {
+            its.forEach((key, value) -> labels.put(key.toString(), value.toString()));
+        }
+        return labels;
+    }
+
+    /** A view that had nothing of this namespace, with it. */
+    ClusterView in(ClusterView view) {
+        ClusterView with = view;
+        for (PodState pod : pods.values()) {
+            with = with.apply(new Change.PodPut(pod));
+        }
+        with = with.indexed();
+        for (Change change : others) {
+            with = with.apply(change);
+        }
+        return with;
+    }
+
+    WantedPods wanted() {
+        return wanted;
+    }
+
+    List<PodState> pods() {
+        return List.copyOf(pods.values());
+    }
+
+    List<PodState> pods(LabelSelector selector) {
+        return pods.values().stream().filter(pod -> selector.matches(pod.labels())).toList();
+    }
+
+    /** Empty where no preset knows the pod. */
+    Optional<RecognisedDatabase> databaseOf(PodState pod) {
+        return Optional.ofNullable(databases.get(pod.name()));
+    }
+}

@@ -1,0 +1,446 @@
+package dev.holdfast.presets.recognition;
+
+import dev.holdfast.policy.Domain;
+import dev.holdfast.policy.LabelSelector;
+import dev.holdfast.policy.document.ValuePath;
+import dev.holdfast.presets.expression.ExpressionNames;
+import dev.holdfast.presets.expression.TextTemplate;
+import dev.holdfast.presets.format.Preset;
+import dev.holdfast.presets.format.PresetResources;
+import dev.holdfast.presets.format.SettingSource;
+import dev.holdfast.presets.format.SourceValue;
+import dev.holdfast.presets.format.SourceValues;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.PolicyMembers;
+import dev.holdfast.view.StatefulSetState;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** What the names of a preset's expressions stand for, for some pods of one database. */
+public final class DatabaseSettings implements ExpressionNames {
+    /** The names that are no labels and no values of the preset. */
+    public static final Set<String> OWN =
+            Set.of(
+                    "members",
+                    "volumes",
+                    "running",
+                    "zones",
+                    "namespace",
+                    "pod",
+                    "ordinal",
+                    "setReplicas",
+                    "item",
+                    "factor",
+                    "value");
+
+    private static final int LONGEST = 60;
+
+    private final ClusterView view;
+    private final PresetResources resources;
+    private final RecognisedDatabase database;
+    private final List<PodState> pods;
+    private final Map<String, Object> given;
+    private final Optional<Item> item;
+    private final Trace trace;
+
+    /** The pods of the namespace with some labels. Conditions on each pod ask for the same ones. */
+    private final Map<Map<String, String>, List<PodState>> labelled;
+
+    /**
+     * The object that a role of {@code forEach} is made for.
+     *
+     * @param resource one of {@link Preset#resources}
+     * @param where the path to the part; empty for the whole object
+     */
+    record Item(String resource, String name, Map<?, ?> object, String where, Map<?, ?> part) {}
+
+    /**
+     * What was looked at, for people.
+     *
+     * @param origins where values stood
+     * @param gaps sentences about what was not read, or not understood
+     * @param withheld sentences about places that may overrule what was read
+     * @param disputes clauses about settings that differ between members
+     * @param ofOthers what sources with {@code of} gave. A condition on each pod asks for the same
+     *     again
+     */
+    public record Trace(
+            Set<String> origins,
+            Set<String> gaps,
+            Set<String> withheld,
+            Set<String> disputes,
+            Map<List<Object>, Optional<Object>> ofOthers) {
+        public Trace() {
+            this(
+                    new LinkedHashSet<>(),
+                    new LinkedHashSet<>(),
+                    new LinkedHashSet<>(),
+                    new LinkedHashSet<>(),
+                    new HashMap<>());
+        }
+
+        /** For one source. What is withheld or disputed counts for this one, too. */
+        public Trace part() {
+            return new Trace(
+                    new LinkedHashSet<>(),
+                    new LinkedHashSet<>(),
+                    withheld,
+                    disputes,
+                    new HashMap<>());
+        }
+    }
+
+    public DatabaseSettings(
+            ClusterView view, PresetResources resources, RecognisedDatabase database) {
+        this(
+                view,
+                resources,
+                database,
+                database.pods(),
+                Map.of(),
+                Optional.empty(),
+                new Trace(),
+                new HashMap<>());
+    }
+
+    private DatabaseSettings(
+            ClusterView view,
+            PresetResources resources,
+            RecognisedDatabase database,
+            List<PodState> pods,
+            Map<String, Object> given,
+            Optional<Item> item,
+            Trace trace,
+            Map<Map<String, String>, List<PodState>> labelled) {
+        this.labelled = labelled;
+        this.view = view;
+        this.resources = resources;
+        this.database = database;
+        this.pods = pods;
+        this.given = given;
+        this.item = item;
+        this.trace = trace;
+    }
+
+    /** The same for other pods of the database. */
+    public DatabaseSettings of(List<PodState> some) {
+        return new DatabaseSettings(view, resources, database, some, given, item, trace, labelled);
+    }
+
+    /** The same where a name has this value. */
+    public DatabaseSettings with(String name, Object value) {
+        Map<String, Object> more = new HashMap<>(given);
+        more.put(name, value);
+        return new DatabaseSettings(view, resources, database, pods, more, item, trace, labelled);
+    }
+
+    /** The same, which notes what it looks at. */
+    public DatabaseSettings tracing(Trace notes) {
+        return new DatabaseSettings(view, resources, database, pods, given, item, notes, labelled);
+    }
+
+    /** The same for each object of one of {@link Preset#resources}, or for each of their parts. */
+    public List<DatabaseSettings> forEach(String resource, List<String> parts) {
+        List<ValuePath> paths = parts.stream().map(ValuePath::of).toList();
+        List<DatabaseSettings> all = new ArrayList<>();
+        objects(resource(Optional.of(resource)))
+                .orElse(Map.of())
+                .forEach((name, object) -> {
+                    if (parts.isEmpty()) {
+                        all.add(about(new Item(resource, name, object, "", object)));
+                    }
+                    for (int i = 0; i < parts.size(); i++) {
+                        List<Object> found = paths.get(i).readAll(object);
+                        for (int n = 0; n < found.size(); n++) {
+                            String where = parts.get(i) + (found.size() > 1 ? "[" + n + "]" : "");
+                            if (found.get(n) instanceof Map<?, ?> part) {
+                                all.add(about(new Item(resource, name, object, where, part)));
+                            }
+                        }
+                    }
+                });
+        return all;
+    }
+
+    /** Sentences about the kinds that would give these members more roles, had they been listed. */
+    public Stream<String> unlistedSubjects(Preset.PresetRole about) {
+        return database.preset().roles().stream()
+                .filter(role ->
+                        Objects.equals(role.role().get("selector"), about.role().get("selector")))
+                .flatMap(role -> role.forEach().stream())
+                .map(name -> resource(Optional.of(name)).type())
+                .filter(kind -> resources.in(kind, database.namespace()).isEmpty())
+                .map(kind -> SourceValue.unlisted(resources, kind, database.namespace()).cause());
+    }
+
+    private DatabaseSettings about(Item one) {
+        return new DatabaseSettings(
+                view, resources, database, pods, given, Optional.of(one), trace, labelled);
+    }
+
+    /** Whether the preset says that no answer depends on the volumes of this pod. */
+    public boolean isUnneeded(PodState pod) {
+        return database.preset().unneeded().filter(it -> it.holds(of(List.of(pod)))).isPresent();
+    }
+
+    /** Tells the objects and parts of {@code forEach} apart. */
+    public List<String> itemKey() {
+        return item.map(it -> List.of(it.resource, it.name, it.where)).orElse(List.of());
+    }
+
+    @Override
+    public Optional<Object> get(String name) {
+        // Whatever a label of the database is called, its name stands for its value.
+        if (database.labels().containsKey(name)) {
+            return Optional.of(database.labels().get(name));
+        }
+        if (given.containsKey(name)) {
+            return Optional.of(given.get(name));
+        }
+        for (Preset.Value value : database.preset().values()) {
+            if (value.name().equals(name)) {
+                return value.from().stream()
+                        .flatMap(source -> read(source, false).stream())
+                        .findFirst();
+            }
+        }
+        return own(name).map(it -> it instanceof Integer number ? (Object) number.longValue() : it);
+    }
+
+    private Optional<?> own(String name) {
+        Optional<PodState> only =
+                pods.size() == 1 ? Optional.of(pods.getFirst()) : Optional.empty();
+        return switch (name) {
+            case "members" -> Optional.of(pods.size());
+            case "running" -> Optional.of(pods.stream().filter(PodState::ready).count());
+            case "volumes" -> pods.stream().map(pod -> pod.claims().size()).max(Integer::compare);
+            case "zones" -> Optional.of(pods.stream().flatMap(this::zone).distinct().count());
+            case "namespace" -> Optional.of(database.namespace());
+            case "pod" -> only.map(PodState::name);
+            case "ordinal" -> only.flatMap(PodState::ordinal);
+            case "setReplicas" ->
+                    only.flatMap(pod -> Workload.statefulSet(view, pod))
+                            .map(StatefulSetState::replicas);
+            case "item" -> item.map(Item::name).map(SourceValues::printable);
+            default -> Optional.empty();
+        };
+    }
+
+    private Stream<String> zone(PodState pod) {
+        return pod
+                .node()
+                .map(view::node)
+                .map(node -> node.labels().get(Domain.ZONE.key()))
+                .stream();
+    }
+
+    /**
+     * The value in one place; empty when there is none, or one that the preset does not expect.
+     *
+     * @param forRole whether it is for {@code read}, which expects small numbers by default
+     */
+    public Optional<Object> read(SettingSource source, boolean forRole) {
+        if (!source.when().map(when -> when.holds(this)).orElse(true)) {
+            return Optional.empty();
+        }
+        if (source.of().isEmpty()
+                || !source.isComputedForPods()
+                || !given.isEmpty()
+                || item.isPresent()) {
+            return value(source, forRole);
+        }
+        List<Object> question = List.of(source, labels(source), forRole);
+        // Not computeIfAbsent: one value may need another.
+        if (!trace.ofOthers.containsKey(question)) {
+            trace.ofOthers.put(question, value(source, forRole));
+        }
+        return Objects.requireNonNull(trace.ofOthers.get(question));
+    }
+
+    private Optional<Object> value(SettingSource source, boolean forRole) {
+        boolean checked = forRole || source.is().isPresent();
+        if (source.path().isEmpty() && !source.isOfPods() && !source.isComputedForPods()) {
+            return source.value()
+                    .map(value -> value.value(this))
+                    .orElse(Optional.of(true))
+                    .filter(value -> !checked || source.counts(value.toString()));
+        }
+        List<SourceValue.Read> read = new ArrayList<>();
+        for (SourceValue seen : source.path().isEmpty() ? inPods(source) : inObjects(source)) {
+            switch (seen) {
+                case SourceValue.Read one -> read.add(one);
+                case SourceValue.Unread(String cause, boolean withheld) -> {
+                    (withheld ? trace.withheld : trace.gaps).add(SourceValues.printable(cause));
+                    return Optional.empty();
+                }
+            }
+        }
+        List<String> values = read.isEmpty() ? List.of() : SourceValues.taken(source, read);
+        if (values.isEmpty()) {
+            return Optional.empty();
+        }
+        String origin = read.getFirst().origin();
+        String value = String.join(" and ", values);
+        if (values.size() > 1 || (checked && !source.counts(value))) {
+            String shown = value.length() <= LONGEST ? value : value.substring(0, LONGEST) + "...";
+            if (values.size() > 1 && source.isConfiguration()) {
+                trace.disputes.add("its pods differ in %s: %s".formatted(source.setting(), shown));
+            }
+            trace.gaps.add(
+                    "%s %s %s: %s, which the preset does not know."
+                            .formatted(
+                                    Character.toUpperCase(origin.charAt(0)) + origin.substring(1),
+                                    Character.isUpperCase(origin.charAt(0)) ? "has" : "have",
+                                    TextTemplate.text(source.setting(), this),
+                                    shown));
+            return Optional.empty();
+        }
+        if (!source.isComputedForPods()) {
+            trace.origins.add(origin);
+        }
+        return Optional.of(SourceValues.typed(value));
+    }
+
+    /** The labels of the other pods that a source reads. */
+    public Map<String, String> labels(SettingSource source) {
+        Map<String, String> labels = new HashMap<>();
+        source.of().forEach((key, value) -> labels.put(key, TextTemplate.text(value, this)));
+        return labels;
+    }
+
+    private List<SourceValue> inPods(SettingSource source) {
+        List<PodState> asked = pods;
+        if (!source.of().isEmpty()) {
+            asked = labelled.computeIfAbsent(labels(source), this::having);
+        }
+        if (source.isComputedForPods()) {
+            return asked.stream().map(pod -> computed(source, pod)).toList();
+        }
+        Stream<SourceValue> seen =
+                asked.stream().map(pod -> new PodSettings(pod, resources).read(source));
+        // Pods share their files, which may be long.
+        return (source.file().isPresent() ? seen.distinct() : seen).toList();
+    }
+
+    private List<PodState> having(Map<String, String> labels) {
+        return view.pods(database.namespace(), new LabelSelector(labels, List.of())).stream()
+                .filter(PolicyMembers::counts)
+                .sorted(Comparator.comparing(PodState::name))
+                .toList();
+    }
+
+    private SourceValue computed(SettingSource source, PodState pod) {
+        Map<String, Object> alone = new HashMap<>(given);
+        alone.remove("members");
+        DatabaseSettings its =
+                new DatabaseSettings(
+                        view, resources, database, List.of(pod), alone, item, trace, labelled);
+        return new SourceValue.Read(
+                PodSettings.PODS,
+                source.value().flatMap(value -> value.value(its)).map(String::valueOf).stream()
+                        .toList());
+    }
+
+    private SourceValue inItem(SettingSource source, Item one, ValuePath path) {
+        String origin =
+                "%s %s/%s%s"
+                        .formatted(
+                                resource(Optional.of(one.resource)).kind(),
+                                database.namespace(),
+                                one.name,
+                                one.where.isEmpty() || one.where.equals("spec")
+                                        ? ""
+                                        : " (" + one.where + ")");
+        return new SourceValue.Read(SourceValues.printable(origin), texts(source, path, one.part));
+    }
+
+    private List<SourceValue> inObjects(SettingSource source) {
+        if (source.resource().equals(Optional.of(SettingSource.ITEM))) {
+            return item
+                    .flatMap(one ->
+                            path(source.path().orElseThrow()).map(to -> inItem(source, one, to)))
+                    .stream()
+                    .toList();
+        }
+        Preset.Resource kind = resource(source.resource());
+        Optional<Map<String, Map<?, ?>>> objects =
+                item.filter(it -> source.resource().equals(Optional.of(it.resource)))
+                        .map(it -> Map.<String, Map<?, ?>>of(it.name, it.object))
+                        .or(() -> objects(kind));
+        if (objects.isEmpty()) {
+            return List.of(SourceValue.unlisted(resources, kind.type(), database.namespace()));
+        }
+        String namespace = database.namespace();
+        // Where several claim to be the database's own resource, none speaks for it.
+        if (source.resource().isEmpty() && objects.get().size() != 1) {
+            String of = kind.key().isPresent() ? " of " : " ";
+            String name = TextTemplate.text(kind.name(), this);
+            return List.of(
+                    SourceValue.missing(
+                            name.isEmpty()
+                                    ? "The " + kind.kind() + " in " + namespace
+                                    : kind.kind() + of + namespace + "/" + name));
+        }
+        Optional<ValuePath> path = path(source.path().orElseThrow());
+        List<SourceValue> seen = new ArrayList<>();
+        objects.get()
+                .forEach((name, object) ->
+                        path.ifPresent(to ->
+                                seen.add(
+                                        new SourceValue.Read(
+                                                SourceValues.printable(
+                                                        kind.kind() + " " + namespace + "/" + name),
+                                                texts(source, to, object)))));
+        return seen;
+    }
+
+    /** A value that is put into a path may spoil it. */
+    public Optional<ValuePath> path(String text) {
+        try {
+            return Optional.of(ValuePath.of(TextTemplate.text(text, this)));
+        } catch (IllegalArgumentException _) {
+            return Optional.empty();
+        }
+    }
+
+    private static List<String> texts(SettingSource source, ValuePath path, Map<?, ?> object) {
+        return source.take().isEmpty()
+                ? List.of(path.text(object))
+                : path.readAll(object).stream().map(String::valueOf).toList();
+    }
+
+    public Preset.Resource resource(Optional<String> name) {
+        Preset preset = database.preset();
+        return name.map(preset.resources()::get).or(preset::resource).orElseThrow();
+    }
+
+    public Optional<Map<String, Map<?, ?>>> objects(Preset.Resource kind) {
+        String name = TextTemplate.text(kind.name(), this);
+        return resources
+                .in(kind.type(), database.namespace())
+                .map(all -> {
+                    if (name.isEmpty()) {
+                        return all;
+                    }
+                    Map<String, Map<?, ?>> found = new LinkedHashMap<>();
+                    if (kind.key().isPresent()) {
+                        ValuePath key = ValuePath.of(kind.key().get());
+                        found.putAll(all);
+                        found.values().removeIf(object -> !key.text(object).equals(name));
+                    } else if (all.containsKey(name)) {
+                        found.put(name, all.get(name));
+                    }
+                    return found;
+                });
+    }
+}

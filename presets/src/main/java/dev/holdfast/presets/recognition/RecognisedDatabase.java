@@ -1,0 +1,90 @@
+package dev.holdfast.presets.recognition;
+
+import dev.holdfast.presets.format.BuiltIn;
+import dev.holdfast.presets.format.Preset;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PodState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/**
+ * One database that a preset knows, with or without a policy.
+ *
+ * @param labels the values of {@link Preset#each}, in its order
+ * @param apart the value of {@link Preset.Match#apart}, or nothing
+ * @param pods sorted by name
+ */
+public record RecognisedDatabase(
+        Preset preset,
+        String namespace,
+        Map<String, String> labels,
+        String apart,
+        List<PodState> pods) {
+    /** Of a policy and of a role, in characters. */
+    private static final int LONGEST_NAME = 63;
+
+    private static final Pattern OTHER = Pattern.compile("[^a-z0-9]+");
+
+    /** The keys of the policies that judge it in a view, whoever made them. */
+    public Set<String> policies(ClusterView view) {
+        Set<String> keys = new TreeSet<>();
+        for (PodState pod : pods) {
+            view.policiesOf(Objects.requireNonNull(view.pod(namespace, pod.name())))
+                    .forEach(policy -> keys.add(policy.policy().key()));
+        }
+        return keys;
+    }
+
+    /**
+     * The name of its policy: the preset's and the values'. That of a built-in preset repeats no
+     * word.
+     */
+    public String policyName() {
+        List<String> values = new ArrayList<>(labels.values());
+        if (!apart.isEmpty()) {
+            values.add(apart);
+        }
+        if (!BuiltIn.isOne(preset)) {
+            return plainName(preset.name() + "-" + String.join("-", values));
+        }
+        List<String> words = new ArrayList<>();
+        for (String word :
+                OTHER.split(
+                        (preset.name() + "-" + String.join("-", values)).toLowerCase(Locale.ROOT),
+                        -1)) {
+            // Numbers tell databases apart.
+            if (!word.isEmpty()
+                    && (!words.contains(word) || word.chars().allMatch(Character::isDigit))) {
+                words.add(word);
+            }
+        }
+        return plainName(String.join("-", words));
+    }
+
+    /** This name, or else the first with a number behind it that is not taken. */
+    public static String freeName(String wanted, Predicate<String> taken) {
+        String name = wanted;
+        for (int i = 2; taken.test(name); i++) {
+            name = plainName(wanted + "-" + i);
+        }
+        return name;
+    }
+
+    /** A name that Kubernetes takes. */
+    public static String plainName(String name) {
+        String dashed = OTHER.matcher(name.toLowerCase(Locale.ROOT)).replaceAll("-");
+        // Nothing checks the name in an owner reference.
+        String plain = dashed.isEmpty() || dashed.startsWith("-") ? "x" + dashed : dashed;
+        if (plain.length() > LONGEST_NAME) {
+            return "%s-%08x".formatted(plain.substring(0, LONGEST_NAME - 9), plain.hashCode());
+        }
+        return plain.endsWith("-") ? plain.substring(0, plain.length() - 1) : plain;
+    }
+}

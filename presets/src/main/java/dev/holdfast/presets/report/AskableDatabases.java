@@ -1,0 +1,233 @@
+package dev.holdfast.presets.report;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.holdfast.fit.Obstacle.Kind;
+import dev.holdfast.policy.WellKnown;
+import dev.holdfast.presets.expression.Expression;
+import dev.holdfast.presets.format.Preset;
+import dev.holdfast.presets.format.PresetResources;
+import dev.holdfast.presets.format.ReportSection;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.PolicyMembers;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Finds the databases that can be asked: those of presets with a section {@code report}, and those
+ * whose annotations name a reporter. For one thread.
+ */
+public final class AskableDatabases {
+    private final ClusterView view;
+    private final List<Preset> presets;
+    private final PresetResources resources;
+    private final Function<PodState, PodSetup> setups;
+    private final Function<PodState, Map<String, String>> annotations;
+
+    /** What could not be listed for the database at hand. */
+    private final Set<String> unlisted = new TreeSet<>();
+
+    /**
+     * @param setups of each pod of the view
+     * @param annotations {@link ReportAnnotations#of} each pod, and of its StatefulSet
+     */
+    public AskableDatabases(
+            ClusterView view,
+            List<Preset> presets,
+            PresetResources resources,
+            Function<PodState, PodSetup> setups,
+            Function<PodState, Map<String, String>> annotations) {
+        this.view = view;
+        this.presets = presets;
+        this.setups = setups;
+        this.annotations = annotations;
+        this.resources =
+                new PresetResources() {
+                    @Override
+                    public Optional<Map<String, Map<?, ?>>> in(Kind kind, String namespace) {
+                        return noted(kind, resources.in(kind, namespace));
+                    }
+
+                    @Override
+                    public Optional<Map<String, Map<?, ?>>> including(
+                            Kind kind, String namespace, String name) {
+                        return noted(kind, resources.including(kind, namespace, name));
+                    }
+                };
+    }
+
+    private <T> Optional<T> noted(PresetResources.Kind kind, Optional<T> found) {
+        if (found.isEmpty()) {
+            unlisted.add(kind.resource());
+        }
+        return found;
+    }
+
+    /** The members of one report, and what their preset says. */
+    private record Members(List<PodState> pods, Optional<ReportedPods> known) {}
+
+    /** Those of one namespace, sorted by their names. No pod is a member of two. */
+    public List<AskableDatabase> in(String namespace) {
+        Map<List<String>, Members> all = members(namespace);
+        all.values().removeIf(members -> members.pods.stream().anyMatch(this::isOff));
+        Map<String, Long> uses =
+                all.keySet().stream()
+                        .collect(Collectors.groupingBy(ReportedPods::name, Collectors.counting()));
+        Set<String> taken = new HashSet<>(uses.keySet());
+        Map<String, AskableDatabase> found = new TreeMap<>();
+        all.forEach((identity, members) -> {
+            String name = ReportedPods.name(identity);
+            if (uses.getOrDefault(name, 0L) > 1) {
+                do {
+                    name = withDigest(name, identity);
+                } while (!taken.add(name));
+            }
+            found.put(name, askable(name, members));
+        });
+        return List.copyOf(found.values());
+    }
+
+    private static String withDigest(String name, List<String> identity) {
+        UUID digest = UUID.nameUUIDFromBytes(String.join("\n", identity).getBytes(UTF_8));
+        return ReportedPods.name(List.of(name, digest.toString().substring(0, 8)));
+    }
+
+    private Map<List<String>, Members> members(String namespace) {
+        List<PodState> pods =
+                view.pods(namespace).stream()
+                        .filter(PolicyMembers::counts)
+                        .sorted(Comparator.comparing(PodState::name))
+                        .toList();
+        Map<String, ReportedPods> known = new HashMap<>();
+        for (ReportedPods database : ReportedPods.among(view, pods, presets, resources)) {
+            database.pods().forEach(pod -> known.put(pod.name(), database));
+        }
+        Map<List<String>, Members> all = new LinkedHashMap<>();
+        for (PodState pod : pods) {
+            Optional<ReportedPods> its = Optional.ofNullable(known.get(pod.name()));
+            Optional<String> reporter = annotation(pod, WellKnown.REPORTER);
+            if (its.isPresent() || reporter.isPresent()) {
+                List<String> identity =
+                        annotation(pod, WellKnown.REPORT_NAME)
+                                .map(List::of)
+                                .or(() -> its.map(ReportedPods::identity))
+                                .orElseGet(() -> List.of(reporter.orElseThrow(), owner(pod)));
+                all.computeIfAbsent(identity, _ -> new Members(new ArrayList<>(), its))
+                        .pods
+                        .add(pod);
+            }
+        }
+        return all;
+    }
+
+    private static String owner(PodState pod) {
+        return pod.owner().map(PodState.Owner::name).orElse(pod.name());
+    }
+
+    private Optional<String> annotation(PodState pod, String key) {
+        return Optional.ofNullable(annotations.apply(pod).get(key));
+    }
+
+    private boolean isOff(PodState pod) {
+        return annotation(pod, WellKnown.REPORTER).equals(Optional.of(WellKnown.NO_REPORTER));
+    }
+
+    private AskableDatabase askable(String name, Members members) {
+        ReportAnnotations said =
+                new ReportAnnotations(members.pods.stream().map(annotations).toList());
+        Optional<String> reporter = said.value(WellKnown.REPORTER);
+        // The port and the login that a preset gives to one reporter are not for another.
+        return said.over(
+                members.known
+                        .map(known -> byPreset(name, members.pods, known, said))
+                        .filter(it -> reporter.orElse(it.reporter()).equals(it.reporter()))
+                        .orElseGet(() -> plain(name, reporter.orElseThrow(), members.pods)));
+    }
+
+    private static AskableDatabase plain(String name, String reporter, List<PodState> pods) {
+        return new AskableDatabase(
+                name,
+                reporter,
+                reporter,
+                pods,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Map.of(),
+                Optional.empty(),
+                List.of(),
+                Set.of());
+    }
+
+    private AskableDatabase byPreset(
+            String name, List<PodState> pods, ReportedPods known, ReportAnnotations said) {
+        unlisted.clear();
+        ReportSection section = known.section();
+        Optional<Expression> when = section.tls().flatMap(ReportSection.Tls::when);
+        boolean mayNeedTls =
+                when.filter(it -> it.value(known.names()).isEmpty()).isPresent()
+                        && !unlisted.isEmpty()
+                        && said.value(WellKnown.REPORT_TLS).isEmpty();
+        ReportSettings places = places(pods, known);
+        Map<String, String> options = new HashMap<>();
+        section.options()
+                .forEach((key, text) -> places.filled(text).ifPresent(it -> options.put(key, it)));
+        Optional<String> reporter = places.filled(section.reporter());
+        Optional<AskableDatabase.Text> password = places.first(section.password());
+        Optional<String> mistake = Optional.empty();
+        if (reporter.isEmpty()) {
+            mistake =
+                    Optional.of(
+                            "the preset cannot tell the reporter; set the annotation "
+                                    + WellKnown.REPORTER);
+        } else if (mayNeedTls
+                && (password.isPresent() || said.value(WellKnown.REPORT_PASSWORD).isPresent())) {
+            mistake =
+                    Optional.of(
+                            "it may need TLS, so the password is not sent; set the annotation "
+                                    + WellKnown.REPORT_TLS);
+        }
+        return new AskableDatabase(
+                name,
+                known.database(),
+                reporter.orElse(""),
+                pods,
+                section.port().flatMap(places::filled),
+                section.tls()
+                        .filter(_ ->
+                                when.map(it -> it.holds(known.names())).orElse(true)
+                                        || said.value(WellKnown.REPORT_TLS).isPresent())
+                        .map(places::tls),
+                places.first(section.user()),
+                password,
+                options,
+                mistake,
+                List.copyOf(unlisted),
+                places.secrets(section));
+    }
+
+    private ReportSettings places(List<PodState> pods, ReportedPods known) {
+        List<PodSetup.Container> containers =
+                pods.stream()
+                        .map(setups)
+                        .distinct()
+                        .flatMap(setup -> setup.containers().stream())
+                        .toList();
+        return new ReportSettings(
+                pods.getFirst().namespace(), containers, known.names(), resources);
+    }
+}

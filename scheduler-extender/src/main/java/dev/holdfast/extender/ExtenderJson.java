@@ -1,0 +1,65 @@
+package dev.holdfast.extender;
+
+import dev.holdfast.extender.BadRequest.Kind;
+import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.TokenStreamFactory;
+import tools.jackson.core.exc.StreamConstraintsException;
+import tools.jackson.core.json.JsonFactory;
+
+/** The streaming parser with its limits, and its failures as ours. */
+final class ExtenderJson {
+    /** A Pod is about twelve levels deep. */
+    static final int MAX_DEPTH = 64;
+
+    private static final JsonFactory FACTORY =
+            JsonFactory.builder()
+                    // Kubernetes speaks UTF-8, and only a parser of bytes knows its offset.
+                    .disable(TokenStreamFactory.Feature.CHARSET_DETECTION)
+                    .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+                    .streamReadConstraints(
+                            StreamReadConstraints.builder()
+                                    .maxNestingDepth(MAX_DEPTH)
+                                    .maxNameLength(1024)
+                                    .maxNumberLength(64)
+                                    .build())
+                    .build();
+
+    private ExtenderJson() {}
+
+    /** A parser of the value that starts at an offset; its own offsets count from there. */
+    static JsonParser parser(byte[] body, int offset) {
+        return FACTORY.createParser(ObjectReadContext.empty(), body, offset, body.length - offset);
+    }
+
+    /** A text that the answer repeats; half of a surrogate pair cannot be written. */
+    static String unicode(String text, String path, long offset) throws BadRequest {
+        if (!StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
+            throw new BadRequest(Kind.NOT_JSON, path, offset, "half of a surrogate pair");
+        }
+        return text;
+    }
+
+    /**
+     * What went wrong in a parser made by {@link #parser}.
+     *
+     * @param start the offset it was made with
+     */
+    static BadRequest problem(JacksonException e, String path, int start) {
+        @Nullable String message = e.getOriginalMessage();
+        String text = message == null ? "not JSON" : message;
+        Kind kind = Kind.NOT_JSON;
+        if (e instanceof StreamConstraintsException) {
+            kind = text.contains("nesting depth") ? Kind.TOO_DEEP : Kind.TOO_MANY;
+        } else if (text.startsWith("Duplicate")) {
+            kind = Kind.DUPLICATE_KEY;
+        }
+        long offset = e.getLocation() == null ? 0 : Math.max(0, e.getLocation().getByteOffset());
+        return new BadRequest(kind, path, start + offset, text);
+    }
+}
