@@ -36,7 +36,7 @@ final class TlsRenewal {
     private final Counter renewed;
     private final Counter refused;
     private final AtomicLong expiry = new AtomicLong();
-    private @Nullable TlsMaterial served;
+    private volatile @Nullable TlsMaterial served;
     private volatile String problem = "";
     private int seen;
 
@@ -85,6 +85,9 @@ final class TlsRenewal {
 
     /** Why callers refuse what is served: it has expired, or was never valid. */
     private Optional<String> notReady() {
+        if (!source.isTrusted(Optional.ofNullable(served))) {
+            return Optional.of("the listener does not serve a trusted one yet");
+        }
         long end = expiry.get();
         String why = problem.isEmpty() ? "" : ": " + problem;
         if (end == 0) {

@@ -16,6 +16,7 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
@@ -293,6 +294,41 @@ final class TlsIT {
                 Thread.sleep(Duration.ofSeconds(life + 1));
             }
             await(() -> saysExpired(other));
+        }
+    }
+
+    @Test
+    void theProcessIsNotReadyUntilTheListenerServesWhatCallersTrust(@TempDir Path folder)
+            throws Exception {
+        PemFiles real = PemFiles.make(folder, "real");
+        TlsMaterial trusted =
+                new ListenAt.Tls(real.certificate(), real.key(), Optional.empty()).current();
+        var now = new AtomicReference<>(at().tls().orElseThrow().current());
+        TlsSource source =
+                new TlsSource() {
+                    @Override
+                    public TlsMaterial current() {
+                        return now.get();
+                    }
+
+                    @Override
+                    public boolean isTrusted(Optional<TlsMaterial> served) {
+                        return served.equals(Optional.of(trusted));
+                    }
+                };
+        try (ServerShell other = new ServerShell()) {
+            port =
+                    other.openCalls(
+                            new ListenAt("127.0.0.1", 0, Optional.of(source)),
+                            ListenerLimits.DEFAULT,
+                            "admission",
+                            List.of(ECHO));
+            assertThat(other.health().reasons()).containsKey("certificate of admission");
+
+            now.set(trusted);
+            await(() -> other.health().reasons().isEmpty());
+
+            assertThat(call(real, false, HttpClient.Version.HTTP_2).statusCode()).isEqualTo(200);
         }
     }
 

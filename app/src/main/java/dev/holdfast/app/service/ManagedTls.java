@@ -5,12 +5,17 @@ import dev.holdfast.serving.TlsMaterial;
 import dev.holdfast.serving.TlsSource;
 import io.vertx.core.buffer.Buffer;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /** Hands a listener its certificate of our own authority. */
 final class ManagedTls implements TlsSource {
     private final Supplier<OwnCertificates.Served> certificate;
     private final boolean verifiesClients;
+
+    /** What was handed out before there was an authority. */
+    private final Set<TlsMaterial> untrusted = ConcurrentHashMap.newKeySet();
 
     /**
      * @param verifiesClients whether callers must show a certificate of the authority, too
@@ -23,10 +28,22 @@ final class ManagedTls implements TlsSource {
     @Override
     public TlsMaterial current() {
         OwnCertificates.Served served = certificate.get();
-        return new TlsMaterial(
-                Buffer.buffer(served.leaf().certificatePem()),
-                Buffer.buffer(served.leaf().keyPem()),
-                verifiesClients ? Optional.of(Buffer.buffer(served.bundle())) : Optional.empty());
+        TlsMaterial material =
+                new TlsMaterial(
+                        Buffer.buffer(served.leaf().certificatePem()),
+                        Buffer.buffer(served.leaf().keyPem()),
+                        verifiesClients
+                                ? Optional.of(Buffer.buffer(served.bundle()))
+                                : Optional.empty());
+        if (!served.trusted()) {
+            untrusted.add(material);
+        }
+        return material;
+    }
+
+    @Override
+    public boolean isTrusted(Optional<TlsMaterial> served) {
+        return served.isPresent() && !untrusted.contains(served.get());
     }
 
     @Override

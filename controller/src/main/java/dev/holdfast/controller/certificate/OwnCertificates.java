@@ -34,8 +34,9 @@ public final class OwnCertificates {
      * What a listener shows and trusts now.
      *
      * @param bundle the roots of the authority, PEM
+     * @param trusted false while there is no authority
      */
-    public record Served(CertifiedKey leaf, String bundle) {}
+    public record Served(CertifiedKey leaf, String bundle, boolean trusted) {}
 
     private OwnCertificates(
             OwnAuthority authority,
@@ -123,11 +124,12 @@ public final class OwnCertificates {
             if (leaf.isPresent()) {
                 authority.refresh();
             }
-            Authority signer = authority().orElse(untrusted);
+            Optional<Authority> stored = authority();
+            Authority signer = stored.orElse(untrusted);
             CertifiedKey current =
                     rules.leaf(CertificateUsage.SERVER, leaf, signer, clock.instant());
             leaf = Optional.of(current);
-            return new Served(current, signer.bundle());
+            return new Served(current, signer.bundle(), stored.isPresent());
         }
     }
 }
