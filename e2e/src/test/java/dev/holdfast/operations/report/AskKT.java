@@ -54,7 +54,10 @@ final class AskKT {
             servers.start("srvr");
             create(pods, "zookeeper", "env: [{name: ZOO_PORT_NUMBER, value: '2181'}]");
 
-            onlyAskingFinds(() -> servers.freeze("zk-2"));
+            // The node of zk-0 is the one to drain, and without a leader the answer is unknown.
+            String follower = servers.placeAroundLeader().getLast();
+
+            onlyAskingFinds(follower.replace("zk", "store"), () -> servers.freeze(follower));
         }
     }
 
@@ -72,7 +75,7 @@ final class AskKT {
                     "mariadb-galera",
                     "ports: [{name: mysql, containerPort: 3306}], env: [{name: MARIADB_ROOT_USER, value: holdfast}, {name: MARIADB_ROOT_PASSWORD, valueFrom: {secretKeyRef: {name: store, key: password}}}]");
 
-            onlyAskingFinds(() -> servers.freeze("db-2"));
+            onlyAskingFinds("store-2", () -> servers.freeze("db-2"));
         }
     }
 
@@ -82,7 +85,7 @@ final class AskKT {
         pods.create(STATEFULSET.formatted(namespace, software));
     }
 
-    private void onlyAskingFinds(Runnable fault) {
+    private void onlyAskingFinds(String member, Runnable fault) {
         Run healthy = drainCheck("--ask", "--require=reported");
         assertThat(healthy.err()).isEmpty();
         assertThat(healthy.exitCode()).as(healthy.out()).isEqualTo(ExitCode.OK);
@@ -91,7 +94,7 @@ final class AskKT {
 
         assertThat(drainCheck().exitCode()).isEqualTo(ExitCode.OK);
         Run asked = drainCheck("--ask");
-        assertThat(asked.out()).contains("store-2", "does not answer");
+        assertThat(asked.out()).contains(member, "does not answer");
         assertThat(asked.exitCode()).as(asked.out()).isEqualTo(ExitCode.NO);
     }
 
