@@ -185,6 +185,7 @@ final class DrainObjects {
                                         .count(),
                 finished || own,
                 isTrue(ready(pod)) && !terminating,
-                terminating);
+                terminating,
+                metadata.at("labels").at("cnpg.io/instanceRole").text().equals("unhealthy"));
     }
 }

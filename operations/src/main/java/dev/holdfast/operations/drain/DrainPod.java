@@ -15,6 +15,7 @@ import java.util.function.Predicate;
  * @param unowned it has no controller, so nobody makes it again
  * @param claims how many it mounts
  * @param harmless it has finished, or is one of Holdfast's own
+ * @param switchingOver it was a primary, and its operator has not finished with it
  */
 record DrainPod(
         String namespace,
@@ -28,7 +29,8 @@ record DrainPod(
         int claims,
         boolean harmless,
         boolean ready,
-        boolean terminating) {
+        boolean terminating,
+        boolean switchingOver) {
     String key() {
         return namespace + "/" + name;
     }

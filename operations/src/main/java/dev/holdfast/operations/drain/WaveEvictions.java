@@ -7,6 +7,8 @@ import dev.holdfast.exit.CommandFailed;
 import dev.holdfast.operations.drain.DrainProgress.Event;
 import dev.holdfast.operations.drain.NodeStep.Stage;
 import dev.holdfast.status.Wording;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -20,12 +22,18 @@ import java.util.stream.Collectors;
  */
 final class WaveEvictions {
 
+    /** After a failover, a pod may keep its label until somebody repairs it. */
+    private static final Duration LONGEST_SWITCHOVER = Duration.ofSeconds(30);
+
     private final DrainContext context;
     private final DrainCluster cluster;
     private final DrainOptions options;
     private final WaveApproval permit;
     private final LastPods lastPods;
     private final NodeSteps steps;
+
+    /** When pods were first seen in a switchover, by uid. */
+    private final Map<String, Instant> switchovers = new HashMap<>();
 
     WaveEvictions(
             DrainContext context,
@@ -101,7 +109,8 @@ final class WaveEvictions {
                         steps.all().stream()
                                 .flatMap(step -> step.evicted.stream())
                                 .collect(Collectors.toSet()));
-        List<DrainPod> due = all.stream().filter(pod -> !kept.contains(pod)).toList();
+        List<DrainPod> due =
+                all.stream().filter(pod -> !kept.contains(pod) && !awaitsSwitchover(pod)).toList();
         Optional<String> refusal =
                 due.isEmpty() ? Optional.empty() : permit.refusal(steps.goingDown(), due);
         Map<String, NodeStep> byName = new HashMap<>();
@@ -140,6 +149,20 @@ final class WaveEvictions {
                 release(step);
             }
         }
+    }
+
+    /**
+     * No budget covers the old primary of CloudNativePG in the middle of a switchover. If it goes
+     * then, the operator waits for its status before it sends clients to the new one, and writes
+     * pause for longer.
+     */
+    private boolean awaitsSwitchover(DrainPod pod) {
+        return pod.switchingOver()
+                && cluster.now()
+                        .isBefore(
+                                switchovers
+                                        .computeIfAbsent(pod.uid(), _ -> cluster.now())
+                                        .plus(LONGEST_SWITCHOVER));
     }
 
     /** The next pod may wait for a member that waits for this very node. */

@@ -56,6 +56,7 @@ final class FakeCluster implements DrainCluster, DrainJournal, NodeCommands {
     final List<String> reboots = new ArrayList<>();
     final List<String> evictions = new ArrayList<>();
     final Set<String> emptyDirs = new HashSet<>();
+    final Set<String> switchingOver = new HashSet<>();
     final Set<String> silent = new HashSet<>();
     List<Entry> entries = List.of();
     Function<DrainPod, Optional<String>> guard = _ -> Optional.empty();
@@ -309,7 +310,8 @@ final class FakeCluster implements DrainCluster, DrainJournal, NodeCommands {
                 pod.claims().size(),
                 false,
                 pod.ready(),
-                pod.terminating());
+                pod.terminating(),
+                switchingOver.contains(pod.name()));
     }
 
     @Override
