@@ -34,6 +34,8 @@ public final class WavesBrief {
         lines.gap();
         warnings.stream().limit(REASONS).forEach(warning -> lines.add("", "warning: " + warning));
         more(warnings.size() - REASONS, "warning", lines);
+        answer.notes().stream().limit(REASONS).forEach(note -> lines.add("", note));
+        more(answer.notes().size() - REASONS, "note", lines);
         WavesText.slower(answer).ifPresent(text -> lines.gap().add("", text));
         answer.evidence().ifPresent(weakest -> lines.gap().add("", weakest.text()));
         return lines.gap()

@@ -195,6 +195,11 @@ final class WavesTest {
     }
 
     @Test
+    void theShortAnswerSaysWhenTheNextWaveMayBegin() throws Unanswerable {
+        assertThat(WavesBrief.of(waves(ring())).text()).contains("Begin a wave when");
+    }
+
+    @Test
     void theShortAnswerGivesEachReasonOnce() throws Unanswerable {
         budget("db", 0);
 
