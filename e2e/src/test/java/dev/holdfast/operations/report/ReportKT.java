@@ -114,9 +114,14 @@ final class ReportKT {
 
         etcd.kill(2);
         assertThat(run("drain-check", node).exitCode()).isEqualTo(ExitCode.OK);
-        Run hidden = run("drain-check", node, "--ask");
-        assertThat(hidden.out()).contains("store-2");
-        assertThat(hidden.exitCode()).as(hidden.out()).isEqualTo(ExitCode.NO);
+        // If that was the leader, the others cannot tell until they have elected the next.
+        cluster.await(
+                () -> {
+                    Run hidden = run("drain-check", node, "--ask");
+                    assertThat(hidden.exitCode()).as(hidden.out()).isNotEqualTo(ExitCode.OK);
+                    return hidden.exitCode() == ExitCode.NO && hidden.out().contains("store-2");
+                },
+                "the dead member is named");
         assertThat(run("survive", "-n", namespace, "--ask", "--fail-on", "no").exitCode())
                 .isEqualTo(ExitCode.NO);
 

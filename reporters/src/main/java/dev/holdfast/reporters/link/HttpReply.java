@@ -137,8 +137,21 @@ public final class HttpReply implements DatabaseConnection.Reply {
     }
 
     private void requireOk() throws Unanswered {
+        // A proxy that finds no server behind it answers in plain text.
+        if (status >= 500 && isJson()) {
+            throw Unanswered.ownError(pod + " answers with HTTP " + status);
+        }
         if (status != 200) {
             throw nonsense("HTTP " + status);
+        }
+    }
+
+    private boolean isJson() {
+        try {
+            var _ = measure();
+            return true;
+        } catch (Unanswered _) {
+            return false;
         }
     }
 

@@ -260,6 +260,23 @@ final class RoundTest extends Rounds {
     }
 
     @Test
+    void aServerErrorInJsonIsFailingWithoutAnEarlierReport() throws IOException {
+        serve(
+                replies(
+                        "503 Service Unavailable",
+                        "{\"code\": 14, \"message\": \"etcdserver: no leader\"}"));
+
+        assertThat(report(Way.HTTP.reporter()).databaseFailedAt()).isPresent();
+    }
+
+    @Test
+    void aProxyWithoutAServerIsAFaultOfTheSetUp() throws IOException {
+        serve(replies("503 Service Unavailable", "upstream connect error"));
+
+        assertThat(report(Way.HTTP.reporter()).databaseFailedAt()).isEmpty();
+    }
+
+    @Test
     void aLoginThatOnlySomeMembersRefuseIsTheDatabasesFault() throws IOException {
         serve(GOOD);
         serve(GOOD);
