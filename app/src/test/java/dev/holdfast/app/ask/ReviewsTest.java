@@ -6,6 +6,7 @@ import dev.holdfast.cluster.Dump;
 import dev.holdfast.cluster.bundle.DumpReader;
 import dev.holdfast.dryrun.plan.AnswerFields;
 import dev.holdfast.dryrun.situation.Situation;
+import dev.holdfast.presets.discovery.Evidence;
 import dev.holdfast.serving.Reply;
 import dev.holdfast.web.api.PlacementReviews;
 import java.io.IOException;
@@ -47,7 +48,10 @@ final class ReviewsTest {
 
     private Reply ask(String body) {
         return reviews.answer(
-                body.getBytes(StandardCharsets.UTF_8), AnswerFields.ALL, ReviewsTest::running);
+                body.getBytes(StandardCharsets.UTF_8),
+                AnswerFields.ALL,
+                Evidence.NONE,
+                ReviewsTest::running);
     }
 
     private static Situation running(Optional<String> namespace) {

@@ -24,7 +24,7 @@ class DeadWatchKT {
 
     DeadWatchKT(Cluster cluster) throws IOException {
         this.cluster = cluster;
-        cluster.applyCrd(Files.readString(LiveViewKT.CRD));
+        cluster.applyCrd(Files.readString(LiveObjects.CRD));
     }
 
     @Test

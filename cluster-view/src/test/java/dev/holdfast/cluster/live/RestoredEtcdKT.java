@@ -25,7 +25,7 @@ class RestoredEtcdKT {
 
     RestoredEtcdKT(Cluster cluster) throws IOException {
         this.cluster = cluster;
-        cluster.applyCrd(Files.readString(LiveViewKT.CRD));
+        cluster.applyCrd(Files.readString(LiveObjects.CRD));
     }
 
     private void apply(String... documents) {
@@ -42,7 +42,7 @@ class RestoredEtcdKT {
     void viewFollowsAnEtcdThatIsRestoredFromABackup() {
         String namespace = cluster.namespace();
         String node = cluster.addNodes("r", 1).getFirst();
-        apply(LiveViewKT.policy(namespace), LiveViewKT.pod(namespace, "db-0", node));
+        apply(LiveObjects.policy(namespace), LiveObjects.pod(namespace, "db-0", node));
         try (LiveView live =
                 LiveView.start(cluster.client(), LiveOptions.defaults(), ViewListener.NONE)) {
             cluster.await(() -> live.notReady().isEmpty(), "a complete view");
@@ -51,10 +51,10 @@ class RestoredEtcdKT {
                 IntStream.range(0, 500)
                         .forEach(change ->
                                 cluster.labelNode(node, "change", Integer.toString(change)));
-                apply(LiveViewKT.pod(namespace, "db-1", node));
+                apply(LiveObjects.pod(namespace, "db-1", node));
                 cluster.await(() -> live.view().pod(namespace, "db-1") != null, "db-1 in the view");
             });
-            apply(LiveViewKT.pod(namespace, "db-2", node));
+            apply(LiveObjects.pod(namespace, "db-2", node));
 
             cluster.await(
                     () ->

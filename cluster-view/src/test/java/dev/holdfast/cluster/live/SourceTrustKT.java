@@ -56,8 +56,8 @@ class SourceTrustKT {
 
     SourceTrustKT(Cluster cluster) throws IOException {
         this.cluster = cluster;
-        cluster.applyCrd(Files.readString(LiveViewKT.CRD));
-        LiveViewKT.applyLonghorn(cluster);
+        cluster.applyCrd(Files.readString(LiveObjects.CRD));
+        LiveObjects.applyLonghorn(cluster);
         cluster.await(
                 () -> cluster.kubectl("get", "replicas.longhorn.io,dpp", "-A").exitCode() == 0,
                 "custom resources in discovery");
@@ -83,7 +83,7 @@ class SourceTrustKT {
         String namespace = cluster.namespace();
         List<String> nodes = cluster.addNodes("a", 2);
         grantAllBut("");
-        apply(LiveViewKT.policy(namespace), LiveViewKT.longhorn(namespace, nodes));
+        apply(LiveObjects.policy(namespace), LiveObjects.longhorn(namespace, nodes));
         try (LiveView live = watch(Duration.ofSeconds(6), Duration.ofSeconds(20))) {
             await(() -> listed(live, namespace, "longhorn"), "copies");
 
@@ -113,7 +113,7 @@ class SourceTrustKT {
     void revokedRightToWhatEveryRuleNeedsMakesTheViewTooOldUntilItIsGrantedAgain() {
         String namespace = cluster.namespace();
         grantAllBut("");
-        apply(LiveViewKT.policy(namespace));
+        apply(LiveObjects.policy(namespace));
         try (LiveView live = watch(Duration.ofSeconds(5), Duration.ofSeconds(10))) {
             await(() -> live.view().policy(namespace, "p") != null, "the policy");
 
@@ -236,13 +236,13 @@ class SourceTrustKT {
         String namespace = cluster.namespace();
         String node = cluster.addNodes("b", 1).getFirst();
         grantAllBut("");
-        apply(LiveViewKT.policy(namespace), LiveViewKT.pod(namespace, "db-0", node));
+        apply(LiveObjects.policy(namespace), LiveObjects.pod(namespace, "db-0", node));
         proxy.delay(Duration.ofMillis(500));
         try (LiveView live = watch(Duration.ofSeconds(30), Duration.ofMinutes(5))) {
             await(
                     () -> live.notReady().isEmpty() && live.view().pod(namespace, "db-0") != null,
                     "a complete view");
-            apply(LiveViewKT.pod(namespace, "db-1", node));
+            apply(LiveObjects.pod(namespace, "db-1", node));
             await(() -> live.view().pod(namespace, "db-1") != null, "db-1 in the view");
             assertThat(live.tooOld()).isEmpty();
             assertThat(live.silence()).isLessThan(Duration.ofSeconds(30));

@@ -2,6 +2,7 @@ package dev.holdfast.dryrun.survive;
 
 import dev.holdfast.dryrun.text.Lines;
 import dev.holdfast.policy.PolicyStatus.Result;
+import dev.holdfast.status.Wording;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -48,6 +49,15 @@ public final class SurviveBrief {
                 SurviveText.bestFix(role, lines);
             }
         }
+        // A yes in the table may rest on it.
+        answer.storage().stream()
+                .filter(note -> note.kind() == StorageNote.Kind.ManualFailover)
+                .forEach(note ->
+                        lines.gap()
+                                .add(
+                                        "",
+                                        Wording.names(note.policies())
+                                                + ": Failover does not come by itself. --verbose says why."));
         SurviveText.closing(answer, lines);
 
         return lines.gap()

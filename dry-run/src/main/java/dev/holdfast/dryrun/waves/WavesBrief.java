@@ -32,6 +32,9 @@ public final class WavesBrief {
         List<String> warnings =
                 waves.stream().flatMap(wave -> wave.warnings().stream()).distinct().toList();
         lines.gap();
+        WavesText.waiting(
+                        waves.stream().flatMap(wave -> wave.waiting().stream()).distinct().toList())
+                .ifPresent(text -> lines.add("", text));
         warnings.stream().limit(REASONS).forEach(warning -> lines.add("", "warning: " + warning));
         more(warnings.size() - REASONS, "warning", lines);
         answer.notes().stream().limit(REASONS).forEach(note -> lines.add("", note));

@@ -153,12 +153,15 @@ public final class WavesText {
         if (!wave.leaders().isEmpty()) {
             lines.add("  ", "Leaders: " + Wording.names(wave.leaders()));
         }
-        if (!wave.waiting().isEmpty()) {
-            lines.add(
-                    "  ", "No node to start on during the wave: " + Wording.names(wave.waiting()));
-        }
+        waiting(wave.waiting()).ifPresent(text -> lines.add("  ", text));
         some("  ", wave.warnings().stream().map("warning: "::concat).toList(), lines);
         border(number, wave).ifPresent(text -> lines.add("  ", text));
+    }
+
+    static Optional<String> waiting(List<String> pods) {
+        return pods.isEmpty()
+                ? Optional.empty()
+                : Optional.of("No node to start on during the wave: " + Wording.names(pods));
     }
 
     private static void some(String indent, List<String> texts, Lines lines) {

@@ -196,7 +196,8 @@ final class WavesTest {
 
     @Test
     void theShortAnswerSaysWhenTheNextWaveMayBegin() throws Unanswerable {
-        assertThat(WavesBrief.of(waves(ring())).text()).contains("Begin a wave when");
+        assertThat(WavesBrief.of(waves(ring())).text())
+                .contains("Begin a wave when", "No node to start on");
     }
 
     @Test

@@ -43,14 +43,9 @@ public final class PlacementReviews {
      * @param body a PlacementReview as JSON or YAML
      * @param live the running cluster; asked only when the question brings no state, with the
      *     namespace of its subject
+     * @param required a yes with weaker evidence than this is unknown
      */
     public Reply answer(
-            byte[] body, AnswerFields fields, Function<Optional<String>, Situation> live) {
-        return answer(body, fields, Evidence.NONE, live);
-    }
-
-    /** The same where a yes with weaker evidence than this is unknown. */
-    Reply answer(
             byte[] body,
             AnswerFields fields,
             Evidence required,
