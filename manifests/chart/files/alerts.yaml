@@ -206,6 +206,15 @@ groups:
       summary: The API server does not reach Holdfast's webhooks. Pods of policies with enforcement Enforce are neither created nor evicted.
       runbook: docs/alerts/HoldfastHooksUnreachable.md
       runbook_url: "http://localhost:9445/runbook?alert=HoldfastHooksUnreachable"
+  - alert: HoldfastLowMemory
+    expr: max(holdfast_memory_live_ratio >= 0.85)
+    # An instance that has ended for lack of memory starts with little.
+    keep_firing_for: 15m
+    labels: {severity: warning}
+    annotations:
+      summary: An instance of Holdfast has nearly filled its heap. Raise its memory limit before it stalls.
+      runbook: docs/alerts/HoldfastLowMemory.md
+      runbook_url: "http://localhost:9445/runbook?alert=HoldfastLowMemory"
   - alert: HoldfastAuthorityFailing
     expr: max(holdfast_authority_failing) == 1
     for: 15m

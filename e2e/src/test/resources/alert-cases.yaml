@@ -290,6 +290,22 @@ tests:
         summary: "No instance of Holdfast writes to the cluster. The status of policies is old, and new policies have no effect on new pods."
         runbook: docs/alerts/HoldfastNoLeader.md
         runbook_url: http://localhost:9445/runbook?alert=HoldfastNoLeader
+- name: Low memory is told at once, and a restart does not end the alert
+  interval: 1m
+  input_series:
+  - series: 'holdfast_memory_live_ratio{instance="a"}'
+    values: 0.8x2 0.9 0.1x30
+  alert_rule_test:
+  - {eval_time: 2m, alertname: HoldfastLowMemory, exp_alerts: []}
+  - eval_time: 10m
+    alertname: HoldfastLowMemory
+    exp_alerts:
+    - exp_labels: {severity: warning}
+      exp_annotations:
+        summary: "An instance of Holdfast has nearly filled its heap. Raise its memory limit before it stalls."
+        runbook: docs/alerts/HoldfastLowMemory.md
+        runbook_url: http://localhost:9445/runbook?alert=HoldfastLowMemory
+  - {eval_time: 25m, alertname: HoldfastLowMemory, exp_alerts: []}
 - name: Holdfast is absent once no instance is scraped
   interval: 1m
   input_series:

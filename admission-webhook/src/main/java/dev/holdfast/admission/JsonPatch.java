@@ -43,8 +43,12 @@ final class JsonPatch {
         }
         after.properties()
                 .forEach(field -> {
-                    String at = path + "/" + escaped(field.getKey());
                     @Nullable JsonNode old = before.get(field.getKey());
+                    // Nearly all of a pod stays as it is, and needs no path.
+                    if (field.getValue().equals(old)) {
+                        return;
+                    }
+                    String at = path + "/" + escaped(field.getKey());
                     if (old == null) {
                         operation("add", at).set("value", field.getValue());
                     } else {

@@ -75,7 +75,10 @@ public final class PodWebhook {
     static PodState pod(
             AdmissionReview review, ObjectNode tree, Function<Map<?, ?>, PodState> reader)
             throws BadReview {
-        ObjectNode named = tree.deepCopy();
+        ObjectNode named = tree.objectNode().setAll(tree);
+        if (tree.has("metadata")) {
+            named.set("metadata", tree.get("metadata").deepCopy());
+        }
         named.withObjectProperty("metadata")
                 .put("name", review.name())
                 .put("namespace", review.namespace());
@@ -143,11 +146,7 @@ public final class PodWebhook {
      */
     private static ClusterView withPending(ClusterView view, PodState pod) {
         List<DataPlacementPolicy> readable = new ArrayList<>();
-        view.forEachPending(pending -> {
-            if (pending.namespace().equals(pod.namespace())) {
-                pending.policy().ifPresent(readable::add);
-            }
-        });
+        view.pending(pod.namespace()).forEach(pending -> pending.policy().ifPresent(readable::add));
         ClusterView with = view;
         for (DataPlacementPolicy policy : readable) {
             with = with.apply(new Change.PolicyPut(policy));

@@ -13,15 +13,11 @@ import dev.holdfast.serving.ServerShell;
 import dev.holdfast.view.Schedulers;
 import dev.holdfast.view.ViewState;
 import java.io.IOException;
-import java.io.InputStream;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.CertificateFactory;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,9 +28,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
-import javax.net.ssl.TrustManagerFactory;
 
 /**
  * What the webhook for pods takes more than a webhook of the same server that allows everything.
@@ -79,7 +73,10 @@ public final class AdmissionLatency {
                             Request.pod(scene.pending()),
                             Long.parseLong(arguments[0]),
                             Integer.parseInt(arguments[1]));
-            latency.measure(trusting(tls.certificate()), port, Path.of(arguments[4]));
+            latency.measure(
+                    Caller.trusting(tls.certificate()).getSocketFactory(),
+                    port,
+                    Path.of(arguments[4]));
         }
     }
 
@@ -103,22 +100,6 @@ public final class AdmissionLatency {
         PROCESSOR.add(threads.getCurrentThreadCpuTime() - begun);
         return new Reply(
                 answer.status(), "application/json", answer.body(), answer.outcome().label(), "");
-    }
-
-    private static SSLSocketFactory trusting(Path certificate)
-            throws IOException, GeneralSecurityException {
-        KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
-        trusted.load(null, null);
-        try (InputStream in = Files.newInputStream(certificate)) {
-            trusted.setCertificateEntry(
-                    "server", CertificateFactory.getInstance("X.509").generateCertificate(in));
-        }
-        TrustManagerFactory trust =
-                TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        trust.init(trusted);
-        SSLContext context = SSLContext.getInstance("TLS");
-        context.init(null, trust.getTrustManagers(), null);
-        return context.getSocketFactory();
     }
 
     private void measure(SSLSocketFactory sockets, int port, Path times)

@@ -12,8 +12,11 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.util.Locale;
@@ -40,17 +43,30 @@ interface Caller extends AutoCloseable {
      */
     static Caller http2(int port, InputStream authority)
             throws IOException, GeneralSecurityException {
+        return new Http2(HttpClient.newBuilder().sslContext(trusting(authority)).build(), port);
+    }
+
+    /** The TLS of a client that trusts the certificates of a PEM file only. */
+    static SSLContext trusting(Path certificates) throws IOException, GeneralSecurityException {
+        try (InputStream in = Files.newInputStream(certificates)) {
+            return trusting(in);
+        }
+    }
+
+    private static SSLContext trusting(InputStream certificates)
+            throws IOException, GeneralSecurityException {
         KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
         trusted.load(null, null);
-        trusted.setCertificateEntry(
-                "authority",
-                CertificateFactory.getInstance("X.509").generateCertificate(authority));
+        for (Certificate each :
+                CertificateFactory.getInstance("X.509").generateCertificates(certificates)) {
+            trusted.setCertificateEntry("trusted-" + trusted.size(), each);
+        }
         TrustManagerFactory trust =
                 TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         trust.init(trusted);
         SSLContext tls = SSLContext.getInstance("TLS");
         tls.init(null, trust.getTrustManagers(), null);
-        return new Http2(HttpClient.newBuilder().sslContext(tls).build(), port);
+        return tls;
     }
 
     /** See {@link Caller#plain}. */

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  */
 final class MixedDump {
     private static final int ZONES = 3;
-    private static final int PODS_OF_TEAM = 100;
+    static final int PODS_OF_TEAM = 100;
     private static final int PODS_OF_NODE = 30;
 
     /** In labels, {@code ~} stands for the prefix of the recommended ones. */
@@ -90,12 +90,15 @@ final class MixedDump {
         int pods = Integer.parseInt(arguments[0]);
         Path file = Path.of(arguments[2]);
         try (Writer out = Files.newBufferedWriter(file)) {
-            new MixedDump(new Nodes(pods / PODS_OF_NODE, ZONES), out)
-                    .write(pods / PODS_OF_TEAM, arguments[1].equals("one"));
+            new MixedDump(nodes(pods), out).write(pods / PODS_OF_TEAM, arguments[1].equals("one"));
         }
         if (arguments.length > 3) {
             MadeUpDump.asYaml(file, Path.of(arguments[3]));
         }
+    }
+
+    static Nodes nodes(int pods) {
+        return new Nodes(pods / PODS_OF_NODE, ZONES);
     }
 
     private void write(int teams, boolean together) throws IOException {

@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 
 /** A process that is measured from outside: {@code serve}, {@code report}, or an {@link Echo}. */
 final class ServiceProcess implements AutoCloseable {
-    private static final long LONGEST_START = TimeUnit.MINUTES.toNanos(2);
+    private static final long LONGEST_START = TimeUnit.MINUTES.toNanos(10);
     private static final long LOOK_AGAIN_MILLIS = 5;
 
     private final HttpClient client =
@@ -105,6 +105,11 @@ final class ServiceProcess implements AutoCloseable {
         try (ServerSocket socket = new ServerSocket(0)) {
             return socket.getLocalPort();
         }
+    }
+
+    /** The time since its start. */
+    Duration age() {
+        return Duration.ofNanos(System.nanoTime() - begun);
     }
 
     /** The port for calls. */

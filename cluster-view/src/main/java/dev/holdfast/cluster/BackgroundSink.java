@@ -1,7 +1,7 @@
 package dev.holdfast.cluster;
 
 import dev.holdfast.cluster.document.ObjectSink;
-import dev.holdfast.cluster.document.UnreadFields;
+import dev.holdfast.kube.UnreadFields;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -160,7 +160,9 @@ public record Dump(
     public static Dump of(Consumer<ObjectSink> objects, Options options) {
         DumpCollector collector =
                 new DumpCollector(options.profiles(), options.others(), options.copies());
-        objects.accept(collector);
+        try (BackgroundSink ahead = new BackgroundSink(collector)) {
+            objects.accept(ahead);
+        }
         return collector.result(new BundleInventory());
     }
 }

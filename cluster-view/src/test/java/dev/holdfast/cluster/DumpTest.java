@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.cluster.document.DocumentReader;
-import dev.holdfast.cluster.document.UnreadFields;
 import dev.holdfast.cluster.document.UnreadableDocumentException;
 import dev.holdfast.cluster.object.ObjectId;
+import dev.holdfast.kube.UnreadFields;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.VolumeState;
 import dev.holdfast.view.VolumeState.Copy;

@@ -16,8 +16,8 @@ public interface LeaderTask extends AutoCloseable {
     /**
      * What changed since the last call.
      *
-     * @param objects namespaces of which claims, volumes, policies or the nodes under them changed
-     * @param busy namespaces of which pods or StatefulSets changed, or the nodes under them
+     * @param objects namespaces of which claims, volumes or policies changed
+     * @param busy namespaces of which pods or StatefulSets changed
      * @param reports those that changed, as {@code namespace/name}
      */
     record Changed(
@@ -26,6 +26,7 @@ public interface LeaderTask extends AutoCloseable {
             Set<String> objects,
             Set<String> busy,
             Set<String> reports) {
+
         /** The namespaces in which anything but a report has changed. */
         public Set<String> namespaces() {
             Set<String> all = new LinkedHashSet<>(objects);
@@ -67,6 +68,12 @@ public interface LeaderTask extends AutoCloseable {
 
     /** Told on every instance, so that a new leader knows what happened before. */
     default void changed(Changed change) {}
+
+    /**
+     * Told after {@link #changed} if nodes or storage systems have changed, which may concern any
+     * namespace.
+     */
+    default void nodesChanged(Changed change) {}
 
     /**
      * Does what is to be done now. Called while this instance leads: after each change, and at

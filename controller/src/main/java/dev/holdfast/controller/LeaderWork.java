@@ -99,10 +99,13 @@ public final class LeaderWork implements ViewListener, AutoCloseable {
         Set<String> changed;
         Set<String> inUse;
         Set<String> reported;
+        boolean ofNodes;
         synchronized (this) {
             view = newest;
-            if (nodes) {
-                Set<String> all = everyNamespace(view);
+            ofNodes = nodes;
+            // What came before the first complete view is not told.
+            if (nodes && last == ClusterView.EMPTY) {
+                Set<String> all = Reconciler.namespaces(view);
                 namespaces.addAll(all);
                 busy.addAll(all);
             }
@@ -118,7 +121,7 @@ public final class LeaderWork implements ViewListener, AutoCloseable {
         last = view;
         for (LeaderTask task : tasks) {
             try {
-                work(task, change);
+                work(task, change, ofNodes);
             } catch (RuntimeException e) {
                 LOG.atError()
                         .setCause(e)
@@ -128,24 +131,19 @@ public final class LeaderWork implements ViewListener, AutoCloseable {
         }
     }
 
-    private void work(LeaderTask task, LeaderTask.Changed change) {
+    private void work(LeaderTask task, LeaderTask.Changed change, boolean ofNodes) {
         // That a needed database has changed is told a moment after the view that shows it.
         if (change.now() != change.before() || !change.busy().isEmpty()) {
             task.changed(change);
+        }
+        if (ofNodes) {
+            task.nodesChanged(change);
         }
         if (leads.getAsBoolean()) {
             task.lead(change.now());
         } else {
             task.follow(change.now());
         }
-    }
-
-    private static Set<String> everyNamespace(ClusterView view) {
-        Set<String> all = new HashSet<>();
-        view.forEachPolicy(members -> all.add(members.policy().namespace()));
-        view.forEachPending(pending -> all.add(pending.namespace()));
-        view.forEachProtected((namespace, _) -> all.add(namespace));
-        return all;
     }
 
     /** Ends at once; what is under way is finished or given up within seconds. */

@@ -88,6 +88,13 @@ public final class PodRequeuer implements LeaderTask {
     }
 
     @Override
+    public void nodesChanged(Changed change) {
+        Set<String> waiting = Set.copyOf(change.now().namespacesWithPendingPods());
+        note(change.before(), change.now(), waiting);
+        noteWatched(change.before(), waiting);
+    }
+
+    @Override
     public void lead(ClusterView view) {
         requeued.add(wake(view));
     }

@@ -31,6 +31,12 @@ public abstract class Reconciler implements LeaderTask {
     /** After so long a round takes no further key. The next round has a newer view. */
     private static final Duration ROUND = Duration.ofMillis(300);
 
+    /**
+     * Nodes of a large cluster change all the time. A pass that they cause keeps the next one
+     * waiting, so long for each key.
+     */
+    static final Duration SWEEP_PER_KEY = Duration.ofMillis(10);
+
     private static final Logger LOG = LoggerFactory.getLogger(Reconciler.class);
 
     private final String job;
@@ -40,6 +46,8 @@ public abstract class Reconciler implements LeaderTask {
     private final Map<String, Integer> failures = new HashMap<>();
     private boolean begun;
     private boolean following;
+    private boolean sweepDue;
+    private long nextSweep;
 
     /**
      * @param job what it does, to follow "could not" in the log
@@ -52,6 +60,7 @@ public abstract class Reconciler implements LeaderTask {
         this.leads = leads;
         this.nanos = nanos;
         this.queue = new WorkQueue(gap, nanos);
+        this.nextSweep = nanos.getAsLong();
     }
 
     /** The keys that a new leader begins with. */
@@ -121,16 +130,35 @@ public abstract class Reconciler implements LeaderTask {
         Set<String> names = new HashSet<>();
         view.forEachProtected((namespace, _) -> names.add(namespace));
         view.forEachPolicy(members -> names.add(members.policy().namespace()));
+        view.forEachPending(pending -> names.add(pending.namespace()));
         return names;
     }
 
     @Override
     public void changed(Changed change) {
         if (!following) {
-            keysOf(change).stream()
-                    .filter(key -> isUrgent() || !failures.containsKey(key))
-                    .forEach(queue::addChanged);
+            due(change).forEach(queue::addChanged);
         }
+    }
+
+    private List<String> due(Changed change) {
+        return keysOf(change).stream()
+                .filter(key -> isUrgent() || !failures.containsKey(key))
+                .toList();
+    }
+
+    @Override
+    public void nodesChanged(Changed change) {
+        sweepDue = !following;
+    }
+
+    /** All keys that nodes may concern, behind those whose own objects have changed. */
+    private void sweep(ClusterView view) {
+        Set<String> all = namespaces(view);
+        List<String> keys = due(new Changed(view, view, all, all, Set.of()));
+        keys.forEach(queue::addRoutine);
+        sweepDue = false;
+        nextSweep = nanos.getAsLong() + keys.size() * SWEEP_PER_KEY.toNanos();
     }
 
     @Override
@@ -139,6 +167,9 @@ public abstract class Reconciler implements LeaderTask {
         if (!begun) {
             begun = true;
             allKeys(view).forEach(queue::addRoutine);
+        }
+        if (sweepDue && nanos.getAsLong() - nextSweep >= 0) {
+            sweep(view);
         }
         beforeRound(view);
         queue.advance();
@@ -176,6 +207,7 @@ public abstract class Reconciler implements LeaderTask {
     public final void follow(ClusterView view) {
         following = true;
         begun = false;
+        sweepDue = false;
         queue.clear();
         failures.clear();
         reset();

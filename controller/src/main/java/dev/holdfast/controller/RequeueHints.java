@@ -34,13 +34,14 @@ final class RequeueHints {
         boolean storage = storageCameBack(before, now);
         List<PodState> found = new ArrayList<>();
         for (String namespace : namespaces) {
-            if (!now.policies(namespace).isEmpty() || !before.policies(namespace).isEmpty()) {
+            if (!now.pendingPods(namespace).isEmpty()
+                    && !(now.policies(namespace).isEmpty()
+                            && before.policies(namespace).isEmpty())) {
                 boolean all =
                         storage || !policies(before, namespace).equals(policies(now, namespace));
-                now.pods(namespace)
+                now.pendingPods(namespace)
                         .forEach(pod -> {
-                            if (pod.isPending()
-                                    && (all || !volumes(before, pod).equals(volumes(now, pod)))
+                            if ((all || !volumes(before, pod).equals(volumes(now, pod)))
                                     && gains(before, now, pod, time)) {
                                 found.add(pod);
                             }
@@ -52,16 +53,9 @@ final class RequeueHints {
 
     /** The pods of a namespace that wait and that kube-scheduler was refused some node for. */
     static List<PodState> refused(ClusterView now, String namespace) {
-        List<PodState> found = new ArrayList<>();
-        if (!now.policies(namespace).isEmpty()) {
-            now.pods(namespace)
-                    .forEach(pod -> {
-                        if (pod.refused() && pod.isPending()) {
-                            found.add(pod);
-                        }
-                    });
-        }
-        return found;
+        List<PodState> refused =
+                now.pendingPods(namespace).stream().filter(PodState::refused).toList();
+        return refused.isEmpty() || now.policies(namespace).isEmpty() ? List.of() : refused;
     }
 
     /**

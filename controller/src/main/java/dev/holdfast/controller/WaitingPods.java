@@ -36,7 +36,9 @@ public final class WaitingPods {
     public enum Outcome {
         /** The API server has it. */
         WRITTEN,
-        /** The pod is bound, gated, ending or gone: there is nothing to write. */
+        /**
+         * The pod is bound, gated, ending, gone, or tried again anyway: there is nothing to write.
+         */
         NOT_WAITING,
         /** It did not go through; it may be tried again. */
         FAILED
@@ -75,6 +77,19 @@ public final class WaitingPods {
         return pod.getMetadata().getUid().equals(uid)
                 && pod.getSpec().getNodeName() == null
                 && pod.getMetadata().getDeletionTimestamp() == null
-                && (gates == null || gates.isEmpty());
+                && (gates == null || gates.isEmpty())
+                && !isRetried(pod);
+    }
+
+    /**
+     * After an error, such as a refused binding, kube-scheduler tries again by itself. A write then
+     * makes the next binding fail, which holds for one version of the pod.
+     */
+    private static boolean isRetried(Pod pod) {
+        return pod.getStatus() != null
+                && pod.getStatus().getConditions().stream()
+                        .anyMatch(condition ->
+                                "PodScheduled".equals(condition.getType())
+                                        && "SchedulerError".equals(condition.getReason()));
     }
 }

@@ -2,6 +2,8 @@ package dev.holdfast.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.policy.PolicySpec.Enforcement;
+import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import java.io.IOException;
 import java.time.Duration;
@@ -89,6 +91,36 @@ final class ReconcilerTest {
         lead();
 
         assertThat(done).containsExactly("old-0", "old-1", "old-2", "new", "old-3", "old-999");
+    }
+
+    @Test
+    void nodesThatChangeAllTheTimeCauseOnePassInAWhileAndDelayNoChange() {
+        ClusterView view =
+                ClusterView.of(
+                        IntStream.range(0, 1000)
+                                .<Change>mapToObj(i ->
+                                        new Change.ProtectionPut(
+                                                "old-" + i, Optional.of(Enforcement.Warn)))
+                                .toList());
+        var nodes = new LeaderTask.Changed(view, view, Set.of(), Set.of(), Set.of());
+        all = List.of();
+        // Reconciles take no time here.
+        meanwhile = () -> millis -= 100;
+        task.lead(view);
+
+        task.nodesChanged(nodes);
+        change("new");
+        task.lead(view);
+        assertThat(done).hasSize(1001).startsWith("new");
+
+        for (; millis < 1000 * Reconciler.SWEEP_PER_KEY.toMillis(); millis += 500) {
+            task.nodesChanged(nodes);
+            task.lead(view);
+        }
+        assertThat(done).hasSize(1001);
+
+        task.lead(view);
+        assertThat(done).hasSize(2001);
     }
 
     @Test

@@ -32,6 +32,7 @@ final class WaitingPodsIT {
     private final WaitingPods pods;
     private volatile String spec = "{}";
     private volatile String uid = "uid-db-0";
+    private volatile String reason = "Unschedulable";
     private volatile int patchStatus = 200;
 
     WaitingPodsIT() throws IOException {
@@ -65,10 +66,10 @@ final class WaitingPodsIT {
             }
             byte[] pod =
                     """
-                    {"apiVersion": "v1", "kind": "Pod", "spec": %s, "metadata":
+                    {"apiVersion": "v1", "kind": "Pod", "spec": %s, "status": {"conditions": [{"type": "PodScheduled", "reason": "%s"}]}, "metadata":
                      {"namespace": "db", "name": "db-0", "uid": "%s", "resourceVersion": "7"}}
                     """
-                            .formatted(spec, uid)
+                            .formatted(spec, reason, uid)
                             .getBytes(StandardCharsets.UTF_8);
             exchange.getResponseHeaders().add("Content-Type", "application/json");
             exchange.sendResponseHeaders(patch ? patchStatus : 200, pod.length);
@@ -95,6 +96,14 @@ final class WaitingPodsIT {
 
         patchStatus = 409;
         assertThat(wake()).isEqualTo(WaitingPods.Outcome.FAILED);
+    }
+
+    @Test
+    void podWhoseBindingFailedIsLeftToKubeScheduler() {
+        reason = "SchedulerError";
+
+        assertThat(wake()).isEqualTo(WaitingPods.Outcome.NOT_WAITING);
+        assertThat(patches).isEmpty();
     }
 
     @Test

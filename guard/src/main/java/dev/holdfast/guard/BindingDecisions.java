@@ -72,7 +72,7 @@ final class BindingDecisions implements GuardTurn.Judge {
                         && entries(latest, asked.get(name).pod())
                                 .allMatch(
                                         entry -> entry.uid().equals(asked.get(name).pod().uid())));
-        latest.read(namespace, pods);
+        latest.readWaiting(namespace, pods);
         for (String name : pods) {
             asked.compute(name, (_, _) -> latest.pod(namespace, name).orElse(null));
         }

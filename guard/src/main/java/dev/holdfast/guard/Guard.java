@@ -79,6 +79,13 @@ public final class Guard {
     }
 
     /**
+     * Whether placements wait for so long that kube-scheduler had better send no more for a moment.
+     */
+    public boolean isCrowded() {
+        return queues.isCrowded();
+    }
+
+    /**
      * Whether a pod may be bound to a node now.
      *
      * @param uid of the pod that is to be bound; empty when the binding does not say

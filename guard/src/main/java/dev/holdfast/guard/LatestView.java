@@ -33,6 +33,11 @@ final class LatestView {
     /** What was allowed in this time may be new to whoever chose a node. */
     static final Duration RECENT = Duration.ofSeconds(5);
 
+    private static final int LEAST_FOR_A_LIST = 8;
+
+    /** So many pods of a list cost about as much as one read. */
+    private static final int LISTED_FOR_A_READ = 10;
+
     private final CurrentState current;
     private final List<LedgerDraft> ledgers;
     private final Instant now;
@@ -91,6 +96,22 @@ final class LatestView {
                         .toList();
         Map<String, CurrentPod> found = current.each(unread, name -> current.pod(namespace, name));
         unread.forEach(name -> note(namespace, name, Optional.ofNullable(found.get(name))));
+    }
+
+    /**
+     * The same for pods that probably wait for a node. In a burst, a read for each would outlast
+     * the callers.
+     */
+    void readWaiting(String namespace, Set<String> names) throws IOException {
+        if (names.size() >= LEAST_FOR_A_LIST
+                && names.size() * LISTED_FOR_A_READ >= view.pendingPods(namespace).size()) {
+            for (CurrentPod pod : current.unbound(namespace)) {
+                if (names.contains(pod.pod().name())) {
+                    note(namespace, pod.pod().name(), Optional.of(pod));
+                }
+            }
+        }
+        read(namespace, names);
     }
 
     /**

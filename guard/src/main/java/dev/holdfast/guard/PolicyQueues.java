@@ -7,12 +7,15 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The calls that wait: one queue for each policy. A turn decides what waits in one queue, and then
@@ -24,11 +27,17 @@ final class PolicyQueues {
     static final int MOST_WAITING = 1024;
 
     /**
-     * While a policy has waited for so long, placements are refused at once. They would outlast the
-     * API server's patience, and each timeout costs a new TLS connection, which slows the turns
-     * further.
+     * While a policy has waited for so long, or its own turn has not ended after that time,
+     * placements are refused at once. They would outlast the API server's patience, and each
+     * timeout costs a new TLS connection, which slows the turns further.
      */
     static final Duration LONGEST_WAIT = Duration.ofSeconds(2);
+
+    /**
+     * The API server keeps 25 connections to a webhook, for all instances. Each further call at a
+     * time costs a TLS handshake.
+     */
+    static final int CROWD = 10;
 
     /** So many policies have their turn at a time. Turns mostly wait for the API server. */
     static final int WORKERS = 16;
@@ -42,6 +51,10 @@ final class PolicyQueues {
     private final Map<List<String>, Waiting> queues = new HashMap<>();
     private final Deque<Waiting> line = new ArrayDeque<>();
     private int workers;
+
+    /** Since when the placements without a verdict wait, the oldest first. */
+    private final SequencedMap<CompletableFuture<Verdict>, Instant> undecided =
+            new LinkedHashMap<>();
 
     /** The calls of one policy. They are in the line, have their turn, or pause. */
     private static final class Waiting {
@@ -87,6 +100,9 @@ final class PolicyQueues {
     /** The verdict, once the call has had its turn. */
     CompletableFuture<Verdict> add(GuardCall call) {
         if (enqueue(call)) {
+            if (call.isPlacing()) {
+                noteUndecided(call.verdict());
+            }
             startWorker();
         } else {
             call.verdict().complete(new Verdict.Busy());
@@ -94,8 +110,27 @@ final class PolicyQueues {
         return call.verdict();
     }
 
+    private synchronized void noteUndecided(CompletableFuture<Verdict> verdict) {
+        undecided.put(verdict, time.instant());
+        var _ = verdict.whenComplete((_, _) -> decided(verdict));
+    }
+
+    private synchronized void decided(CompletableFuture<Verdict> verdict) {
+        undecided.remove(verdict);
+    }
+
+    /** Whether many placements wait, and are halfway to being refused. */
+    synchronized boolean isCrowded() {
+        return undecided.size() >= CROWD
+                && undecided
+                        .firstEntry()
+                        .getValue()
+                        .plus(LONGEST_WAIT.dividedBy(2))
+                        .isBefore(time.instant());
+    }
+
     private synchronized boolean enqueue(GuardCall call) {
-        if (call.isPlacing() && isBehind()) {
+        if (call.isPlacing() && (isBehind(line.peekFirst()) || isBehind(queues.get(call.key())))) {
             return false;
         }
         Waiting waiting = queues.computeIfAbsent(call.key(), key -> lineUp(new Waiting(key)));
@@ -106,9 +141,8 @@ final class PolicyQueues {
         return calls.size() < MOST_WAITING && calls.offerLast(call);
     }
 
-    private boolean isBehind() {
-        return !line.isEmpty()
-                && line.getFirst().inLineSince.plus(LONGEST_WAIT).isBefore(time.instant());
+    private boolean isBehind(@Nullable Waiting waiting) {
+        return waiting != null && waiting.inLineSince.plus(LONGEST_WAIT).isBefore(time.instant());
     }
 
     private Waiting lineUp(Waiting waiting) {

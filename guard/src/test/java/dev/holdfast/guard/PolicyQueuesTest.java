@@ -69,7 +69,7 @@ class PolicyQueuesTest {
     }
 
     @Test
-    void allThatWaitShareOneWriteAndEachCostsOneRead() throws IOException {
+    void allThatWaitShareOneReadAndOneWrite() throws IOException {
         ClusterView view = shards(50, false).view();
         SharedState state = new SharedState(view);
         List<CompletableFuture<Verdict>> verdicts = bind(state.guard(0, turns::add), view, 150);
@@ -77,7 +77,55 @@ class PolicyQueuesTest {
         runUntil(verdicts);
 
         assertThat(verdicts).allMatch(verdict -> verdict.join() instanceof Verdict.Allowed);
-        assertThat(state.calls).hasSize(151).containsOnlyOnce("write p");
+        assertThat(state.calls).containsExactly("list", "write p");
+    }
+
+    @Test
+    void aFewAmongManyThatWaitAreReadOneByOne() throws IOException {
+        ClusterView view = shards(50, false).view();
+        SharedState state = new SharedState(view);
+
+        runUntil(bind(state.guard(0, turns::add), view, 10));
+
+        assertThat(state.calls).hasSize(11).doesNotContain("list");
+    }
+
+    @Test
+    void aTurnThatTakesTooLongHasFurtherPlacementsOfItsPolicyRefusedAtOnce() throws IOException {
+        ClusterView view = shards(1, false).view();
+        var now = new AtomicReference<>(SharedState.NOW);
+        var guard = new AtomicReference<Guard>();
+        List<CompletableFuture<Verdict>> late = new ArrayList<>();
+        SharedState slow =
+                new SharedState(view) {
+                    @Override
+                    public boolean write(Ledger ledger) throws IOException {
+                        now.set(SharedState.NOW.plus(PolicyQueues.LONGEST_WAIT).plusMillis(1));
+                        late.add(guard.get().bind(view, "ns", "db-1", "db-1", "b1"));
+                        return super.write(ledger);
+                    }
+                };
+        guard.set(new Guard(slow, UnaryOperator.identity(), now::get, turns::add));
+
+        runUntil(bind(guard.get(), view, 1));
+
+        assertThat(late.getFirst()).isCompletedWithValue(new Verdict.Busy());
+    }
+
+    @Test
+    void theGuardIsCrowdedOnlyWhileManyPlacementsHaveWaitedForLong() throws IOException {
+        ClusterView view = shards(PolicyQueues.CROWD, false).view();
+        var now = new AtomicReference<>(SharedState.NOW);
+        Guard guard =
+                new Guard(new SharedState(view), UnaryOperator.identity(), now::get, turns::add);
+        List<CompletableFuture<Verdict>> verdicts = bind(guard, view, PolicyQueues.CROWD);
+        assertThat(guard.isCrowded()).isFalse();
+
+        now.set(SharedState.NOW.plus(PolicyQueues.LONGEST_WAIT));
+        assertThat(guard.isCrowded()).isTrue();
+
+        verdicts.getFirst().cancel(false);
+        assertThat(guard.isCrowded()).isFalse();
     }
 
     @Test
@@ -101,6 +149,7 @@ class PolicyQueuesTest {
         SharedState state = new SharedState(view);
         Guard guard = state.guard(0, turns::add);
         List<CompletableFuture<Verdict>> burst = bind(guard, view, 900);
+        var _ = burst.get(300).thenRun(() -> state.calls.add("answer db-300"));
 
         runUntil(
                 List.of(
@@ -108,8 +157,9 @@ class PolicyQueuesTest {
                         guard.evict(view, "ns", "db-old", "", false)));
         runUntil(burst);
 
-        assertThat(state.calls.indexOf("write q")).isLessThan(state.calls.indexOf("pod db-300"));
-        assertThat(state.calls.indexOf("ledger p")).isLessThan(state.calls.indexOf("pod db-300"));
+        assertThat(state.calls.indexOf("write q")).isLessThan(state.calls.indexOf("answer db-300"));
+        assertThat(state.calls.indexOf("ledger p"))
+                .isLessThan(state.calls.indexOf("answer db-300"));
         assertThat(burst).allMatch(verdict -> verdict.join() instanceof Verdict.Allowed);
     }
 

@@ -1,6 +1,9 @@
 package dev.holdfast.kube;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
+import java.net.URLEncoder;
 
 /**
  * A resource of the Kubernetes API, as {@code kubectl api-resources} lists it.
@@ -9,6 +12,9 @@ import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
  */
 public record ApiResource(
         String group, String version, String plural, String kind, boolean namespaced) {
+
+    /** Pods. */
+    public static final ApiResource POD = new ApiResource("", "v1", "pods", "Pod", true);
 
     /** As fabric8 wants it described. */
     public ResourceDefinitionContext context() {
@@ -22,6 +28,26 @@ public record ApiResource(
             context.withGroup(group);
         }
         return context.build();
+    }
+
+    /** The {@code apiVersion} of its objects. */
+    public String apiVersion() {
+        return group.isEmpty() ? version : group + "/" + version;
+    }
+
+    /**
+     * The path of its list.
+     *
+     * @param namespace empty: all
+     */
+    public String path(String namespace) {
+        return (group.isEmpty() ? "/api/" : "/apis/")
+                + apiVersion()
+                + (namespaced && !namespace.isEmpty()
+                        ? "/namespaces/" + URLEncoder.encode(namespace, UTF_8)
+                        : "")
+                + "/"
+                + plural;
     }
 
     /**

@@ -2,7 +2,6 @@ package dev.holdfast.kube;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.dsl.PodResource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.util.HashMap;
@@ -67,7 +66,7 @@ public final class PodPatch {
      *     still there
      */
     public Outcome apply(KubernetesClient client) {
-        PodResource named = client.pods().inNamespace(pod.namespace()).withName(pod.name());
+        var named = ApiPatch.target(client, ApiResource.POD, pod.namespace(), pod.name());
         Map<String, Object> patch = new TreeMap<>(Map.of("metadata", metadata));
         nominatedNode.ifPresent(node -> patch.put("status", Map.of("nominatedNodeName", node)));
         try {

@@ -7,6 +7,9 @@ public final class WellKnown {
     /** Label of a member: the name of its policy, see {@link DataPlacementPolicy#label}. */
     public static final String POLICY = "holdfast.dev/policy";
 
+    /** What every label and annotation of Holdfast has in its key. */
+    public static final String OWN = "holdfast.dev/";
+
     /**
      * Extended resource with the quantity 0. kube-scheduler calls the extender only for pods that
      * request it.

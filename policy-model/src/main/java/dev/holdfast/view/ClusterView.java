@@ -363,6 +363,16 @@ public final class ClusterView {
         return parts.ended.valuesOf(namespace);
     }
 
+    /** The pods of a namespace that wait for a node, in no order. */
+    public List<PodState> pendingPods(String namespace) {
+        return parts.waiting.valuesOf(namespace);
+    }
+
+    /** The namespaces that have such a pod, in no order. */
+    public List<String> namespacesWithPendingPods() {
+        return parts.waiting.names();
+    }
+
     /** Every StatefulSet of a namespace, in no order. */
     public List<StatefulSetState> statefulSets(String namespace) {
         return parts.owners.valuesOf(namespace);

@@ -42,7 +42,10 @@ final class NextView {
     /** The pods of StatefulSets that have ended, and are still to be deleted and recreated. */
     Grouped<PodState> ended = Grouped.empty();
 
-    /** Those that no pod mounts. */
+    /** The pods that wait for a node. */
+    Grouped<PodState> waiting = Grouped.empty();
+
+    /** The claims that no pod mounts. */
     Grouped<ClaimState> idleClaims = Grouped.empty();
 
     PersistentMap<String, ClaimState> claimByVolume = PersistentMap.empty();
@@ -73,6 +76,7 @@ final class NextView {
         time = before.time;
         mounts = before.mounts;
         ended = before.ended;
+        waiting = before.waiting;
         bound = before.bound;
         idleClaims = before.idleClaims;
         claimByVolume = before.claimByVolume;
@@ -83,6 +87,7 @@ final class NextView {
     void keepOnly(String namespace) {
         pods = pods.only(namespace);
         ended = ended.only(namespace);
+        waiting = waiting.only(namespace);
         claims = claims.only(namespace);
         idleClaims = idleClaims.only(namespace);
         owners = owners.only(namespace);
@@ -209,6 +214,10 @@ final class NextView {
         @Nullable PodState before = pods.get(pod.namespace(), pod.name());
         pods = pods.with(pod.namespace(), pod.name(), pod);
         bound = bound.after(before, pod);
+        waiting =
+                pod.isPending()
+                        ? waiting.with(pod.namespace(), pod.name(), pod)
+                        : waiting.without(pod.namespace(), pod.name());
         ended =
                 pod.finished() && pod.ordinal().isPresent()
                         ? ended.with(pod.namespace(), pod.name(), pod)
@@ -272,6 +281,7 @@ final class NextView {
         pods = pods.without(namespace, name);
         bound = bound.after(before, null);
         ended = ended.without(namespace, name);
+        waiting = waiting.without(namespace, name);
         for (PolicyMembers members : policiesOf(before)) {
             policies = policies.with(namespace, members.policy().name(), members.without(name));
         }

@@ -1,6 +1,7 @@
 package dev.holdfast.view;
 
 import dev.holdfast.policy.WellKnown;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -154,6 +155,17 @@ public record PodState(
         UNKNOWN,
         NEVER_READY,
         WAS_READY
+    }
+
+    /** Its labels without those that the leader writes on members. No database depends on them. */
+    public Map<String, String> labelsOfOthers() {
+        Map<String, String> others = new HashMap<>(labels);
+        others.keySet()
+                .removeIf(key ->
+                        key.equals(WellKnown.POLICY)
+                                || key.equals(WellKnown.MARKS)
+                                || key.startsWith(WellKnown.DOMAIN));
+        return others;
     }
 
     /** A controlling owner reference. */

@@ -22,6 +22,16 @@ public record Software(
         reports = Map.copyOf(reports);
     }
 
+    /** Only the images, which is all that is read of software that no preset knows. */
+    public Software withoutSettings() {
+        return new Software(
+                containers.stream()
+                        .map(its -> new Container(its.image, List.of(), Map.of(), List.of()))
+                        .toList(),
+                List.of(),
+                Map.of());
+    }
+
     /**
      * One container.
      *

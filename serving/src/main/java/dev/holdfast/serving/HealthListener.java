@@ -4,10 +4,14 @@ import dev.holdfast.serving.log.OneLine;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServer;
+import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
+import java.io.BufferedOutputStream;
+import java.io.OutputStream;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -17,6 +21,7 @@ import java.util.stream.Collectors;
 /** The listener for people and probes: {@code /livez}, {@code /readyz} and {@code /metrics}. */
 public final class HealthListener {
     private static final int MOST_CONNECTIONS = 64;
+    private static final int CHUNK = 1 << 16;
 
     private final SequencedSet<HttpConnection> connections = new LinkedHashSet<>();
     private final Vertx vertx;
@@ -90,7 +95,37 @@ public final class HealthListener {
 
     private void metrics(RoutingContext context) {
         context.response().putHeader("content-type", "text/plain; version=0.0.4; charset=utf-8");
-        var _ = context.response().end(registry.scrape());
+        HttpServerResponse response = context.response().setChunked(true);
+        // The series of thousands of policies are megabytes. Probes must not wait for them, and one
+        // scrape at a time bounds the memory.
+        var _ =
+                vertx.executeBlocking(
+                                () -> {
+                                    try (OutputStream body =
+                                            new BufferedOutputStream(new Chunks(response), CHUNK)) {
+                                        registry.scrape(body);
+                                    }
+                                    return response.end();
+                                })
+                        .onFailure(context::fail);
+    }
+
+    private static final class Chunks extends OutputStream {
+        private final HttpServerResponse response;
+
+        Chunks(HttpServerResponse response) {
+            this.response = response;
+        }
+
+        @Override
+        public void write(int one) {
+            write(new byte[] {(byte) one}, 0, 1);
+        }
+
+        @Override
+        public void write(byte[] bytes, int from, int length) {
+            var _ = response.write(Buffer.buffer(length).appendBytes(bytes, from, length));
+        }
     }
 
     private static void text(RoutingContext context, int status, String body) {

@@ -1,5 +1,7 @@
 package dev.holdfast.serving;
 
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryNotificationInfo;
 import java.lang.management.MemoryPoolMXBean;
@@ -9,12 +11,14 @@ import javax.management.Notification;
 import javax.management.NotificationEmitter;
 import javax.management.NotificationListener;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Bounds the garbage in the old generation, so that the process stays small. The serial collector
  * collects it only when the heap is full, and by default the heap may be a quarter of the machine.
  * This class sets a lower limit, and runs a full collection when the JVM reports that the limit is
- * passed. With another collector it does nothing.
+ * passed. It warns when memory is low. With another collector it does nothing.
  */
 public final class OldGeneration implements AutoCloseable {
     private static final String SERIAL_OLD = "Tenured Gen";
@@ -22,17 +26,28 @@ public final class OldGeneration implements AutoCloseable {
     /** Less garbage than this is not worth a pause, in bytes. */
     private static final long LEAST_GARBAGE = 48L << 20;
 
+    /** The alert HoldfastLowMemory has the same limit. */
+    private static final double LOW_MEMORY = 0.85;
+
+    private static final Logger LOG = LoggerFactory.getLogger(OldGeneration.class);
+
     private final Optional<MemoryPoolMXBean> pool =
             ManagementFactory.getMemoryPoolMXBeans().stream()
                     .filter(each -> each.getName().equals(SERIAL_OLD))
                     .findFirst();
     private final NotificationListener listener = this::onNotification;
 
+    private volatile boolean warned;
+
     private OldGeneration() {}
 
     /** Watches the old generation until it is closed. */
-    public static OldGeneration watch() {
+    public static OldGeneration watch(MeterRegistry registry) {
         OldGeneration watch = new OldGeneration();
+        Gauge.builder("holdfast.memory.live.ratio", watch::liveShare)
+                .description(
+                        "The share of the heap's limit that the last full collection left in use")
+                .register(registry);
         if (watch.pool.isPresent()) {
             memory().addNotificationListener(watch.listener, null, null);
             watch.setLimit();
@@ -62,6 +77,21 @@ public final class OldGeneration implements AutoCloseable {
             long live = old.getCollectionUsage().getUsed();
             old.setUsageThreshold(limit(live, old.getUsage().getMax()));
         });
+        boolean isLow = liveShare() >= LOW_MEMORY;
+        if (isLow && !warned) {
+            LOG.atWarn()
+                    .log(
+                            "memory is low: live data fills {} % of the heap. When it is full, Holdfast stalls and then ends. Raise its memory limit, with Helm in resources.limits.memory",
+                            Math.round(100 * liveShare()));
+        }
+        warned = isLow;
+    }
+
+    /** The share of the old generation's limit that the last full collection left in use. */
+    private double liveShare() {
+        return pool.filter(old -> old.getUsage().getMax() > 0)
+                .map(old -> (double) old.getCollectionUsage().getUsed() / old.getUsage().getMax())
+                .orElse(Double.NaN);
     }
 
     /**
@@ -73,8 +103,12 @@ public final class OldGeneration implements AutoCloseable {
      *     refuses a limit above it
      */
     static long limit(long live, long max) {
-        long limit = live + Math.max(LEAST_GARBAGE, live / 2);
-        return max < 0 ? limit : Math.min(limit, max);
+        long garbage = Math.max(LEAST_GARBAGE, live / 2);
+        // Only a collection tells how much lives, and the warning must come before the heap is
+        // full.
+        return max < 0
+                ? live + garbage
+                : Math.min(max, live + Math.min(garbage, Math.max(max / 16, (max - live) / 2)));
     }
 
     /** Runs a full collection, unless {@code -XX:+DisableExplicitGC} is set. */

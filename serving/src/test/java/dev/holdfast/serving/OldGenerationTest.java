@@ -2,9 +2,12 @@ package dev.holdfast.serving;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class OldGenerationTest {
@@ -20,12 +23,38 @@ final class OldGenerationTest {
 
     @Test
     void garbageMayBeHalfOfALargeView() {
-        assertThat(OldGeneration.limit(1000 * MIB, 2000 * MIB)).isEqualTo(1500 * MIB);
+        assertThat(OldGeneration.limit(1000 * MIB, 2047 * MIB)).isEqualTo(1500 * MIB);
     }
 
     @Test
-    void theLimitIsNeverBeyondTheGreatestHeap() {
-        assertThat(OldGeneration.limit(12 * MIB, 36 * MIB)).isEqualTo(36 * MIB);
+    void collectionsComeSoonerAsTheHeapFills() {
+        assertThat(OldGeneration.limit(12 * MIB, 36 * MIB)).isEqualTo(24 * MIB);
+        assertThat(OldGeneration.limit(35 * MIB, 36 * MIB)).isEqualTo(36 * MIB);
+    }
+
+    @Test
+    void aProcessWhoseHeapFillsSaysSoBeforeItEnds() throws IOException {
+        assertThat(output(Hoarding.class, "-Xmx128m"))
+                .containsOnlyOnce("memory is low")
+                .doesNotContain("OutOfMemoryError");
+    }
+
+    /** Keeps ever more, until its gauge reaches the alert's limit. */
+    static final class Hoarding {
+        private Hoarding() {}
+
+        public static void main(String[] arguments) throws InterruptedException {
+            SimpleMeterRegistry registry = new SimpleMeterRegistry();
+            var _ = OldGeneration.watch(registry);
+            List<byte[]> kept = new ArrayList<>();
+            while (registry.get("holdfast.memory.live.ratio").gauge().value() < 0.85) {
+                kept.add(new byte[MIB / 8]);
+                // The JVM reports on a thread of its own.
+                Thread.sleep(kept.size() < 600 ? 0 : 5);
+            }
+            Thread.sleep(500);
+            System.out.println(kept.size());
+        }
     }
 
     @Test
@@ -35,21 +64,25 @@ final class OldGenerationTest {
     }
 
     private static long mebibytesKeptBy(String mode) throws IOException {
-        Process process =
-                new ProcessBuilder(
+        return Long.parseLong(
+                output(Littering.class, "-Xms512m", "-Xmx512m", "-Dmode=" + mode)
+                        .lines()
+                        .toList()
+                        .getLast());
+    }
+
+    private static String output(Class<?> main, String... options) throws IOException {
+        List<String> command =
+                new ArrayList<>(
+                        List.of(
                                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                                 "-XX:+UseSerialGC",
-                                "-Xms512m",
-                                "-Xmx512m",
-                                "-Xmn8m",
-                                "-cp",
-                                System.getProperty("java.class.path"),
-                                Littering.class.getName(),
-                                mode)
-                        .redirectError(ProcessBuilder.Redirect.DISCARD)
-                        .start();
-        try (BufferedReader output = process.inputReader()) {
-            return Long.parseLong(output.lines().toList().getLast());
+                                "-Xmn8m"));
+        command.addAll(List.of(options));
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
+        try (BufferedReader output =
+                new ProcessBuilder(command).redirectErrorStream(true).start().inputReader()) {
+            return output.readAllAsString();
         }
     }
 
@@ -58,9 +91,9 @@ final class OldGenerationTest {
         private Littering() {}
 
         public static void main(String[] arguments) throws InterruptedException {
-            boolean watched = arguments[0].equals("watched");
+            boolean watched = "watched".equals(System.getProperty("mode"));
             if (watched) {
-                var _ = OldGeneration.watch();
+                var _ = OldGeneration.watch(new SimpleMeterRegistry());
             }
             byte[][] recent = new byte[16][];
             for (int i = 0; i < 200; i++) {

@@ -21,7 +21,8 @@ record ClusterLister(
         KubernetesClient client,
         List<Preset> presets,
         List<StorageProfile> profiles,
-        boolean forDump) {
+        boolean forDump,
+        ListProgress progress) {
 
     /** The objects that rules read, and those that presets read. */
     record Listed(ClusterListing listing, OperatorResources resources) {}
@@ -54,7 +55,7 @@ record ClusterLister(
     }
 
     private Listed only(List<String> namespaces) {
-        ClusterListing listing = ClusterListing.of(client, namespaces, profiles, forDump);
+        ClusterListing listing = ClusterListing.of(client, namespaces, profiles, forDump, progress);
         ClusterView view = listing.read().view();
         return new Listed(
                 listing,

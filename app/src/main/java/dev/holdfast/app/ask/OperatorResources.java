@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -60,20 +61,33 @@ public record OperatorResources(Map<ObjectId, Map<?, ?>> found, PresetResources 
     /**
      * Lists what {@code asking} asks for, and nothing else.
      *
-     * @param namespaces those of the view; empty: all
+     * @param namespaces those of the view; one empty name for all
      */
     static OperatorResources list(
             KubernetesClient client, List<String> namespaces, Consumer<PresetResources> asking) {
         Map<Place, PresetResources> listed = new HashMap<>();
         Map<ObjectId, Map<?, ?>> found = new HashMap<>();
-        asking.accept((kind, in) ->
-                listed.computeIfAbsent(Place.of(kind, in, namespaces), it -> it.list(client, found))
-                        .in(kind, in));
+        asking.accept(
+                lookingUp(
+                        namespaces,
+                        place -> listed.computeIfAbsent(place, _ -> place.list(client, found))));
         return new OperatorResources(
                 found,
-                (kind, in) ->
-                        listed.getOrDefault(Place.of(kind, in, namespaces), PresetResources.NONE)
-                                .in(kind, in));
+                lookingUp(namespaces, place -> listed.getOrDefault(place, PresetResources.NONE)));
+    }
+
+    /**
+     * One list of all namespaces saves thousands. ConfigMaps are many and large, and few namespaces
+     * have a database that reads them.
+     */
+    private static PresetResources lookingUp(
+            List<String> namespaces, Function<Place, PresetResources> lists) {
+        return (kind, in) ->
+                Optional.of(new Place(kind, ""))
+                        .filter(_ -> namespaces.contains("") && !kind.equals(Kind.CONFIG_MAP))
+                        .flatMap(everywhere -> lists.apply(everywhere).in(kind, in))
+                        // The user may have the permission in some namespaces only.
+                        .or(() -> lists.apply(new Place(kind, in)).in(kind, in));
     }
 
     /**
@@ -82,10 +96,6 @@ public record OperatorResources(Map<ObjectId, Map<?, ?>> found, PresetResources 
      * @param namespace empty: all
      */
     private record Place(Kind kind, String namespace) {
-        /** ConfigMaps are many and large, and few namespaces have a database that reads them. */
-        static Place of(Kind kind, String wanted, List<String> read) {
-            return new Place(kind, read.isEmpty() && !kind.equals(Kind.CONFIG_MAP) ? "" : wanted);
-        }
 
         PresetResources list(KubernetesClient client, Map<ObjectId, Map<?, ?>> found) {
             if (!(ResourceList.of(

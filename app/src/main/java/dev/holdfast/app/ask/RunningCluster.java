@@ -40,8 +40,12 @@ record RunningCluster(Kubeconfig cluster) {
             throws CommandFailed {
         // Whoever waits for an answer rather hears at once that there is none.
         try (KubernetesClient client = cluster.client(1)) {
-            ClusterLister.Listed all =
-                    new ClusterLister(client, presets, profiles, forDump).list(namespaces);
+            ClusterLister.Listed all;
+            try (ListProgress progress = ListProgress.on(err)) {
+                all =
+                        new ClusterLister(client, presets, profiles, forDump, progress)
+                                .list(namespaces);
+            }
             ClusterListing listing = all.listing();
             OperatorResources resources = all.resources();
 

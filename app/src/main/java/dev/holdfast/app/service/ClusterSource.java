@@ -16,7 +16,7 @@ import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.Schedulers;
 import dev.holdfast.view.ViewState;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +30,7 @@ sealed interface ClusterSource permits DumpSource, LiveSource {
      * @throws CommandFailed when a dump or the kubeconfig cannot be read
      */
     static ClusterSource open(
-            Configuration configuration, MeterRegistry registry, OpenResources resources)
+            Configuration configuration, PrometheusMeterRegistry registry, OpenResources resources)
             throws CommandFailed {
         SourceConfig source = configuration.source();
         if (!source.state().isEmpty() && !configuration.dryRun().listenAt().isLoopback()) {

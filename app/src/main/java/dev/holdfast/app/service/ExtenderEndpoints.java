@@ -56,13 +56,19 @@ final class ExtenderEndpoints {
      *     wait
      */
     static List<Endpoint> of(
-            Extender extender, Consumer<Sampling> sampling, MeterRegistry registry) {
+            Extender extender,
+            Consumer<Sampling> sampling,
+            Backpressure pressure,
+            MeterRegistry registry) {
         ExtenderEndpoints endpoints = new ExtenderEndpoints(sampling, registry);
         return List.of(
-                endpoints
-                        .onVirtualThread(
-                                "filter", extender::filter, Optional.of(Extender::filterTooLong))
-                        .withQuickAttempt(endpoints.quickly("filter", extender::filter)),
+                pressure.before(
+                        endpoints
+                                .onVirtualThread(
+                                        "filter",
+                                        extender::filter,
+                                        Optional.of(Extender::filterTooLong))
+                                .withQuickAttempt(endpoints.quickly("filter", extender::filter))),
                 endpoints
                         .onVirtualThread("prioritize", extender::prioritize, Optional.empty())
                         .withQuickAttempt(endpoints.quickly("prioritize", extender::prioritize)),

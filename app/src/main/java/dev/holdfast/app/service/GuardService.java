@@ -40,6 +40,7 @@ import java.util.function.Supplier;
 final class GuardService implements AutoCloseable {
     private final Supplier<ViewState> views;
     private final RecentBindings let = new RecentBindings(InstantSource.system());
+    private final Guard guard;
     private final LedgerWatch watch;
     private final RefusedRestarts restarts;
     private final RefusalEvents events;
@@ -59,7 +60,7 @@ final class GuardService implements AutoCloseable {
                         ledgers,
                         StorageProfiles.with(configuration.source().profiles()),
                         source::resources);
-        Guard guard =
+        this.guard =
                 new Guard(
                         current,
                         seen ->
@@ -106,6 +107,11 @@ final class GuardService implements AutoCloseable {
                 "scales", request -> workloads.scale(request.body()),
                 "statefulsets", request -> workloads.statefulSet(request.body()),
                 "parking", request -> workloads.parking(request.body()));
+    }
+
+    /** As {@link Guard#isCrowded}. */
+    boolean isCrowded() {
+        return guard.isCrowded();
     }
 
     /** StatefulSets as the API server has them now. */

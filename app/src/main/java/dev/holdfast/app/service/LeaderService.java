@@ -34,7 +34,7 @@ import dev.holdfast.controller.webhook.WebhookProbe;
 import dev.holdfast.presets.Presets;
 import dev.holdfast.view.Schedulers;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,7 +66,7 @@ final class LeaderService implements AutoCloseable {
             LiveCluster cluster,
             WebhookSetup hooks,
             Supplier<Schedulers> schedulers,
-            MeterRegistry registry) {
+            PrometheusMeterRegistry registry) {
         LeaseTerms terms =
                 LeaseTerms.of(
                         InstanceName.namespace(client, wanted), wanted.lease(), InstanceName.NAME);
@@ -112,9 +112,11 @@ final class LeaderService implements AutoCloseable {
                         schedulers,
                         mayWrite,
                         registry);
-        ServiceLevels levels = new ServiceLevels(statuses::judged, registry, System::nanoTime);
-        DatabaseGauges databases =
-                new DatabaseGauges(statuses::judged, statuses::takeNewlyJudged, registry);
+        ServiceLevels levels =
+                new ServiceLevels(statuses::judged, statuses::takeNewlyJudged, System::nanoTime);
+        DatabaseGauges databases = new DatabaseGauges(statuses.judged());
+        registry.getPrometheusRegistry().register(levels);
+        registry.getPrometheusRegistry().register(databases);
         ReportGauges gauges = new ReportGauges(registry, System::nanoTime, Clock.systemUTC());
         Routing routing = Routing.of(client, mayWrite);
         ControllerMetrics.register(routing, registry);

@@ -18,7 +18,7 @@ import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.view.Schedulers;
 import dev.holdfast.view.ViewState;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -38,7 +38,7 @@ record LiveSource(
     static LiveSource watch(
             LiveOptions options,
             Configuration configuration,
-            MeterRegistry registry,
+            PrometheusMeterRegistry registry,
             OpenResources resources)
             throws CommandFailed {
         KubernetesClient client =

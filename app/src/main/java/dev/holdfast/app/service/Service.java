@@ -13,7 +13,7 @@ import dev.holdfast.serving.WarmUp;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.ViewState;
 import dev.holdfast.web.snapshot.Snapshot;
-import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.Clock;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -85,9 +85,11 @@ public final class Service implements AutoCloseable {
             OpenResources chores,
             OpenResources watches)
             throws CommandFailed, ServerShell.OpenFailed {
-        MeterRegistry registry = shell.registry();
+        PrometheusMeterRegistry registry = shell.registry();
         shell.health().require("start", () -> Optional.of("the service starts"));
         int probesPort = shell.openProbes(configuration.probesAt(), ListenerLimits.DEFAULT);
+
+        chores.add(OldGeneration.watch(registry));
 
         ClusterSource source = ClusterSource.open(configuration, registry, watches);
         Optional<GuardService> guarding =
@@ -110,12 +112,18 @@ public final class Service implements AutoCloseable {
                 new Ports(
                         probesPort,
                         listeners.openExtender(
-                                ExtenderEndpoints.of(extender, sampling::saw, registry)),
+                                ExtenderEndpoints.of(
+                                        extender,
+                                        sampling::saw,
+                                        new Backpressure(() ->
+                                                guarding.filter(GuardService::isCrowded)
+                                                        .isPresent()),
+                                        registry)),
                         listeners.openAdmission(guarding),
                         listeners.openPage(configuration.dryRun(), clusters));
 
         chores.add(PolicyCensus.start(source::state, registry));
-        chores.add(OldGeneration.watch());
+
         WarmUp warmUp = chores.add(warmUp(configuration, shell, source, extender, guarding));
         shell.health().require("view", source::notReady);
         shell.health().require("warm-up", warmUp::notReady);

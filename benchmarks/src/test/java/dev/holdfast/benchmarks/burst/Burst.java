@@ -56,8 +56,7 @@ class Burst {
         for (int round = 0; round <= ROUNDS; round++) {
             for (Arm arm : arms) {
                 if (!arm.large || round == ROUNDS) {
-                    Measured measured = measure(arm);
-                    System.out.printf("round %d %s%n", round, measured.row());
+                    Measured measured = measure(round, arm);
                     // In round 0 the JVMs compile themselves.
                     if (round > 0 || ROUNDS == 0) {
                         counted.add(measured);
@@ -74,21 +73,27 @@ class Burst {
         }
     }
 
-    private Measured measure(Arm arm) throws IOException {
+    private Measured measure(int round, Arm arm) throws IOException {
         Arm.Policies ofNeighbour =
                 arm.policies == Arm.Policies.NONE ? arm.policies : Arm.Policies.EACH;
         try (var neighbour = new Databases(cluster, 1, ofNeighbour);
                 var crowd =
                         new Databases(cluster, (arm.large ? LARGE : MEMBERS) / 3, arm.policies)) {
+            Costs before = Costs.of(cluster);
             var creating = CompletableFuture.runAsync(crowd::create, Thread::startVirtualThread);
             crowd.awaitBound(crowd.members() / 3, LIMIT);
             neighbour.create();
             creating.join();
-            return Measured.of(
-                    arm,
-                    crowd.secondsUntilBound(LIMIT),
-                    neighbour.secondsUntilBound(LIMIT),
-                    peakMebibytes());
+            Measured measured =
+                    Measured.of(
+                            arm,
+                            crowd.secondsUntilBound(LIMIT),
+                            neighbour.secondsUntilBound(LIMIT),
+                            peakMebibytes());
+            System.out.printf(
+                    "round %d %s%n%s%n",
+                    round, measured.row(), Costs.of(cluster).eachSince(before, crowd.members()));
+            return measured;
         }
     }
 

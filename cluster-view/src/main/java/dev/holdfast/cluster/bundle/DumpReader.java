@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.holdfast.cluster.document.DocumentReader;
 import dev.holdfast.cluster.document.ObjectSink;
-import dev.holdfast.cluster.document.UnreadFields;
 import dev.holdfast.cluster.document.UnreadableDocumentException;
 import dev.holdfast.cluster.object.ObjectId;
+import dev.holdfast.kube.UnreadFields;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

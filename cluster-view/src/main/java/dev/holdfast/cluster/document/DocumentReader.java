@@ -1,5 +1,6 @@
 package dev.holdfast.cluster.document;
 
+import dev.holdfast.kube.UnreadFields;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;

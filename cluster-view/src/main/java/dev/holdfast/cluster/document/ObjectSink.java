@@ -1,5 +1,6 @@
 package dev.holdfast.cluster.document;
 
+import dev.holdfast.kube.UnreadFields;
 import java.util.Map;
 
 /** Takes objects as they are read. */

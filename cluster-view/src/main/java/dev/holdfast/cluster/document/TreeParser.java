@@ -1,5 +1,6 @@
 package dev.holdfast.cluster.document;
 
+import dev.holdfast.kube.UnreadFields;
 import dev.holdfast.policy.document.Printable;
 import java.io.IOException;
 import java.util.ArrayList;

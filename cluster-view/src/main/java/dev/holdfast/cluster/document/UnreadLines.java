@@ -1,5 +1,6 @@
 package dev.holdfast.cluster.document;
 
+import dev.holdfast.kube.UnreadFields;
 import java.util.ArrayDeque;
 import java.util.Deque;
 

@@ -19,6 +19,7 @@ final class AffectedNamespaces {
     private final Set<String> busy = new HashSet<>();
     private final Set<String> reports = new HashSet<>();
     private boolean nodes;
+    private boolean quiet;
 
     void add(Change change) {
         switch (change) {
@@ -46,6 +47,11 @@ final class AffectedNamespaces {
         }
     }
 
+    /** Something has changed that concerns no namespace. The listener still gets the new view. */
+    void addQuiet() {
+        quiet = true;
+    }
+
     /** Something has changed for the members of a namespace, though not in it. */
     void addBusy(String namespace) {
         busy.add(namespace);
@@ -57,7 +63,8 @@ final class AffectedNamespaces {
      * @param needing gives the namespaces whose databases may need those of one
      */
     void tell(ClusterView view, ViewListener listener, Function<String, Set<String>> needing) {
-        boolean any = nodes || !busy.isEmpty() || !namespaces.isEmpty() || !volumes.isEmpty();
+        boolean any =
+                nodes || quiet || !busy.isEmpty() || !namespaces.isEmpty() || !volumes.isEmpty();
         for (String volume : volumes) {
             @Nullable String claim = view.claimOf(volume);
             if (claim != null) {
@@ -85,6 +92,7 @@ final class AffectedNamespaces {
     }
 
     private void forget() {
+        quiet = false;
         namespaces.clear();
         volumes.clear();
         busy.clear();

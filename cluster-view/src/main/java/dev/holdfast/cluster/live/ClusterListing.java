@@ -11,8 +11,8 @@ import dev.holdfast.cluster.storage.StorageProfile;
 import dev.holdfast.cluster.storage.StorageReader;
 import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.kube.ApiErrors;
-import dev.holdfast.kube.ApiLists;
 import dev.holdfast.kube.ApiResource;
+import dev.holdfast.kube.ListRequest;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -49,18 +49,22 @@ public record ClusterListing(Dump read, Map<String, String> refused, List<String
      *     The namespaces of the Ceph clusters that keep their volumes are read, too, as far as the
      *     user may.
      * @param copies whether {@link Dump#copies} are wanted
+     * @param progress is told of each object
      * @throws KubernetesClientException when the API server cannot be reached, or fails
      */
     public static ClusterListing of(
             KubernetesClient client,
             List<String> asked,
             List<StorageProfile> profiles,
-            boolean copies) {
+            boolean copies,
+            Consumer<ApiResource> progress) {
         List<String> namespaces = new ArrayList<>(asked.isEmpty() ? List.of("") : asked);
         Map<String, String> refused = new TreeMap<>();
         Dump read =
                 Dump.of(
-                        sink -> new Reader(client, profiles, sink, refused).all(namespaces),
+                        sink ->
+                                new Reader(client, profiles, sink, refused, progress)
+                                        .all(namespaces),
                         new Dump.Options(
                                 profiles, Set.of(Dump.CONFIG_MAP), Dump.MAX_BYTES, copies));
         return new ClusterListing(read, Map.copyOf(refused), List.copyOf(namespaces));
@@ -95,7 +99,7 @@ public record ClusterListing(Dump read, Map<String, String> refused, List<String
         List<Map<String, Object>> found = new ArrayList<>();
         try {
             namespaces.forEach(
-                    each -> ApiLists.pages(client, BudgetReader.RESOURCE, each, found::add));
+                    each -> ListRequest.of(BudgetReader.RESOURCE, each).all(client, found::add));
             found.forEach(objects);
             return BudgetReader.among(found);
         } catch (KubernetesClientException e) {
@@ -120,6 +124,7 @@ public record ClusterListing(Dump read, Map<String, String> refused, List<String
         private final ObjectReader reader;
         private final ObjectSink sink;
         private final Map<String, String> refused;
+        private final Consumer<ApiResource> progress;
         private final Set<StorageProfile> used = new LinkedHashSet<>();
 
         /** The namespaces of Ceph clusters, by the namespaces that have volumes there. */
@@ -129,7 +134,9 @@ public record ClusterListing(Dump read, Map<String, String> refused, List<String
                 KubernetesClient client,
                 List<StorageProfile> profiles,
                 ObjectSink sink,
-                Map<String, String> refused) {
+                Map<String, String> refused,
+                Consumer<ApiResource> progress) {
+            this.progress = progress;
             this.client = client;
             this.profiles = profiles;
             this.reader = new ObjectReader(new StorageReader(profiles));
@@ -180,17 +187,18 @@ public record ClusterListing(Dump read, Map<String, String> refused, List<String
         private void list(
                 ApiResource resource, String namespace, BiConsumer<String, String> forbidden) {
             try {
-                ApiLists.pages(
-                        client,
-                        resource,
-                        namespace,
-                        object -> {
-                            if (resource.kind().equals("PersistentVolume")) {
-                                storage(object);
-                                ceph(Field.root(object).at("spec"));
-                            }
-                            sink.accept(object, "the cluster", 0);
-                        });
+                ListRequest.of(resource, namespace)
+                        .without(sink.unread().of(resource))
+                        .all(
+                                client,
+                                object -> {
+                                    if (resource.kind().equals("PersistentVolume")) {
+                                        storage(object);
+                                        ceph(Field.root(object).at("spec"));
+                                    }
+                                    sink.accept(object, "the cluster", 0);
+                                    progress.accept(resource);
+                                });
             } catch (KubernetesClientException e) {
                 if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
                     throw e;

@@ -2,6 +2,7 @@ package dev.holdfast.cluster.live;
 
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.DatabaseFacts;
+import dev.holdfast.view.PodState;
 import java.util.Set;
 
 /** Makes the {@link DatabaseFacts} of a live view. The thread that makes views calls it. */
@@ -25,6 +26,11 @@ public interface FactMaker {
      * @param offered whether the databases of another namespace look at this one
      */
     Made of(ClusterView view, String namespace, boolean offered, OperatorObjects objects);
+
+    /** Whether a pod may be of some software that it knows. */
+    default boolean mayKnow(PodState pod) {
+        return true;
+    }
 
     /** Nobody looks at a namespace any more. */
     default void forget(String namespace) {}

@@ -34,7 +34,7 @@ public final class Kinds {
             new ApiResource("", "v1", "namespaces", "Namespace", false);
 
     /** Pods. */
-    public static final ApiResource POD = new ApiResource("", "v1", "pods", "Pod", true);
+    public static final ApiResource POD = ApiResource.POD;
 
     /** StatefulSets. */
     public static final ApiResource STATEFUL_SET =

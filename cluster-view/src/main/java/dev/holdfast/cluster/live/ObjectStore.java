@@ -1,7 +1,9 @@
 package dev.holdfast.cluster.live;
 
+import dev.holdfast.cluster.object.Field;
 import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.kube.ObjectTree;
+import dev.holdfast.policy.WellKnown;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +27,13 @@ final class ObjectStore {
 
     /** Whether that has changed what presets read. */
     synchronized boolean put(Map<?, ?> object) {
-        ObjectId id = ObjectId.of(object);
+        ObjectId id =
+                ObjectId.of(
+                        object); // A large cluster has tens of thousands of Deployments, and only
+        // Holdfast's annotations on them count.
+        if (id.is("apps", "Deployment") && !isAnnotated(object)) {
+            return remove(id);
+        }
         Map<?, ?> read = reduced(id, object);
         SortedMap<String, Map<?, ?>> its =
                 objects.computeIfAbsent(id.namespace(), _ -> new TreeMap<>());
@@ -39,7 +47,13 @@ final class ObjectStore {
         return !kept.equals(before);
     }
 
-    synchronized void remove(ObjectId id) {
+    private static boolean isAnnotated(Map<?, ?> object) {
+        return Field.root(object).at("metadata").at("annotations").value() instanceof Map<?, ?> all
+                && all.keySet().stream().anyMatch(key -> key.toString().contains(WellKnown.OWN));
+    }
+
+    /** Whether it was there. */
+    synchronized boolean remove(ObjectId id) {
         @Nullable SortedMap<String, Map<?, ?>> its = objects.get(id.namespace());
         @Nullable Map<?, ?> before = its == null ? null : its.remove(id.name());
         if (before != null) {
@@ -53,6 +67,7 @@ final class ObjectStore {
             objects.remove(id.namespace());
             bytes.remove(id.namespace());
         }
+        return before != null;
     }
 
     /** Whether a new list would bring objects that found no room before. */
@@ -67,10 +82,7 @@ final class ObjectStore {
         return copy.containsValue(LEFT_OUT) ? Optional.empty() : Optional.of(copy);
     }
 
-    /**
-     * Without what changes all the time, or only repeats the spec. Of a Deployment one annotation
-     * counts.
-     */
+    /** Without what changes all the time, or only repeats the spec. */
     private static Map<?, ?> reduced(ObjectId id, Map<?, ?> object) {
         Map<Object, Object> metadata =
                 new HashMap<>((Map<?, ?>) Objects.requireNonNull(object.get("metadata")));

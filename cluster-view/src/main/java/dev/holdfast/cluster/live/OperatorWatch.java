@@ -166,8 +166,9 @@ final class OperatorWatch implements AutoCloseable {
                     }
                 },
                 id -> {
-                    objects.remove(id);
-                    changed.accept(id.namespace());
+                    if (objects.remove(id)) {
+                        changed.accept(id.namespace());
+                    }
                 });
     }
 

@@ -1,6 +1,5 @@
 package dev.holdfast.cluster.live;
 
-import dev.holdfast.cluster.object.SharedValues;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.client.informers.cache.ItemStore;
@@ -19,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * removes under one lock, and reads without.
  */
 public final class ReducedStore implements ItemStore<GenericKubernetesResource> {
-    /** Objects in one page of a list, for its informer; a pod takes some 37 KB while it is read. */
-    public static final long PAGE = 50;
+    /** Objects in a page that is held whole. A pod then takes some 37 KB. */
+    public static final long PAGE = 500;
 
     private static final byte[] NO_VERSION = {};
 
@@ -55,7 +54,7 @@ public final class ReducedStore implements ItemStore<GenericKubernetesResource> 
         ObjectMeta metadata = object.getMetadata();
         byte @Nullable [] before =
                 known.computeIfAbsent(namespace(metadata), _ -> new ConcurrentHashMap<>())
-                        .put(SharedValues.of(metadata.getName()), pack(metadata));
+                        .put(metadata.getName(), pack(metadata));
         return before == null ? null : new Stub(namespace(metadata), metadata.getName(), before);
     }
 

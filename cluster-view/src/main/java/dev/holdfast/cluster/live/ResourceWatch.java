@@ -1,18 +1,22 @@
 package dev.holdfast.cluster.live;
 
+import dev.holdfast.cluster.object.Field;
 import dev.holdfast.cluster.object.MalformedObjectException;
 import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.cluster.object.ObservedObject;
+import dev.holdfast.cluster.object.SharedValues;
 import dev.holdfast.kube.ApiErrors;
 import dev.holdfast.kube.ApiResource;
+import dev.holdfast.kube.ListInformer;
+import dev.holdfast.kube.ListRequest;
 import dev.holdfast.kube.ObjectTree;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
-import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.dsl.FilterWatchListDeletable;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import java.io.Serial;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -51,7 +55,7 @@ final class ResourceWatch implements FirstLists.Resource {
 
     private final ApiResource resource;
     private final String namespace;
-    private final Optional<String> selector;
+    private final ListRequest list;
     private final Function<Map<?, ?>, Optional<ObservedObject>> reader;
     private final Consumer<ViewEvent> updater;
     private final KubernetesClient client;
@@ -73,16 +77,17 @@ final class ResourceWatch implements FirstLists.Resource {
     private boolean stands;
     private long standsSince;
 
+    /**
+     * @param reader has no side effects, since an informer drops what it has seen before
+     */
     ResourceWatch(
             KubernetesClient client,
-            ApiResource resource,
-            String namespace,
-            Optional<String> selector,
+            ListRequest list,
             Function<Map<?, ?>, Optional<ObservedObject>> reader,
             Consumer<ViewEvent> updater) {
-        this.resource = resource;
-        this.namespace = namespace;
-        this.selector = selector;
+        this.resource = list.resource();
+        this.namespace = list.namespace();
+        this.list = list;
         this.reader = reader;
         this.updater = updater;
         this.client = client;
@@ -91,9 +96,7 @@ final class ResourceWatch implements FirstLists.Resource {
 
     private SharedIndexInformer<GenericKubernetesResource> informer() {
         SharedIndexInformer<GenericKubernetesResource> made =
-                scoped(client, resource, namespace, selector)
-                        .withLimit(ReducedStore.PAGE)
-                        .runnableInformer(0);
+                ListInformer.of(client, list, this::listed);
         made.removeNamespaceIndex();
         made.exceptionHandler((_, failure) -> {
             forbidden = ApiErrors.isForbidden(failure);
@@ -106,14 +109,40 @@ final class ResourceWatch implements FirstLists.Resource {
         return made;
     }
 
-    static FilterWatchListDeletable<GenericKubernetesResource, ?, ?> scoped(
-            KubernetesClient client,
-            ApiResource resource,
-            String namespace,
-            Optional<String> selector) {
-        var all = client.genericKubernetesResources(resource.context());
-        var some = namespace.isEmpty() ? all.inAnyNamespace() : all.inNamespace(namespace);
-        return selector.isPresent() ? some.withLabelSelector(selector.get()) : some;
+    /** What a listed object says, in place of the object. */
+    private static final class Listed extends GenericKubernetesResource {
+        @Serial private static final long serialVersionUID = 1;
+
+        private final transient Optional<ViewEvent> event;
+
+        Listed(Optional<ViewEvent> event) {
+            this.event = event;
+        }
+    }
+
+    private GenericKubernetesResource listed(Map<String, Object> tree) {
+        heard = System.nanoTime();
+        ObjectId id = ObjectId.of(tree);
+        ObjectMeta metadata = new ObjectMeta();
+        metadata.setNamespace(id.namespace());
+        // The store keeps it, and so does the view.
+        metadata.setName(SharedValues.of(id.name()));
+        metadata.setResourceVersion(
+                Field.root(tree).at("metadata").at("resourceVersion").value()
+                                instanceof String version
+                        ? version
+                        : null);
+        Listed listed = new Listed(read(id, tree));
+        listed.setMetadata(metadata);
+        return listed;
+    }
+
+    private Optional<ViewEvent> read(ObjectId id, Map<String, Object> tree) {
+        try {
+            return reader.apply(tree).map(fact -> new ViewEvent.Put(this, id, fact));
+        } catch (MalformedObjectException e) {
+            return Optional.of(new ViewEvent.Refused(this, id, e.problems()));
+        }
     }
 
     /** Starts without waiting; the first list is told as {@link ViewEvent.Listed}. */
@@ -284,8 +313,7 @@ final class ResourceWatch implements FirstLists.Resource {
             return;
         }
         try {
-            scoped(impatient, resource, namespace, selector)
-                    .list(new ListOptionsBuilder().withLimit(1L).build());
+            list.tryOut(impatient);
             long since = before.orElseGet(System::nanoTime);
             if (System.nanoTime() - since < lastAttempt.toNanos()) {
                 listable = OptionalLong.of(since);
@@ -332,14 +360,10 @@ final class ResourceWatch implements FirstLists.Resource {
         @Override
         public void onAdd(GenericKubernetesResource object) {
             heard = System.nanoTime();
-            ObjectId id = id(object);
-            try {
-                Optional<ObservedObject> fact = reader.apply(ObjectTree.of(resource, object));
-                fact.ifPresent(
-                        said -> updater.accept(new ViewEvent.Put(ResourceWatch.this, id, said)));
-            } catch (MalformedObjectException e) {
-                updater.accept(new ViewEvent.Refused(ResourceWatch.this, id, e.problems()));
-            }
+            (object instanceof Listed listed
+                            ? listed.event
+                            : read(id(object), ObjectTree.of(resource, object)))
+                    .ifPresent(updater);
         }
 
         @Override

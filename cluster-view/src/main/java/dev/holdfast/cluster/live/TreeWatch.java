@@ -4,6 +4,7 @@ import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.cluster.object.ObservedObject;
 import dev.holdfast.kube.ApiResource;
 import dev.holdfast.kube.ClusterClient;
+import dev.holdfast.kube.ListRequest;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.util.Map;
@@ -12,8 +13,12 @@ import java.util.function.Consumer;
 
 /** Watches one resource for whoever needs more of its objects than a view has. It keeps none. */
 public final class TreeWatch implements AutoCloseable {
+    /** A page is held whole, and a ConfigMap may have a megabyte. */
+    private static final long PAGE = 50;
+
     private final ResourceWatch watch;
     private final KubernetesClient impatient;
+    private final Consumer<Map<?, ?>> put;
     private final Consumer<ObjectId> gone;
 
     /**
@@ -28,24 +33,23 @@ public final class TreeWatch implements AutoCloseable {
             String namespace,
             Consumer<Map<?, ?>> put,
             Consumer<ObjectId> gone) {
+        this.put = put;
         this.gone = gone;
         this.impatient = ClusterClient.impatient(client);
         this.watch =
                 new ResourceWatch(
                         client,
-                        resource,
-                        namespace,
-                        Optional.empty(),
-                        tree -> {
-                            put.accept(tree);
-                            return Optional.<ObservedObject>empty();
-                        },
+                        ListRequest.of(resource, namespace)
+                                .inPagesOf(resource.equals(Kinds.POD) ? ReducedStore.PAGE : PAGE),
+                        tree -> Optional.of(new ObservedObject.OfOther(tree)),
                         this::told);
         watch.start();
     }
 
     private void told(ViewEvent event) {
-        if (event instanceof ViewEvent.Gone(_, ObjectId id)) {
+        if (event instanceof ViewEvent.Put(_, _, ObservedObject.OfOther(var tree))) {
+            put.accept(tree);
+        } else if (event instanceof ViewEvent.Gone(_, ObjectId id)) {
             gone.accept(id);
         } else if (event instanceof ViewEvent.Listed(ResourceWatch source)) {
             source.markListed();

@@ -5,11 +5,13 @@ import dev.holdfast.cluster.object.NamespaceReader;
 import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.cluster.object.ObjectReader;
 import dev.holdfast.cluster.object.ObservedObject;
+import dev.holdfast.cluster.object.SharedValues;
 import dev.holdfast.cluster.object.StorageFact;
 import dev.holdfast.cluster.rest.RestEndpoint;
 import dev.holdfast.cluster.rest.RestSource;
 import dev.holdfast.cluster.storage.StorageReader;
 import dev.holdfast.kube.ApiResource;
+import dev.holdfast.kube.ListRequest;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.policy.document.Printable;
@@ -17,6 +19,7 @@ import dev.holdfast.policy.document.Problem;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PendingPolicy;
+import dev.holdfast.view.PodState;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,7 +56,9 @@ final class ViewUpdater implements Runnable {
     private final ResourceWatch labels;
     private final WatchedNamespaces namespaces;
     private final OperatorObjects objects;
+    private final FactMaker maker;
     private final LiveFacts facts;
+    private final QuietPods quiet;
     private final Map<ObjectId, List<Problem>> refused = new ConcurrentSkipListMap<>();
     private volatile ClusterView view = ClusterView.EMPTY;
     private volatile List<ResourceWatch> sources = List.of();
@@ -64,6 +69,12 @@ final class ViewUpdater implements Runnable {
      * Null until the API server serves reports. Without their watch they turn stale by themselves.
      */
     private @Nullable ResourceWatch reports;
+
+    /** The view after the last change that was noted. */
+    private ClusterView previous = ClusterView.EMPTY;
+
+    /** Whether the trust in storage systems may have changed. Single objects do not change it. */
+    private boolean sourcesSpoke;
 
     private boolean saidForbidden;
     private boolean looked;
@@ -82,6 +93,7 @@ final class ViewUpdater implements Runnable {
         this.client = client;
         this.options = options;
         this.listener = listener;
+        this.maker = maker;
         this.assembly = new ViewAssembly(options.speakers(), this::changed);
         this.storage = new StorageReader(options.profiles());
         this.copies = new StorageSources(options);
@@ -90,9 +102,7 @@ final class ViewUpdater implements Runnable {
         this.labels =
                 new ResourceWatch(
                         client,
-                        Kinds.NAMESPACE,
-                        "",
-                        Optional.empty(),
+                        ListRequest.of(Kinds.NAMESPACE, ""),
                         tree -> Optional.of(NamespaceReader.read(tree)),
                         this::tell);
         lists.add(labels);
@@ -105,6 +115,8 @@ final class ViewUpdater implements Runnable {
                         options,
                         restores,
                         namespace -> tell(new ViewEvent.Touched(namespace)));
+        // While the cluster is listed, everything counts as changed anyway.
+        this.quiet = new QuietPods(pod -> missing != null || maker.mayKnow(pod));
         this.facts = new LiveFacts(maker, objects, assembly, namespaces, this::mayExist, changes);
     }
 
@@ -116,8 +128,31 @@ final class ViewUpdater implements Runnable {
     }
 
     private void changed(Change change) {
+        ClusterView before = previous;
+        previous = assembly.view();
+        switch (change) {
+            case Change.PodPut(PodState pod) ->
+                    changed(change, pod.namespace(), before.pod(pod.namespace(), pod.name()), pod);
+            case Change.PodGone(String namespace, String name) ->
+                    changed(change, namespace, before.pod(namespace, name), null);
+            default -> {
+                changes.add(change);
+                facts.note(change);
+            }
+        }
+    }
+
+    private void changed(
+            Change change, String namespace, @Nullable PodState before, @Nullable PodState now) {
+        // A database that is only needed has no policy that selects its pods.
+        if (quiet.isQuiet(previous, before, now) && facts.needing(namespace).isEmpty()) {
+            changes.addQuiet();
+            return;
+        }
         changes.add(change);
-        facts.note(change);
+        if (!QuietPods.isOnlyLabelled(before, now)) {
+            facts.note(change);
+        }
     }
 
     OperatorObjects objects() {
@@ -212,6 +247,7 @@ final class ViewUpdater implements Runnable {
     }
 
     private void apply(ViewEvent event) {
+        sourcesSpoke |= !(event instanceof ViewEvent.Put || event instanceof ViewEvent.Gone);
         switch (event) {
             case ViewEvent.Put(ResourceWatch source, ObjectId id, ObservedObject fact)
                     when namespaces.reads(source) -> {
@@ -274,6 +310,16 @@ final class ViewUpdater implements Runnable {
                 label.filter(value -> !ProtectedNamespaces.isKnown(value))
                         .ifPresent(value -> refuseLabel(id, value));
             }
+            // Their settings would be a fifth of the heap.
+            case ObservedObject.OfPod(PodState pod)
+                    when pod.claims().isEmpty() && !maker.mayKnow(pod) ->
+                    assembly.put(
+                            id,
+                            new ObservedObject.OfPod(
+                                    pod.with(its ->
+                                            its.software =
+                                                    SharedValues.of(
+                                                            pod.software().withoutSettings()))));
             default -> assembly.put(id, fact);
         }
     }
@@ -318,9 +364,11 @@ final class ViewUpdater implements Runnable {
     private ResourceWatch watch(ApiResource resource, String namespace, boolean everyPod) {
         return new ResourceWatch(
                 client,
-                resource,
-                namespace,
-                options.podSelector().filter(_ -> resource.equals(Kinds.POD) && !everyPod),
+                ListRequest.of(resource, namespace)
+                        .labelled(
+                                options.podSelector()
+                                        .filter(_ -> resource.equals(Kinds.POD) && !everyPod))
+                        .without(ObjectReader.UNREAD.of(resource)),
                 new ObjectReader(storage, true)::read,
                 this::tell);
     }
@@ -337,10 +385,13 @@ final class ViewUpdater implements Runnable {
     }
 
     private void publish() {
-        options.profiles()
-                .forEach(profile ->
-                        assembly.trust(profile, copies.trust(profile, health.answered())));
-        rest.forEach(source -> assembly.trust(source.profile(), source.trust()));
+        if (sourcesSpoke || isTimeToLook()) {
+            sourcesSpoke = false;
+            options.profiles()
+                    .forEach(profile ->
+                            assembly.trust(profile, copies.trust(profile, health.answered())));
+            rest.forEach(source -> assembly.trust(source.profile(), source.trust()));
+        }
         assembly.tick(System.nanoTime());
         lookAtSources();
         assembly.halfRead(
@@ -407,14 +458,18 @@ final class ViewUpdater implements Runnable {
     }
 
     /** However many events there are, twice a second is enough. */
+    private boolean isTimeToLook() {
+        return System.nanoTime() - lookedAt >= TimeUnit.MILLISECONDS.toNanos(TICK_MILLIS);
+    }
+
     private void lookAtSources() {
-        long now = System.nanoTime();
-        boolean due = now - lookedAt >= TimeUnit.MILLISECONDS.toNanos(TICK_MILLIS);
+        boolean due = isTimeToLook();
         if (due || missing != null) {
             sources = allSources();
         }
         if (due) {
-            lookedAt = now;
+            lookedAt = System.nanoTime();
+            sourcesSpoke = true;
             sources.forEach(ResourceWatch::look);
             namespaces.look();
             facts.look();

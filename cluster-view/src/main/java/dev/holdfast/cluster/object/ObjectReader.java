@@ -1,6 +1,6 @@
 package dev.holdfast.cluster.object;
 
-import dev.holdfast.cluster.document.UnreadFields;
+import dev.holdfast.kube.UnreadFields;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.document.DecodedPolicy;
 import dev.holdfast.policy.document.NearestWord;

@@ -18,6 +18,7 @@ import java.util.Set;
 /** Reads a core/v1 Pod. */
 public final class PodReader {
     private static final int SHARED_ANNOTATIONS = 16;
+    private static final int SHARED_LENGTH = 100;
 
     /** What the code of every reason against a node begins with. */
     private static final String REFUSAL = " HF1";
@@ -50,7 +51,7 @@ public final class PodReader {
                 namespace,
                 name,
                 metadata.at("uid").text(),
-                metadata.at("labels").texts(),
+                SharedValues.of(Map.copyOf(metadata.at("labels").texts())),
                 annotations(metadata),
                 owner(metadata),
                 node,
@@ -114,9 +115,12 @@ public final class PodReader {
         return small ? SharedValues.of(bounded) : bounded;
     }
 
-    /** What is shared outlives its pod, so it must be as short as a label's value. */
+    /**
+     * What is shared outlives its pod, so it must be short. Most charts add a checksum of 64
+     * digits.
+     */
     private static boolean isShort(String value) {
-        return value.length() <= WellKnown.LONGEST_VALUE;
+        return value.length() <= SHARED_LENGTH;
     }
 
     private static boolean isMarked(Field spec) {

@@ -14,6 +14,8 @@ final class SoftwareReader {
     /** Patroni's has about 300 characters. Longer ones are copies of a whole spec. */
     private static final int LONGEST_REPORT = 2048;
 
+    private static final Value HIDDEN = new Value.Hidden();
+
     private SoftwareReader() {}
 
     static Software read(Field pod) {
@@ -24,7 +26,7 @@ final class SoftwareReader {
             Software read =
                     new Software(
                             SharedValues.of(List.copyOf(containers)),
-                            configMaps(spec),
+                            SharedValues.of(List.copyOf(configMaps(spec))),
                             reports(pod.at("metadata")));
             // Reports differ from pod to pod, and would only displace what is shared.
             return read.reports().isEmpty() ? SharedValues.of(read) : read;
@@ -41,7 +43,7 @@ final class SoftwareReader {
                 container.at("image").text(),
                 Stream.of("command", "args")
                         .flatMap(field -> container.at(field).items().stream())
-                        .map(word -> String.valueOf(word.value()))
+                        .map(word -> SharedValues.of(String.valueOf(word.value())))
                         .toList(),
                 env,
                 container.at("envFrom").items().stream()
@@ -59,9 +61,11 @@ final class SoftwareReader {
             return new Value.InConfigMap(configMap.at("name").text(), configMap.at("key").text());
         }
         Field value = variable.at("value");
-        return from.isPresent()
-                ? new Value.Hidden()
-                : new Value.Text(value.isPresent() ? String.valueOf(value.value()) : "");
+        if (from.isPresent()) {
+            return HIDDEN;
+        }
+        String text = value.isPresent() ? String.valueOf(value.value()) : "";
+        return SharedValues.of(new Value.Text(text));
     }
 
     private static List<String> configMaps(Field spec) {

@@ -3,6 +3,7 @@ package dev.holdfast.cluster.document;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.kube.UnreadFields;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.ArrayList;

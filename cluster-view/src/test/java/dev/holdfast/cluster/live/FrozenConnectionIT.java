@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpServer;
 import dev.holdfast.cluster.object.ObjectReader;
 import dev.holdfast.cluster.storage.StorageReader;
 import dev.holdfast.kube.ClusterClient;
+import dev.holdfast.kube.ListRequest;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
@@ -15,7 +16,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,7 +47,7 @@ final class FrozenConnectionIT {
             ObjectReader reader = new ObjectReader(new StorageReader(List.of()));
             ResourceWatch source =
                     new ResourceWatch(
-                            client, Kinds.POD, "team", Optional.empty(), reader::read, _ -> {});
+                            client, ListRequest.of(Kinds.POD, "team"), reader::read, _ -> {});
             source.start();
 
             if (moment == Moment.BEFORE_THE_WATCH_IS_ACCEPTED) {

@@ -105,7 +105,11 @@ class LiveViewKT {
             }
             assertThat(
                             ClusterListing.of(
-                                            cluster.client(), List.of(namespace), List.of(), false)
+                                            cluster.client(),
+                                            List.of(namespace),
+                                            List.of(),
+                                            false,
+                                            _ -> {})
                                     .read()
                                     .view()
                                     .report(namespace, "bus"))

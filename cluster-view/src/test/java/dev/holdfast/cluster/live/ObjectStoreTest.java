@@ -3,6 +3,7 @@ package dev.holdfast.cluster.live;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.cluster.object.ObjectId;
+import dev.holdfast.policy.WellKnown;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -27,6 +28,26 @@ final class ObjectStoreTest {
         assertThat(store.put(configMap("a", "one", "1", "x"))).isTrue();
         assertThat(store.put(configMap("a", "one", "2", "x"))).isFalse();
         assertThat(store.put(configMap("a", "one", "3", "y"))).isTrue();
+    }
+
+    private static Map<String, Object> deployment(Map<String, String> annotations) {
+        return Map.of(
+                "apiVersion",
+                "apps/v1",
+                "kind",
+                "Deployment",
+                "metadata",
+                Map.of("namespace", "a", "name", "web", "annotations", annotations));
+    }
+
+    @Test
+    void aDeploymentIsKeptOnlyWhileItHasAnAnnotationOfHoldfast() {
+        assertThat(store.put(deployment(Map.of("team", "x")))).isFalse();
+        assertThat(store.put(deployment(Map.of(WellKnown.DATA, "majority")))).isTrue();
+        assertThat(store.in("a").orElseThrow()).containsOnlyKeys("web");
+
+        assertThat(store.put(deployment(Map.of()))).isTrue();
+        assertThat(store.in("a").orElseThrow()).isEmpty();
     }
 
     @Test

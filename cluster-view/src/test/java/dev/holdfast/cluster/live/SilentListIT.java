@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.cluster.object.ObjectReader;
 import dev.holdfast.cluster.storage.StorageReader;
 import dev.holdfast.kube.ClusterClient;
+import dev.holdfast.kube.ListRequest;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
@@ -12,7 +13,6 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 
@@ -28,7 +28,7 @@ final class SilentListIT {
             ObjectReader reader = new ObjectReader(new StorageReader(List.of()));
             ResourceWatch source =
                     new ResourceWatch(
-                            client, Kinds.POD, "team", Optional.empty(), reader::read, _ -> {});
+                            client, ListRequest.of(Kinds.POD, "team"), reader::read, _ -> {});
             source.start();
             assertThat(source.isListing()).isTrue();
 

@@ -7,13 +7,13 @@ import dev.holdfast.cluster.object.ObjectReader;
 import dev.holdfast.cluster.object.ObservedObject;
 import dev.holdfast.cluster.storage.StorageReader;
 import dev.holdfast.kube.ClusterClient;
+import dev.holdfast.kube.ListRequest;
 import dev.holdfast.view.NodeState;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
@@ -41,9 +41,7 @@ final class ViewUpdaterIT {
             ResourceWatch source =
                     new ResourceWatch(
                             client,
-                            Kinds.EVERYWHERE.getFirst(),
-                            "",
-                            Optional.empty(),
+                            ListRequest.of(Kinds.NODE, ""),
                             new ObjectReader(new StorageReader(List.of()))::read,
                             _ -> {});
             ObjectId broken = new ObjectId("", "Node", "", "broken");

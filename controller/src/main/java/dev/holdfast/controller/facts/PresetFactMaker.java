@@ -5,16 +5,21 @@ import dev.holdfast.cluster.live.OperatorObjects;
 import dev.holdfast.presets.discovery.NamespaceFacts;
 import dev.holdfast.presets.facts.OfferedDatabases;
 import dev.holdfast.presets.format.Preset;
+import dev.holdfast.presets.recognition.Recognition;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PodState;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The facts of presets for a live view. It remembers what the needed namespaces offer. */
 public final class PresetFactMaker implements FactMaker {
     private final Supplier<List<Preset>> presets;
     private final Map<String, OfferedDatabases> offers = new HashMap<>();
+    private @Nullable Predicate<PodState> known;
 
     /**
      * @param presets asked only once a namespace has a policy
@@ -39,6 +44,14 @@ public final class PresetFactMaker implements FactMaker {
                 found.lookedAt(),
                 found.offer().outline(),
                 found.offer().databases());
+    }
+
+    @Override
+    public boolean mayKnow(PodState pod) {
+        if (known == null) {
+            known = Recognition.candidates(presets.get());
+        }
+        return known.test(pod);
     }
 
     @Override

@@ -4,8 +4,10 @@ import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
+import dev.holdfast.view.StatelessPods;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -18,7 +20,10 @@ final class Fingerprint {
 
     private Fingerprint() {}
 
-    static long of(ClusterView view, String namespace) {
+    /**
+     * @param known whether a preset may know a pod
+     */
+    static long of(ClusterView view, String namespace, Predicate<PodState> known) {
         List<DataPlacementPolicy> kept = view.kept(namespace);
         return Stream.<Stream<?>>of(
                         Stream.of(
@@ -39,17 +44,27 @@ final class Fingerprint {
                         view.pending(namespace).stream(),
                         view.statefulSets(namespace).stream(),
                         view.idleClaims(namespace).stream().map(claim -> claim.name()),
-                        view.pods(namespace).stream().map(Fingerprint::of))
+                        view.pods(namespace).stream()
+                                .map(pod ->
+                                        StatelessPods.includes(view, pod) && !known.test(pod)
+                                                ? ofStateless(pod)
+                                                : of(pod))
+                                .distinct())
                 .flatMap(part -> part)
                 .mapToLong(Fingerprint::mixed)
                 .sum();
+    }
+
+    /** Its Deployment may have an annotation. If it has, a policy selects the next pods. */
+    private static Object ofStateless(PodState pod) {
+        return pod.owner().filter(owner -> owner.kind().equals("ReplicaSet"));
     }
 
     private static Object of(PodState pod) {
         return Objects.hash(
                 pod.name(),
                 pod.uid(),
-                pod.labels(),
+                pod.labelsOfOthers(),
                 pod.annotations().get(WellKnown.DATA),
                 pod.annotations().get(WellKnown.MOVE_BACK),
                 pod.owner(),

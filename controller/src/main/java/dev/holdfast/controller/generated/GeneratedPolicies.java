@@ -4,8 +4,11 @@ import dev.holdfast.controller.Reconciler;
 import dev.holdfast.controller.event.GenerationEvents;
 import dev.holdfast.controller.generated.NamespacePolicies.Result;
 import dev.holdfast.controller.protect.PresetInputs;
+import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.presets.format.Preset;
 import dev.holdfast.presets.generate.Generation;
+import dev.holdfast.presets.recognition.Recognition;
+import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -21,6 +24,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +42,9 @@ public final class GeneratedPolicies extends Reconciler {
     /** Between two lists of what presets read. */
     private static final Duration POLL = Duration.ofSeconds(1);
 
+    /** The same while namespaces wait for their policies. */
+    private static final Duration POLL_WHILE_BUSY = Duration.ofSeconds(10);
+
     private final Supplier<List<Preset>> presets;
     private final PresetInputs inputs;
     private final NamespacePolicies.Tools tools;
@@ -49,6 +56,7 @@ public final class GeneratedPolicies extends Reconciler {
     private final Map<String, Set<String>> uncovered = new ConcurrentHashMap<>();
 
     private long polled;
+    private @Nullable Predicate<PodState> known;
 
     /** A namespace with this fingerprint needs no work before this time. */
     private record Done(long fingerprint, long until) {}
@@ -107,7 +115,7 @@ public final class GeneratedPolicies extends Reconciler {
     @Override
     protected void afterRound() {
         long now = nanos.getAsLong();
-        if (now - polled >= POLL.toNanos()) {
+        if (now - polled >= (hasWork() ? POLL_WHILE_BUSY : POLL).toNanos()) {
             polled = now;
             for (String namespace : inputs.poll()) {
                 done.remove(namespace);
@@ -131,10 +139,17 @@ public final class GeneratedPolicies extends Reconciler {
         if (view.isHalfRead(namespace) || awaitsPolicy(view, namespace)) {
             return Optional.of(NamespacePolicies.RETRY);
         }
-        long fingerprint = Fingerprint.of(view, namespace);
         long now = nanos.getAsLong();
-        if (last == null || last.fingerprint != fingerprint || now - last.until >= 0) {
-            last = new Done(fingerprint, now + generate(view, namespace).toNanos());
+        if (last == null
+                || last.fingerprint != fingerprint(view, namespace)
+                || now - last.until >= 0) {
+            Result result = generate(view, namespace);
+            // The policies that were just created are no reason to look again.
+            ClusterView expected = view;
+            for (DataPlacementPolicy policy : result.created()) {
+                expected = expected.apply(new Change.PolicyPut(policy));
+            }
+            last = new Done(fingerprint(expected, namespace), now + result.again().toNanos());
         }
         done.put(namespace, last);
         return Optional.of(Duration.ofNanos(last.until - now));
@@ -145,8 +160,14 @@ public final class GeneratedPolicies extends Reconciler {
         return view.pending(namespace).stream().anyMatch(pending -> pending.policy().isPresent());
     }
 
-    /** Returns when it is due again. */
-    private Duration generate(ClusterView view, String namespace) throws IOException {
+    private long fingerprint(ClusterView view, String namespace) {
+        if (known == null) {
+            known = Recognition.candidates(presets.get());
+        }
+        return Fingerprint.of(view, namespace, known);
+    }
+
+    private Result generate(ClusterView view, String namespace) throws IOException {
         NamespacePolicies keeper =
                 keepers.computeIfAbsent(namespace, _ -> new NamespacePolicies(namespace, tools));
         PresetInputs.Reading reading = inputs.read(namespace);
@@ -158,7 +179,7 @@ public final class GeneratedPolicies extends Reconciler {
         Result result = keeper.carryOut(view, generation, RESYNC);
         uncovered.put(namespace, result.uncovered());
         meters.show(namespace, result.leftOut(), result.failing(), result.notEnforced());
-        return result.again();
+        return result;
     }
 
     @Override

@@ -70,7 +70,12 @@ final class NamespacePolicies {
      * @param uncovered the uids of the pending pods that get no policy, or one that is a guess
      */
     record Result(
-            Duration again, int leftOut, int failing, int notEnforced, Set<String> uncovered) {}
+            Duration again,
+            int leftOut,
+            int failing,
+            int notEnforced,
+            Set<String> uncovered,
+            List<DataPlacementPolicy> created) {}
 
     NamespacePolicies(String namespace, Tools tools) {
         this.namespace = namespace;
@@ -109,6 +114,7 @@ final class NamespacePolicies {
         private final ClusterView view;
         private final Set<List<String>> warnings = new HashSet<>();
         private final List<DataPlacementPolicy> coming = new ArrayList<>();
+        private final List<DataPlacementPolicy> created = new ArrayList<>();
         private Duration again;
         private int failing;
         private int notEnforced;
@@ -136,7 +142,7 @@ final class NamespacePolicies {
             }
             told = warnings;
             return new Result(
-                    again, generation.leftOut().size(), failing, notEnforced, uncovered());
+                    again, generation.leftOut().size(), failing, notEnforced, uncovered(), created);
         }
 
         private void follow(Generation.Outcome outcome) {
@@ -196,6 +202,7 @@ final class NamespacePolicies {
                 againIn(SOON);
             } else if (stored.isEmpty()) {
                 tools.store.create(wanted.orElseThrow());
+                created.add(wanted.get().policy());
                 done(
                         Write.MADE,
                         wanted.get().policy(),

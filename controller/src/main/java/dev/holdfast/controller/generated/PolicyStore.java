@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * KubernetesClientException}, with the code 409 if the view was out of date.
  */
 final class PolicyStore {
-    private static final String API = DataPlacementPolicy.GROUP + "/" + DataPlacementPolicy.VERSION;
+    private static final String API = Kinds.POLICY.apiVersion();
 
     /** A typo in a preset must not be stored as nothing. */
     private static final String OPTIONS = "?fieldManager=holdfast&fieldValidation=Strict";
@@ -148,6 +148,6 @@ final class PolicyStore {
     }
 
     private static String path(String namespace) {
-        return "/apis/%s/namespaces/%s/%s".formatted(API, namespace, Kinds.POLICY.plural());
+        return Kinds.POLICY.path(namespace);
     }
 }

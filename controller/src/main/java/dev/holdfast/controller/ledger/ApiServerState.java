@@ -2,6 +2,7 @@ package dev.holdfast.controller.ledger;
 
 import dev.holdfast.cluster.live.Kinds;
 import dev.holdfast.cluster.object.BudgetReader;
+import dev.holdfast.cluster.object.Field;
 import dev.holdfast.cluster.object.MalformedObjectException;
 import dev.holdfast.cluster.object.ObjectReader;
 import dev.holdfast.cluster.object.ObservedObject;
@@ -13,7 +14,9 @@ import dev.holdfast.guard.CurrentState;
 import dev.holdfast.guard.CurrentState.CurrentClaim;
 import dev.holdfast.guard.CurrentState.CurrentPod;
 import dev.holdfast.guard.Ledger;
+import dev.holdfast.kube.ApiPatch;
 import dev.holdfast.kube.ApiResource;
+import dev.holdfast.kube.ListRequest;
 import dev.holdfast.kube.ObjectTree;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.LabelSelector;
@@ -127,15 +130,16 @@ public final class ApiServerState implements CurrentState {
     }
 
     private CurrentPod pod(GenericKubernetesResource stored) {
-        PodState pod =
-                ((ObservedObject.OfPod) READER.read(ObjectTree.of(Kinds.POD, stored)).orElseThrow())
-                        .pod();
+        return pod(ObjectTree.of(Kinds.POD, stored));
+    }
+
+    private CurrentPod pod(Map<String, Object> tree) {
+        PodState pod = ((ObservedObject.OfPod) READER.read(tree).orElseThrow()).pod();
+        Field metadata = Field.root(tree).at("metadata");
         return new CurrentPod(
                 pod,
-                stored.getMetadata().getResourceVersion(),
-                Exemption.of(
-                        Objects.requireNonNullElse(
-                                stored.getMetadata().getAnnotations(), Map.of())),
+                metadata.at("resourceVersion").text(),
+                Exemption.of(metadata.at("annotations").texts()),
                 storage.stream()
                         .filter(profile -> profile.needs(pod))
                         .flatMap(profile -> profile.drivers().stream())
@@ -163,7 +167,13 @@ public final class ApiServerState implements CurrentState {
 
     @Override
     public List<CurrentPod> unbound(String namespace) throws IOException {
-        return list(pods(namespace).withField("spec.nodeName", ""));
+        List<CurrentPod> found = new ArrayList<>();
+        ListRequest list =
+                ListRequest.of(Kinds.POD, namespace)
+                        .where("spec.nodeName=")
+                        .without(ObjectReader.UNREAD.of(Kinds.POD));
+        var _ = LedgerRequests.read(() -> list.all(client, tree -> found.add(pod(tree))));
+        return found;
     }
 
     private NonNamespaceOperation<
@@ -329,15 +339,8 @@ public final class ApiServerState implements CurrentState {
                 .addToAnnotations(WellKnown.REPLACES, version);
     }
 
-    /**
-     * Merges metadata into an object, without the read that fabric8 makes if it knows the name
-     * only.
-     */
     private GenericKubernetesResource patch(ApiResource kind, ObjectMeta metadata) {
-        GenericKubernetesResource named = new GenericKubernetesResource();
-        named.setMetadata(metadata);
-        return client.genericKubernetesResources(kind.context())
-                .resource(named)
+        return ApiPatch.target(client, kind, metadata.getNamespace(), metadata.getName())
                 .patch(
                         PatchContext.of(PatchType.JSON_MERGE),
                         client.getKubernetesSerialization().asJson(Map.of("metadata", metadata)));

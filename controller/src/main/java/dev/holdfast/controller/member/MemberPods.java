@@ -37,27 +37,15 @@ final class MemberPods implements MemberReconciler.Writes {
     }
 
     @Override
-    public void label(PodState pod, Optional<String> policy) {
-        try {
-            @Nullable Pod read = read(pod);
-            if (read != null) {
-                new PodPatch(PodRef.of(pod))
-                        .ifVersion(read.getMetadata().getResourceVersion())
-                        .label(WellKnown.POLICY, policy)
-                        .apply(client);
-            }
-        } catch (KubernetesClientException e) {
-            failed("label", pod, e);
-        }
-    }
-
-    @Override
-    public void locate(PodState pod, Map<String, String> domains) {
+    public void label(PodState pod, Optional<String> policy, Map<String, String> domains) {
         try {
             @Nullable Pod read = read(pod);
             if (read != null) {
                 ObjectMeta has = read.getMetadata();
-                PodPatch patch = new PodPatch(PodRef.of(pod)).ifVersion(has.getResourceVersion());
+                PodPatch patch =
+                        new PodPatch(PodRef.of(pod))
+                                .ifVersion(has.getResourceVersion())
+                                .label(WellKnown.POLICY, policy);
                 domains.forEach((key, value) -> {
                     if (!has.getLabels().containsKey(key)) {
                         patch.label(key, Optional.of(value));

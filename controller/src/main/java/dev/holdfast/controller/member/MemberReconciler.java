@@ -45,14 +45,10 @@ public final class MemberReconciler extends Reconciler {
         /**
          * Gives a pod the label of its policy, or takes it away, if the pod is still as the view
          * had it.
+         *
+         * @param domains it gets those of these labels, and of the same annotations, that it lacks
          */
-        void label(PodState pod, Optional<String> policy);
-
-        /**
-         * Gives a pod those of these labels, and of the same annotations, that it lacks; if the pod
-         * is still as the view had it.
-         */
-        void locate(PodState pod, Map<String, String> domains);
+        void label(PodState pod, Optional<String> policy, Map<String, String> domains);
 
         /**
          * Takes the label away however the pod has changed: the view will not show this pod again.
@@ -162,7 +158,9 @@ public final class MemberReconciler extends Reconciler {
                 continue;
             }
             if (!wanted.equals(has)) {
-                due.add(() -> pods.label(pod, wanted));
+                Map<String, String> domains =
+                        wanted.isPresent() ? lackedDomains(view, pod) : Map.of();
+                due.add(() -> pods.label(pod, wanted, domains));
             } else if (wanted.isPresent() && StatefulSetState.parks(view, pod) != pod.isParked()) {
                 if (pod.isParked()) {
                     due.add(() -> pods.unpark(pod));
@@ -177,8 +175,11 @@ public final class MemberReconciler extends Reconciler {
                 } else {
                     due.add(() -> pods.replace(pod));
                 }
-            } else {
-                locate(view, pod, due);
+            } else if (has.isPresent()) {
+                Map<String, String> domains = lackedDomains(view, pod);
+                if (!domains.isEmpty()) {
+                    due.add(() -> pods.label(pod, has, domains));
+                }
             }
         }
         return waits;
@@ -191,23 +192,22 @@ public final class MemberReconciler extends Reconciler {
     }
 
     /**
-     * Adds what the binding did not bring along: before Kubernetes 1.35 its labels are dropped, and
-     * a binding may have passed no webhook at all.
+     * What the binding did not bring along: before Kubernetes 1.35 its labels are dropped, and a
+     * binding may have passed no webhook at all.
      */
-    private void locate(ClusterView view, PodState pod, Queue<Runnable> due) {
-        if (pod.node().isEmpty() || !pod.labels().containsKey(WellKnown.POLICY)) {
-            return;
+    private static Map<String, String> lackedDomains(ClusterView view, PodState pod) {
+        if (pod.node().isEmpty()) {
+            return Map.of();
         }
         List<PolicyMembers> policies = view.policiesOf(pod);
         boolean exposed = policies.stream().anyMatch(each -> each.policy().spec().expose());
         if (!exposed && policies.stream().noneMatch(PolicyMembers::isEnforced)) {
-            return;
+            return Map.of();
         }
         Map<String, String> domains = DomainLabels.of(view, pod, pod.node().get());
-        if (!pod.labels().keySet().containsAll(domains.keySet())
-                || (exposed && !pod.located() && !domains.isEmpty())) {
-            due.add(() -> pods.locate(pod, domains));
-        }
+        return !pod.labels().keySet().containsAll(domains.keySet()) || (exposed && !pod.located())
+                ? domains
+                : Map.of();
     }
 
     /**

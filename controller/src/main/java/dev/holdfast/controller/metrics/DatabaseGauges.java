@@ -9,176 +9,147 @@ import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PendingPolicy;
 import dev.holdfast.view.PolicyMembers;
-import io.micrometer.core.instrument.Gauge;
-import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.Tags;
-import java.util.HashMap;
+import io.prometheus.metrics.model.registry.MultiCollector;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
+import io.prometheus.metrics.model.snapshots.Labels;
+import io.prometheus.metrics.model.snapshots.MetricMetadata;
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Seven series for each policy: what it is, and what its status says. Only the leader has them,
- * from its first judgement of the policy until the policy is gone.
+ * from its first judgement of the policy until the policy is gone. They are made for each scrape,
+ * because a meter of Micrometer keeps most of a kilobyte.
  *
  * <p>No label is called {@code namespace}: Prometheus gives that name to the namespace of the pod
  * that it scrapes, and would rename ours.
  */
-public final class DatabaseGauges implements LeaderTask {
-    private final Function<String, Optional<PolicyStatus>> judged;
-    private final Supplier<Set<String>> newlyJudged;
-    private final MeterRegistry registry;
-    private final Map<String, OfPolicy> gauges = new HashMap<>();
+public final class DatabaseGauges implements LeaderTask, MultiCollector {
+    private final Map<String, PolicyStatus> judged;
 
     /** An annotation may change while the status stays. */
     private volatile ClusterView latest = ClusterView.EMPTY;
 
     /**
-     * @param judged what was found of a policy last, by its key; empty once it is gone
-     * @param newlyJudged the keys for which that has changed since the last call
+     * @param judged what was found of each policy last, by its key; it is read at each scrape
      */
-    public DatabaseGauges(
-            Function<String, Optional<PolicyStatus>> judged,
-            Supplier<Set<String>> newlyJudged,
-            MeterRegistry registry) {
+    public DatabaseGauges(Map<String, PolicyStatus> judged) {
         this.judged = judged;
-        this.newlyJudged = newlyJudged;
-        this.registry = registry;
     }
 
-    private final class OfPolicy {
-        private final String key;
-        private final Tags names;
-        private final List<Gauge> states;
-        private volatile PolicyStatus status;
-        private Tags settings;
-        private Gauge info;
-
-        OfPolicy(String key, Tags names, Tags settings, PolicyStatus first) {
-            this.key = key;
-            this.names = names;
-            this.settings = settings;
-            this.status = first;
-            this.info = info(names.and(settings));
-            this.states = states().map(each -> each.tags(names).register(registry)).toList();
-        }
-
-        private Stream<Gauge.Builder<Supplier<Number>>> states() {
-            return Stream.of(
-                    Gauge.builder("holdfast.database.at.risk", oneIf(now -> is(now, Result.FAIL)))
-                            .description("1 while a goal of the policy fails"),
-                    Gauge.builder(
-                                    "holdfast.database.risk.accepted",
-                                    oneIf(now -> isAccepted(key, now)))
-                            .description(
-                                    "1 while only goals of single pods fail whose pause is accepted"),
-                    Gauge.builder(
-                                    "holdfast.database.unknown",
-                                    oneIf(now -> is(now, Result.UNKNOWN)))
-                            .description(
-                                    "1 while no goal is known to fail, and one is not known to hold"),
-                    Gauge.builder(
-                                    "holdfast.database.unavailable",
-                                    oneIf(DatabaseGauges::isUnavailable))
-                            .description("1 while some data cannot be read or written"),
-                    Gauge.builder(
-                                    "holdfast.database.policy.refused",
-                                    oneIf(DatabaseGauges::isRefused))
-                            .description("1 while the policy has an error or cannot be read"),
-                    Gauge.builder(
-                                    "holdfast.database.routing.conflict",
-                                    oneIf(DatabaseGauges::hasConflict))
-                            .description("1 while fresh reports disagree about a leader"));
-        }
-
-        private Supplier<Number> oneIf(Predicate<PolicyStatus> test) {
-            return () -> test.test(status) ? 1 : 0;
-        }
-
-        void show(Tags newSettings, PolicyStatus now) {
-            status = now;
-            if (!newSettings.equals(settings)) {
-                // The old one goes first: a query that joins by policy fails on two.
-                registry.remove(info);
-                settings = newSettings;
-                info = info(names.and(settings));
-            }
-        }
-
-        void remove() {
-            registry.remove(info);
-            states.forEach(registry::remove);
-        }
-    }
-
-    private Gauge info(Tags tags) {
-        return Gauge.builder("holdfast.database.info", () -> 1)
-                .description("1 for each policy, with its enforcement and whether it is generated")
-                .tags(tags)
-                .register(registry);
-    }
+    private record Row(String key, Labels names, PolicyStatus status) {}
 
     @Override
     public void follow(ClusterView view) {
-        gauges.values().forEach(OfPolicy::remove);
-        gauges.clear();
         latest = ClusterView.EMPTY;
     }
 
     @Override
     public void lead(ClusterView view) {
         latest = view;
-        for (String key : newlyJudged.get()) {
-            judged.apply(key).ifPresentOrElse(status -> show(view, key, status), () -> remove(key));
-        }
     }
 
-    private void show(ClusterView view, String key, PolicyStatus status) {
-        int slash = key.indexOf('/');
-        String namespace = key.substring(0, slash);
-        String name = key.substring(slash + 1);
-        Tags names = names(key);
-        Tags settings = settings(policy(view, namespace, name));
-        gauges.computeIfAbsent(key, _ -> new OfPolicy(key, names, settings, status))
-                .show(settings, status);
+    @Override
+    public MetricSnapshots collect() {
+        List<Row> rows =
+                judged.entrySet().stream()
+                        .map(each -> row(each.getKey(), each.getValue()))
+                        .toList();
+        return rows.isEmpty()
+                ? MetricSnapshots.of()
+                : MetricSnapshots.of(
+                        gauge(
+                                "info",
+                                "1 for each policy, with its enforcement and whether it is generated",
+                                rows.stream()
+                                        .map(row ->
+                                                new GaugeDataPointSnapshot(
+                                                        1,
+                                                        row.names.merge(
+                                                                settings(policy(latest, row.key))),
+                                                        null))),
+                        state(
+                                "at_risk",
+                                "1 while a goal of the policy fails",
+                                rows,
+                                row -> is(row.status, Result.FAIL)),
+                        state(
+                                "risk_accepted",
+                                "1 while only goals of single pods fail whose pause is accepted",
+                                rows,
+                                row -> isAccepted(row.key, row.status)),
+                        state(
+                                "unknown",
+                                "1 while no goal is known to fail, and one is not known to hold",
+                                rows,
+                                row -> is(row.status, Result.UNKNOWN)),
+                        state(
+                                "unavailable",
+                                "1 while some data cannot be read or written",
+                                rows,
+                                row -> isUnavailable(row.status)),
+                        state(
+                                "policy_refused",
+                                "1 while the policy has an error or cannot be read",
+                                rows,
+                                row -> isRefused(row.status)),
+                        state(
+                                "routing_conflict",
+                                "1 while fresh reports disagree about a leader",
+                                rows,
+                                row -> hasConflict(row.status)));
     }
 
-    static Tags names(String key) {
+    private static Row row(String key, PolicyStatus status) {
         int slash = key.indexOf('/');
-        return Tags.of(
-                "policy",
+        return new Row(
                 key,
-                "database_namespace",
-                key.substring(0, slash),
-                "database",
-                key.substring(slash + 1));
+                Labels.of(
+                        "policy",
+                        key,
+                        "database_namespace",
+                        key.substring(0, slash),
+                        "database",
+                        key.substring(slash + 1)),
+                status);
     }
 
-    private void remove(String key) {
-        @Nullable OfPolicy gone = gauges.remove(key);
-        if (gone != null) {
-            gone.remove();
-        }
+    private static GaugeSnapshot state(
+            String name, String help, List<Row> rows, Predicate<Row> test) {
+        return gauge(
+                name,
+                help,
+                rows.stream()
+                        .map(row ->
+                                new GaugeDataPointSnapshot(
+                                        test.test(row) ? 1 : 0, row.names, null)));
+    }
+
+    private static GaugeSnapshot gauge(
+            String name, String help, Stream<GaugeDataPointSnapshot> series) {
+        return new GaugeSnapshot(
+                new MetricMetadata("holdfast_database_" + name, help), series.toList());
     }
 
     /** Empty if no version of it could be read. */
-    private static Optional<DataPlacementPolicy> policy(
-            ClusterView view, String namespace, String name) {
-        return Optional.ofNullable(view.policy(namespace, name))
+    private static Optional<DataPlacementPolicy> policy(ClusterView view, String key) {
+        int slash = key.indexOf('/');
+        return view.policy(key)
                 .map(PolicyMembers::policy)
                 .or(() ->
-                        Optional.ofNullable(view.pendingPolicy(namespace, name))
+                        Optional.ofNullable(
+                                        view.pendingPolicy(
+                                                key.substring(0, slash), key.substring(slash + 1)))
                                 .flatMap(PendingPolicy::policy));
     }
 
-    private static Tags settings(Optional<DataPlacementPolicy> policy) {
-        return Tags.of(
+    private static Labels settings(Optional<DataPlacementPolicy> policy) {
+        return Labels.of(
                 "enforcement",
                 policy.map(each -> each.spec().enforcement().name()).orElse("unknown"),
                 "generated",

@@ -17,6 +17,9 @@ import java.util.Set;
 
 /** The command that a failing status names: it unparks or moves one member. */
 final class MemberCommands {
+    /** The search for a better place tries each node, and no status may cost that much. */
+    static final int MOST_NODES = 200;
+
     private MemberCommands() {}
 
     /**
@@ -45,6 +48,9 @@ final class MemberCommands {
         // While a zone is away all policies fail at once, and no move would be allowed.
         if (!down.isEmpty()
                 && pods.stream().noneMatch(pod -> Rebuild.waitsForLostDisk(view, pod))) {
+            return Optional.empty();
+        }
+        if (down.isEmpty() && view.nodeCount() > MOST_NODES) {
             return Optional.empty();
         }
         // The command itself says what to do about volumes that are new.

@@ -1,12 +1,12 @@
 package dev.holdfast.controller.status;
 
 import dev.holdfast.cluster.live.Kinds;
+import dev.holdfast.kube.ApiPatch;
 import dev.holdfast.policy.PolicyStatus;
 import dev.holdfast.policy.document.PolicyDecoder;
 import dev.holdfast.policy.document.PolicyEncoder;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.util.ArrayList;
@@ -28,7 +28,11 @@ final class PolicyObjects implements PolicyStatuses.Store {
 
     @Override
     public Optional<PolicyStatus> read(String namespace, String name) {
-        @Nullable GenericKubernetesResource object = named(namespace, name).get();
+        @Nullable GenericKubernetesResource object =
+                client.genericKubernetesResources(Kinds.POLICY.context())
+                        .inNamespace(namespace)
+                        .withName(name)
+                        .get();
         return object == null
                 ? Optional.empty()
                 : PolicyDecoder.status(object.getAdditionalProperties());
@@ -41,16 +45,10 @@ final class PolicyObjects implements PolicyStatuses.Store {
         // Another leader may have written meanwhile.
         checkedAt.ifPresent(time -> patch.add(new Operation("test", "/status/checkedAt", time)));
         patch.add(new Operation("add", "/status", PolicyEncoder.encode(status)));
-        named(namespace, name)
+        ApiPatch.target(client, Kinds.POLICY, namespace, name)
                 .subresource("status")
                 .patch(
                         PatchContext.of(PatchType.JSON),
                         client.getKubernetesSerialization().asJson(patch));
-    }
-
-    private Resource<GenericKubernetesResource> named(String namespace, String name) {
-        return client.genericKubernetesResources(Kinds.POLICY.context())
-                .inNamespace(namespace)
-                .withName(name);
     }
 }

@@ -21,6 +21,7 @@ import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -49,6 +50,12 @@ public final class PolicyStatuses extends Reconciler {
     /** A status is written no sooner than this if only the words of a report changed. */
     static final Duration REWORDED = Duration.ofMinutes(1);
 
+    /**
+     * No event tells that a webhook is in place. The more policies there are, the less often all
+     * are checked.
+     */
+    private static final Duration HOOK_CHECK_PER_POLICY = Duration.ofMillis(1).dividedBy(2);
+
     private final Store objects;
     private final Supplier<Map<ObjectId, List<Problem>>> refused;
     private final Optional<Function<String, WebhookCoverage>> coverage;
@@ -69,6 +76,8 @@ public final class PolicyStatuses extends Reconciler {
 
     /** Of each policy, how its webhook and the schedulers were at the last reconcile. */
     private final Map<String, Readiness> hooks = new HashMap<>();
+
+    private long nextHookCheck;
 
     /** By the view of this round. */
     private StatusAssessment assessment = new StatusAssessment(ClusterView.EMPTY, Instant.EPOCH);
@@ -115,6 +124,7 @@ public final class PolicyStatuses extends Reconciler {
         this.schedulers = schedulers;
         this.nanos = nanos;
         this.clock = clock;
+        this.nextHookCheck = nanos.getAsLong();
     }
 
     /**
@@ -161,6 +171,11 @@ public final class PolicyStatuses extends Reconciler {
      */
     public Optional<PolicyStatus> judged(String policy) {
         return Optional.ofNullable(judged.get(policy));
+    }
+
+    /** The same of all policies. It follows later judgements, and any thread may read it. */
+    public Map<String, PolicyStatus> judged() {
+        return Collections.unmodifiableMap(judged);
     }
 
     /** The keys of the policies that were judged, or found gone, since the last call. */
@@ -210,12 +225,15 @@ public final class PolicyStatuses extends Reconciler {
     @Override
     protected void beforeRound(ClusterView view) {
         moves.takeUnread().forEach(this::enqueue);
-        Schedulers now = schedulers.get();
-        hooks.forEach((key, before) -> {
-            if (!readiness(key, now).equals(before)) {
-                enqueue(key);
-            }
-        });
+        if (nanos.getAsLong() - nextHookCheck >= 0) {
+            nextHookCheck = nanos.getAsLong() + hooks.size() * HOOK_CHECK_PER_POLICY.toNanos();
+            Schedulers now = schedulers.get();
+            hooks.forEach((key, before) -> {
+                if (!readiness(key, now).equals(before)) {
+                    enqueue(key);
+                }
+            });
+        }
         // A view does not say when the cause changes for which a policy is pending.
         pending(view).forEach(this::enqueue);
         assessment = new StatusAssessment(view, clock.instant());

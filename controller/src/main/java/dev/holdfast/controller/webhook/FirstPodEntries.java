@@ -5,6 +5,7 @@ import static dev.holdfast.controller.webhook.Cel.condition;
 import dev.holdfast.policy.PolicySpec.Enforcement;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.presets.generate.NewPods;
+import dev.holdfast.view.StatelessPods;
 import io.fabric8.kubernetes.api.model.LabelSelectorBuilder;
 import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.MatchCondition;
@@ -73,7 +74,7 @@ record FirstPodEntries(WebhookEntries entries, WebhookSettings.FirstPods wanted)
                 "has(%s) && !(%s) || %s || %s"
                         .formatted(
                                 OWNERS,
-                                ownedBy(NewPods.STATELESS_OWNERS),
+                                ownedBy(StatelessPods.OWNERS),
                                 claim,
                                 hasVolume("has(v.hostPath)"));
         String initializer =

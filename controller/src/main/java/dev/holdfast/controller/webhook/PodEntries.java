@@ -3,20 +3,44 @@ package dev.holdfast.controller.webhook;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.LabelSelector;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.MutatingWebhook;
+import io.fabric8.kubernetes.api.model.admissionregistration.v1.MutatingWebhookBuilder;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 
 /** The entries for new pods. */
 record PodEntries(WebhookEntries entries) {
     /** One for the pods that a policy selects, and one for the initializers of each role. */
     List<MutatingWebhook> of(DataPlacementPolicy policy) {
+        List<MutatingWebhook> all = new ArrayList<>();
+        // A namespace has no dot, so two policies never have the same name here.
+        selectors(policy)
+                .forEach((what, selector) ->
+                        all.add(
+                                entry(
+                                                policy.label()
+                                                        + "."
+                                                        + policy.namespace()
+                                                        + "."
+                                                        + what,
+                                                policy)
+                                        .withObjectSelector(WebhookSelectors.of(selector))
+                                        .withNamespaceSelector(
+                                                WebhookSelectors.namespace(policy.namespace()))
+                                        .build()));
+        return all;
+    }
+
+    /** The selectors that get entries, by the ends of the entries' names. */
+    static Map<String, LabelSelector> selectors(DataPlacementPolicy policy) {
         Predicate<String> usable = WebhookSelectors.usableIn(policy);
         if (!usable.test("spec.selector")) {
-            return List.of();
+            return Map.of();
         }
-        List<MutatingWebhook> all = new ArrayList<>();
-        all.add(entry(policy, "pods", policy.spec().selector()));
+        Map<String, LabelSelector> all = new LinkedHashMap<>();
+        all.put("pods", policy.spec().selector());
         for (int i = 0; i < policy.spec().roles().size(); i++) {
             String what = "initializers-" + i;
             if (usable.test("spec.roles[" + i + "].initializers")) {
@@ -24,23 +48,20 @@ record PodEntries(WebhookEntries entries) {
                         .roles()
                         .get(i)
                         .initializers()
-                        .ifPresent(selector -> all.add(entry(policy, what, selector)));
+                        .ifPresent(selector -> all.put(what, selector));
             }
         }
         return all;
     }
 
-    private MutatingWebhook entry(DataPlacementPolicy policy, String what, LabelSelector selector) {
-        // A namespace has no dot, so two policies never have the same name here.
-        String name = policy.label() + "." + policy.namespace() + "." + what;
+    String failurePolicy(DataPlacementPolicy policy) {
+        return CoveredPolicies.isEnforced(policy) ? entries.enforcing() : WebhookEntries.IGNORE;
+    }
+
+    /** It has no selectors yet. */
+    MutatingWebhookBuilder entry(String name, DataPlacementPolicy policy) {
         return entries.mutating(name, "pods", WebhookEntries.rule("", "v1", "pods", "CREATE"))
-                .withFailurePolicy(
-                        CoveredPolicies.isEnforced(policy)
-                                ? entries.enforcing()
-                                : WebhookEntries.IGNORE)
-                .withReinvocationPolicy("IfNeeded")
-                .withObjectSelector(WebhookSelectors.of(selector))
-                .withNamespaceSelector(WebhookSelectors.namespace(policy.namespace()))
-                .build();
+                .withFailurePolicy(failurePolicy(policy))
+                .withReinvocationPolicy("IfNeeded");
     }
 }

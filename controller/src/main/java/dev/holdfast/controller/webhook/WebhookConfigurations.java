@@ -36,6 +36,14 @@ public final class WebhookConfigurations implements LeaderTask {
     /** After a call that failed. */
     static final Duration AGAIN = Duration.ofSeconds(2);
 
+    /**
+     * With thousands of policies a round is slow, for the API server too. The next one waits so
+     * many times as long.
+     */
+    private static final int REST = 4;
+
+    private static final Duration LONGEST_REST = Duration.ofSeconds(5);
+
     private static final String VALIDATING = "zz-holdfast-policies";
 
     /**
@@ -205,9 +213,11 @@ public final class WebhookConfigurations implements LeaderTask {
         if (known || now.isEmpty() || nanos.getAsLong() - notBefore < 0) {
             return;
         }
+        long begun = nanos.getAsLong();
         Round round = new Round(now.get());
         round.keep(readable(view));
         readAt = nanos.getAsLong();
+        notBefore = readAt + Math.min(REST * (readAt - begun), LONGEST_REST.toNanos());
         written = Set.copyOf(round.policies);
         readBack =
                 round.bundles.size() == 1 ? round.bundles.stream().findFirst() : Optional.empty();

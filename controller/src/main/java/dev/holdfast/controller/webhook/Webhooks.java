@@ -36,7 +36,18 @@ final class Webhooks {
         entries.settings()
                 .firstPods()
                 .ifPresent(wanted -> first.addAll(new FirstPodEntries(entries, wanted).all()));
-        return ConfigurationPart.split(first, policies.all(), new PodEntries(entries)::of);
+        PodEntries pods = new PodEntries(entries);
+        SharedEntries shared = SharedEntries.of(pods, policies.all());
+        first.addAll(shared.entries());
+        List<ConfigurationPart> parts =
+                ConfigurationPart.split(
+                        first,
+                        policies.all().stream()
+                                .filter(policy -> !shared.policies().contains(policy.key()))
+                                .toList(),
+                        pods::of);
+        parts.getFirst().policies().addAll(shared.policies());
+        return parts;
     }
 
     /** For {@link WebhookProbe}. It fails closed, so that the API server tells what went wrong. */

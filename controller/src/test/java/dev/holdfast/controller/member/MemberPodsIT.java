@@ -14,6 +14,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
@@ -100,8 +101,8 @@ final class MemberPodsIT {
 
     @Test
     void labelIsWrittenOnConditionOfWhatWasRead() {
-        pods.label(member(), Optional.of("pg"));
-        pods.label(member(), Optional.empty());
+        pods.label(member(), Optional.of("pg"), Map.of());
+        pods.label(member(), Optional.empty(), Map.of());
 
         assertThat(writes)
                 .hasSize(2)
@@ -126,7 +127,7 @@ final class MemberPodsIT {
     @Test
     void podWithOtherLabelsThanTheViewKnowsIsLeftAlone() {
         labels = "{\"app\": \"web\"}";
-        pods.label(member(), Optional.of("pg"));
+        pods.label(member(), Optional.of("pg"), Map.of());
         pods.replace(member());
 
         assertThat(writes).isEmpty();

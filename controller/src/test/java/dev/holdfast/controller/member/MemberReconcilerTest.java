@@ -35,13 +35,17 @@ final class MemberReconcilerTest {
             new MemberReconciler(
                     new MemberReconciler.Writes() {
                         @Override
-                        public void label(PodState pod, Optional<String> policy) {
-                            written.add(pod.name() + "=" + policy.orElse(""));
-                        }
-
-                        @Override
-                        public void locate(PodState pod, Map<String, String> domains) {
-                            located.add(pod.name() + " " + domains);
+                        public void label(
+                                PodState pod,
+                                Optional<String> policy,
+                                Map<String, String> domains) {
+                            if (!policy.equals(
+                                    Optional.ofNullable(pod.labels().get(WellKnown.POLICY)))) {
+                                written.add(pod.name() + "=" + policy.orElse(""));
+                            }
+                            if (!domains.isEmpty()) {
+                                located.add(pod.name() + " " + domains);
+                            }
                         }
 
                         @Override

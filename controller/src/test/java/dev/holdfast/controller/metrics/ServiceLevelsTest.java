@@ -8,8 +8,6 @@ import dev.holdfast.policy.document.DecodedPolicy;
 import dev.holdfast.policy.document.PolicyDecoder;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
-import io.micrometer.core.instrument.Counter;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -41,9 +39,10 @@ final class ServiceLevelsTest {
     private final AtomicLong seconds = new AtomicLong();
     private final AtomicReference<Optional<PolicyStatus>> judged =
             new AtomicReference<>(Optional.empty());
-    private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
+
     private final ServiceLevels levels =
-            new ServiceLevels(_ -> judged.get(), registry, () -> seconds.get() * 1_000_000_000);
+            new ServiceLevels(
+                    _ -> judged.get(), () -> Set.of("db/pg"), () -> seconds.get() * 1_000_000_000);
 
     @SuppressWarnings("unchecked") // A YAML object.
     private static Map<String, Object> tree(String yaml) {
@@ -68,11 +67,11 @@ final class ServiceLevelsTest {
     }
 
     private double counted(String what, String result) {
-        Counter counter =
-                registry.find("holdfast.service.level.seconds")
-                        .tags("policy", "db/pg", "role", "data", "what", what, "result", result)
-                        .counter();
-        return counter == null ? -1 : counter.count();
+        return Scrape.of(levels)
+                .getOrDefault(
+                        "holdfast_service_level_seconds_total{policy=\"db/pg\",result=\"%s\",role=\"data\",what=\"%s\"}"
+                                .formatted(result, what),
+                        -1.0);
     }
 
     private void leadAt(long second) {
@@ -87,7 +86,7 @@ final class ServiceLevelsTest {
 
     @Test
     void everyInstanceHasEveryCounterBeforeItLeads() {
-        assertThat(registry.getMeters()).hasSize(9);
+        assertThat(Scrape.of(levels)).hasSize(9);
         assertThat(counted("read", "fail")).isZero();
     }
 
@@ -120,6 +119,6 @@ final class ServiceLevelsTest {
     void countersGoWithTheirPolicy() {
         levels.changed(new Changed(VIEW, ClusterView.EMPTY, Set.of("db"), Set.of(), Set.of()));
 
-        assertThat(registry.getMeters()).isEmpty();
+        assertThat(Scrape.of(levels)).isEmpty();
     }
 }

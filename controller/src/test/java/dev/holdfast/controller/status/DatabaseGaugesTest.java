@@ -1,78 +1,72 @@
 package dev.holdfast.controller.status;
 
-import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.controller.Scene;
 import dev.holdfast.controller.metrics.DatabaseGauges;
+import dev.holdfast.controller.metrics.Scrape;
 import dev.holdfast.policy.document.Problem;
 import dev.holdfast.view.AcceptedRisks;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.DatabaseFacts;
 import dev.holdfast.view.PendingPolicy;
-import io.micrometer.core.instrument.Gauge;
-import io.micrometer.core.instrument.Tag;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /** The series of a database follow its status. */
 final class DatabaseGaugesTest extends StatusScene {
     private static final ClusterView SAFE = withMembers("n-a", "n-b", "n-c");
 
-    private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
-    private final DatabaseGauges gauges =
-            new DatabaseGauges(statuses::judged, statuses::takeNewlyJudged, registry);
+    private final DatabaseGauges gauges = new DatabaseGauges(statuses.judged());
 
     /** The states that are 1 a while after the change. */
     private List<String> statesOf(ClusterView view) {
         seconds.addAndGet(10);
         lead(view);
         gauges.lead(view);
-        return registry.getMeters().stream()
-                .filter(meter -> ((Gauge) meter).value() == 1)
-                .map(meter -> meter.getId().getName().replace("holdfast.database.", ""))
+        return Scrape.of(gauges).entrySet().stream()
+                .filter(series -> series.getValue() == 1)
+                .map(series -> series.getKey().replaceAll("holdfast_database_|\\{.*", ""))
                 .filter(name -> !name.equals("info"))
                 .sorted()
                 .toList();
     }
 
-    private Map<String, String> info() {
-        return registry.get("holdfast.database.info").gauge().getId().getTags().stream()
-                .collect(Collectors.toMap(Tag::getKey, Tag::getValue));
+    private List<String> info() {
+        return Scrape.of(gauges).keySet().stream()
+                .filter(name -> name.startsWith("holdfast_database_info{"))
+                .toList();
     }
 
     @Test
     void theStatesFollowTheMembers() {
         assertThat(statesOf(SAFE)).isEmpty();
-        assertThat(statesOf(withUnready(SAFE, "db-0"))).containsExactly("at.risk");
-        assertThat(statesOf(withUnready(last, "db-1"))).containsExactly("at.risk", "unavailable");
+        assertThat(statesOf(withUnready(SAFE, "db-0"))).containsExactly("at_risk");
+        assertThat(statesOf(withUnready(last, "db-1"))).containsExactly("at_risk", "unavailable");
         assertThat(statesOf(SAFE)).isEmpty();
-        assertThat(registry.getMeters()).hasSize(7);
+        assertThat(Scrape.of(gauges)).hasSize(7);
     }
 
     @Test
     void aChangedPolicyHasOneSeriesOfInformation() {
         statesOf(SAFE);
         assertThat(info())
-                .containsOnly(
-                        entry("policy", "db/db"),
-                        entry("database_namespace", "db"),
-                        entry("database", "db"),
-                        entry("enforcement", "Warn"),
-                        entry("generated", "false"));
+                .containsExactly(
+                        "holdfast_database_info{database=\"db\",database_namespace=\"db\",enforcement=\"Warn\",generated=\"false\",policy=\"db/db\"}");
 
         var enforced = (Change.PolicyPut) Scene.policyOf("Enforce", "replication: {factor: 3}");
         statesOf(SAFE.apply(new Change.PolicyPut(enforced.policy().asGenerated())));
 
-        assertThat(info()).contains(entry("enforcement", "Enforce"), entry("generated", "true"));
-        assertThat(registry.getMeters()).hasSize(7);
+        assertThat(info())
+                .singleElement()
+                .asString()
+                .contains("enforcement=\"Enforce\",generated=\"true\"");
+        assertThat(Scrape.of(gauges)).hasSize(7);
     }
 
     @Test
@@ -80,7 +74,7 @@ final class DatabaseGaugesTest extends StatusScene {
         statesOf(SAFE);
         statesOf(SAFE.apply(new Change.PolicyGone("db", "db")));
 
-        assertThat(registry.getMeters()).isEmpty();
+        assertThat(Scrape.of(gauges)).isEmpty();
     }
 
     @Test
@@ -88,9 +82,9 @@ final class DatabaseGaugesTest extends StatusScene {
         statesOf(withUnready(SAFE, "db-0"));
         statuses.follow(last);
         gauges.follow(last);
-        assertThat(registry.getMeters()).isEmpty();
+        assertThat(Scrape.of(gauges)).isEmpty();
 
-        assertThat(statesOf(last)).containsExactly("at.risk");
+        assertThat(statesOf(last)).containsExactly("at_risk");
     }
 
     @Test
@@ -98,11 +92,11 @@ final class DatabaseGaugesTest extends StatusScene {
         refused.put(ID, List.of(new Problem("spec.later", "unknown field")));
 
         assertThat(statesOf(pending(new PendingPolicy("db", "db", Optional.empty()))))
-                .containsExactly("policy.refused", "unknown");
-        assertThat(info()).contains(entry("enforcement", "unknown"));
+                .containsExactly("policy_refused", "unknown");
+        assertThat(info()).singleElement().asString().contains("enforcement=\"unknown\"");
 
         statesOf(ClusterView.EMPTY);
-        assertThat(registry.getMeters()).isEmpty();
+        assertThat(Scrape.of(gauges)).isEmpty();
     }
 
     @Test
@@ -132,7 +126,7 @@ final class DatabaseGaugesTest extends StatusScene {
                                         Set.of(),
                                         Set.of(),
                                         Map.of())));
-        assertThat(statesOf(withUnready(SAFE, "db-0").apply(accepted))).containsExactly("at.risk");
+        assertThat(statesOf(withUnready(SAFE, "db-0").apply(accepted))).containsExactly("at_risk");
 
         ClusterView single =
                 withMembers("n-a")
@@ -140,7 +134,7 @@ final class DatabaseGaugesTest extends StatusScene {
                                 Scene.policyOf(
                                         "Warn",
                                         "replication: {factor: 1}\n    survive: [{lose: {node: 1}}]"));
-        assertThat(statesOf(single)).containsExactly("at.risk");
-        assertThat(statesOf(single.apply(accepted))).containsExactly("at.risk", "risk.accepted");
+        assertThat(statesOf(single)).containsExactly("at_risk");
+        assertThat(statesOf(single.apply(accepted))).containsExactly("at_risk", "risk_accepted");
     }
 }

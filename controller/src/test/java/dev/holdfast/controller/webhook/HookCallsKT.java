@@ -2,6 +2,7 @@ package dev.holdfast.controller.webhook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.cluster.live.Kinds;
 import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.NodeSpec;
 import dev.holdfast.harness.StatefulSetSpec;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -64,6 +66,34 @@ final class HookCallsKT extends RunningLeader {
 
         cluster.kubectl("delete", "dpp", "--all", "-n", namespace).orThrow();
         cluster.await(() -> entries(namespace).isEmpty(), "no entry without its policy");
+    }
+
+    @Test
+    void policiesThatShareAnEntryCauseTheSameCalls() {
+        String many = cluster.namespace();
+        String few = cluster.namespace();
+        apply(
+                policy(few, "own", "Enforce")
+                        + IntStream.range(0, SharedEntries.LEAST)
+                                .mapToObj(i -> policy(many, "db-" + i, "Enforce"))
+                                .collect(Collectors.joining()));
+        cluster.await(
+                () -> String.valueOf(configuration(PODS)).contains("'%s/db-99'".formatted(many)),
+                "a shared entry");
+        cluster.await(
+                () -> {
+                    createPod(few, "member-" + UUID.randomUUID(), Map.of("db", "own"));
+                    return !called.isEmpty();
+                },
+                "a call");
+        assertThat(entries(many)).isEmpty();
+
+        called.clear();
+        createPod(few, "with-labels-of-another-namespace", Map.of("db", "db-7"));
+        createPod(many, "plain", Map.of("app", "web"));
+        createPod(many, "member", Map.of("db", "db-7"));
+        assertThat(called).containsExactly(KEY + "/admission/pods member");
+        cluster.kubectl("delete", "--raw=" + Kinds.POLICY.path(many)).orThrow();
     }
 
     /** Whether a dry run of a merge patch makes the API server call a webhook. */

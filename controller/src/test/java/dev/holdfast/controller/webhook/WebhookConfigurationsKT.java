@@ -130,7 +130,9 @@ final class WebhookConfigurationsKT extends RunningLeader {
                                 WebhooksTest.policy(
                                         "shop",
                                         "db-" + i,
-                                        "selector: {matchExpressions: [{key: a, operator: In,"
+                                        "selector: {matchExpressions: [{key: a"
+                                                + i
+                                                + ", operator: In,"
                                                 + " values: [%s]}]}"
                                                         .formatted(
                                                                 IntStream.range(100, 160)

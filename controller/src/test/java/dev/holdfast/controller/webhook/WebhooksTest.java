@@ -8,7 +8,9 @@ import dev.holdfast.controller.webhook.WebhookSettings.Address;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.document.DecodedPolicy;
 import dev.holdfast.policy.document.PolicyDecoder;
+import io.fabric8.kubernetes.api.model.admissionregistration.v1.MutatingWebhook;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -247,6 +249,29 @@ final class WebhooksTest {
         assertThat(mutating(SETTINGS, "/volumes", many).toString())
                 .contains("chooses-a-volume")
                 .doesNotContain("enforced-namespace");
+    }
+
+    @Test
+    void thousandsOfLikePoliciesFitIntoOneConfiguration() {
+        DataPlacementPolicy odd = policy("shop", "pg", "selector: {matchLabels: {other: db}}");
+        List<DataPlacementPolicy> all = new ArrayList<>(List.of(odd));
+        IntStream.range(0, 3000)
+                .forEach(i ->
+                        all.add(
+                                policy(
+                                        "team-" + i,
+                                        "pg",
+                                        "selector: {matchLabels: {app: db-%d}}".formatted(i))));
+
+        assertThat(new Webhooks(SETTINGS, ACCESS, all).mutating("us"))
+                .singleElement()
+                .satisfies(part -> {
+                    assertThat(part.policies()).hasSize(3001);
+                    assertThat(part.entries())
+                            .extracting(MutatingWebhook::getName)
+                            .contains("pg.shop.pods.holdfast.dev")
+                            .hasSizeLessThan(10);
+                });
     }
 
     @Test

@@ -331,7 +331,8 @@ final class RunningClusterKT {
         cluster.undo(() -> cluster.kubectl("delete", "pv", ceph, "--wait=false").orThrow());
 
         ClusterListing listing =
-                ClusterListing.of(cluster.client(), List.of("kube-public"), List.of(), false);
+                ClusterListing.of(
+                        cluster.client(), List.of("kube-public"), List.of(), false, _ -> {});
         Run survive = ask(cluster.kubeconfig(), "survive", "-n", "kube-public");
         Run init = ask(cluster.kubeconfig(), "init", "-n", "kube-public");
 

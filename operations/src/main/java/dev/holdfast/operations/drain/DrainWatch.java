@@ -4,7 +4,7 @@ import dev.holdfast.cluster.live.Kinds;
 import dev.holdfast.cluster.live.TreeWatch;
 import dev.holdfast.cluster.object.Field;
 import dev.holdfast.exit.CommandFailed;
-import dev.holdfast.kube.ApiLists;
+import dev.holdfast.kube.ListRequest;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,8 +33,8 @@ final class DrainWatch implements AutoCloseable {
 
     /** Reads them once. */
     void list(KubernetesClient client) {
-        ApiLists.pages(client, Kinds.NODE, "", this::putNode);
-        ApiLists.pages(client, Kinds.POD, "", this::putPod);
+        ListRequest.of(Kinds.NODE, "").all(client, this::putNode);
+        ListRequest.of(Kinds.POD, "").all(client, this::putPod);
     }
 
     /** Keeps them current, and returns when all have been listed. */

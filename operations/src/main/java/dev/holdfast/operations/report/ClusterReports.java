@@ -5,7 +5,7 @@ import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.exit.CommandFailed;
 import dev.holdfast.exit.ExitCode;
 import dev.holdfast.kube.ApiErrors;
-import dev.holdfast.kube.ApiLists;
+import dev.holdfast.kube.ListRequest;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.policy.document.ValuePath;
 import dev.holdfast.report.DataReport;
@@ -62,7 +62,8 @@ public record ClusterReports(KubernetesClient client, String namespace) implemen
     public List<DataReport> existing() throws IOException {
         List<DataReport> ours = new ArrayList<>();
         try {
-            ApiLists.pages(client, Kinds.REPORT, namespace, it -> ours(it).ifPresent(ours::add));
+            ListRequest.of(Kinds.REPORT, namespace)
+                    .all(client, it -> ours(it).ifPresent(ours::add));
         } catch (KubernetesClientException e) {
             throw new IOException("reports cannot be listed: " + ApiErrors.of(e), e);
         }

@@ -1,7 +1,7 @@
 package dev.holdfast.operations.report;
 
 import dev.holdfast.cluster.live.Kinds;
-import dev.holdfast.kube.ApiLists;
+import dev.holdfast.kube.ListRequest;
 import dev.holdfast.report.DataReport;
 import dev.holdfast.reporters.target.Target;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -27,8 +27,8 @@ final class SingleRound {
      */
     static List<Target> targets(
             KubernetesClient client, String namespace, DatabaseInventory inventory) {
-        ApiLists.pages(client, Kinds.POD, namespace, inventory::put);
-        ApiLists.pages(client, Kinds.STATEFUL_SET, namespace, inventory::put);
+        ListRequest.of(Kinds.POD, namespace).all(client, inventory::put);
+        ListRequest.of(Kinds.STATEFUL_SET, namespace).all(client, inventory::put);
         return inventory.changed().stream()
                 .flatMap(it -> inventory.targets(it, new ListedResources(client)).stream())
                 .toList();

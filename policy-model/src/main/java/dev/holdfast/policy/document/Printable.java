@@ -45,8 +45,10 @@ public final class Printable {
      * example {@code a no-break space (U+00A0): replace it with a plain space}.
      */
     public static Optional<String> invisible(String text) {
-        for (int i = 0; i < text.length(); i++) {
-            if (text.charAt(i) > '~' && isInvisible(text.codePointAt(i))) {
+        // It runs for each word of a dump, and the first compiler makes charAt four calls.
+        char[] characters = text.toCharArray();
+        for (int i = 0; i < characters.length; i++) {
+            if (characters[i] > '~' && isInvisible(text.codePointAt(i))) {
                 return Optional.of(describe(text.codePointAt(i)));
             }
         }

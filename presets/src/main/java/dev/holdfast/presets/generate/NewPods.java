@@ -14,6 +14,7 @@ import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.StatefulSetState;
+import dev.holdfast.view.StatelessPods;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -31,8 +32,6 @@ import java.util.stream.Stream;
  * its StatefulSet, so a yes is no promise: {@link Databases} decides. For any thread.
  */
 public final class NewPods {
-    /** Their pods are exporters, routers and agents, unless they have a disk. */
-    public static final List<String> STATELESS_OWNERS = List.of("ReplicaSet", "DaemonSet", "Job");
 
     private static final Set<String> WITH_POLICY =
             Set.of(GeneralRules.MAJORITY, GeneralRules.ONE_COPY);
@@ -76,7 +75,7 @@ public final class NewPods {
             return WITH_POLICY.contains(said.get().strip().toLowerCase(Locale.ROOT));
         }
         boolean stateless =
-                pod.owner().map(its -> STATELESS_OWNERS.contains(its.kind())).orElse(true);
+                pod.owner().map(its -> StatelessPods.OWNERS.contains(its.kind())).orElse(true);
         return (!stateless || Workload.hasDisk(pod))
                 && Recognition.of(view, List.of(pod), presets, PresetResources.NONE).stream()
                         .anyMatch(database -> !database.preset().roles().isEmpty());

@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -24,13 +25,15 @@ import org.jspecify.annotations.Nullable;
 public final class Recognition {
     private static final int MOST_REMEMBERED = 128;
 
+    /** One for each preset. A watch asks for all of them at each change of a namespace. */
+    private static final Map<String, Pattern> IMAGE_PATTERNS = new ConcurrentHashMap<>();
+
     private final ClusterView view;
     private final PresetResources resources;
     private final List<Matcher> matchers;
     private final Consumer<RecognisedDatabase> refused;
     private final Map<List<Object>, RecognisedDatabase> found = new LinkedHashMap<>();
-    private List<Object> lastLooks = List.of();
-    private List<Matcher> lastCandidates = List.of();
+    private final Map<List<Object>, List<Matcher>> byLooks = new HashMap<>();
 
     private Recognition(
             ClusterView view,
@@ -68,19 +71,21 @@ public final class Recognition {
         return List.copyOf(recognition.found.values());
     }
 
-    /** Whether some preset knows the labels and images of a pod. For one thread. */
+    /**
+     * Whether some preset knows the labels, the images and the kind of owner of a pod. For one
+     * thread.
+     */
     public static Predicate<PodState> candidates(List<Preset> presets) {
         Recognition recognition =
                 new Recognition(ClusterView.EMPTY, presets, PresetResources.NONE, _ -> {});
-        return pod -> {
-            recognition.matchers.forEach(Matcher::trim);
-            return !recognition.candidates(pod).isEmpty();
-        };
+        return pod ->
+                recognition.candidates(pod).stream().anyMatch(matcher -> matcher.mayBeOwnedAs(pod));
     }
 
     /** For the end of an image: whole parts of its path, whatever the registry is. */
     public static Pattern imagePattern(String image) {
-        return Pattern.compile("(?:^|/)(?:" + image + ")$");
+        return IMAGE_PATTERNS.computeIfAbsent(
+                image, _ -> Pattern.compile("(?:^|/)(?:" + image + ")$"));
     }
 
     /** The presets that know the pod's labels and images. The pods of a Deployment ask once. */
@@ -91,11 +96,12 @@ public final class Recognition {
                         pod.software().containers().stream()
                                 .map(Software.Container::image)
                                 .toList());
-        if (!looks.equals(lastLooks)) {
-            lastLooks = looks;
-            lastCandidates = matchers.stream().filter(matcher -> matcher.knows(pod)).toList();
+        if (byLooks.size() > MOST_REMEMBERED) {
+            byLooks.clear();
+            matchers.forEach(Matcher::trim);
         }
-        return lastCandidates;
+        return byLooks.computeIfAbsent(
+                looks, _ -> matchers.stream().filter(matcher -> matcher.knows(pod)).toList());
     }
 
     private void add(PodState pod) {
@@ -126,13 +132,11 @@ public final class Recognition {
         private final Optional<Pattern> image;
         private final Map<String, Boolean> images = new HashMap<>();
         private final Map<Map<String, String>, LabelSelector> selectors = new HashMap<>();
-
-        /** Whether the selector names labels. Else one serves all databases. */
-        private final boolean templated;
+        private @Nullable Boolean templated;
 
         Matcher(Preset preset) {
             this.preset = preset;
-            this.templated = preset.selector().toString().contains("<");
+
             this.image = preset.match().flatMap(Preset.Match::image).map(Recognition::imagePattern);
             if (preset.selector().get("matchLabels") instanceof Map<?, ?> labels) {
                 labels.forEach(
@@ -143,6 +147,9 @@ public final class Recognition {
 
         /** The values of {@link Preset#each}; null when the pod lacks a label. */
         @Nullable Map<String, String> labels(PodState pod) {
+            if (!preset.each().isEmpty() && !pod.labels().containsKey(preset.each().getFirst())) {
+                return null;
+            }
             for (Map.Entry<String, String> label : fixed.entrySet()) {
                 if (!label.getValue().equals(pod.labels().get(label.getKey()))) {
                     return null;
@@ -173,11 +180,28 @@ public final class Recognition {
                     && image.map(pattern -> runs(pod, pattern)).orElse(true)
                     && selectors
                             .computeIfAbsent(
-                                    templated ? labels : Map.of(),
+                                    isTemplated() ? labels : Map.of(),
                                     its ->
                                             PolicyTree.decodedSelector(
                                                     PolicyTree.selector(preset, its)))
                             .matches(pod.labels());
+        }
+
+        /** Whether the selector names labels. Else one serves all databases. */
+        private boolean isTemplated() {
+            if (templated == null) {
+                templated = preset.selector().toString().contains("<");
+            }
+            return templated;
+        }
+
+        /** Without a view, nothing tells what owns its StatefulSet. */
+        boolean mayBeOwnedAs(PodState pod) {
+            return Workload.isOwnedBy(pod, "StatefulSet")
+                    || preset.match()
+                            .flatMap(Preset.Match::owner)
+                            .map(kind -> owners(pod).anyMatch(kind.asMatchPredicate()))
+                            .orElse(true);
         }
 
         boolean fits(PodState pod, Map<String, String> labels) {

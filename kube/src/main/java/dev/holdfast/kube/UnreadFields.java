@@ -1,11 +1,11 @@
-package dev.holdfast.cluster.document;
+package dev.holdfast.kube;
 
 import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The fields of a value that a sink does not read, as a tree of names. The items of a list share
- * one. Immutable.
+ * The fields of a value that nobody reads, as a tree of names. The items of a list share one.
+ * Immutable.
  */
 public final class UnreadFields {
     /** Every field is read. */
@@ -46,13 +46,18 @@ public final class UnreadFields {
         return fields.getOrDefault(name, NOTHING);
     }
 
+    /** The same for the objects of a resource. */
+    public UnreadFields of(ApiResource resource) {
+        return resource.group().isEmpty() ? at(resource.kind()) : NOTHING;
+    }
+
     /** Whether the whole value is not read. */
     public boolean isAll() {
         return all;
     }
 
     /** Whether some fields of the value are not read. */
-    boolean isPart() {
+    public boolean isPart() {
         return !fields.isEmpty();
     }
 }

@@ -1,0 +1,225 @@
+package dev.holdfast.benchmarks;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The service and {@code drain-check} at a real API server with a {@link MixedDump}. */
+final class LargeCluster {
+    private static final int DATABASES_OF_TEAM = 4;
+    private static final Duration LONGEST = Duration.ofMinutes(30);
+    private static final int STEADY_SECONDS = 60;
+
+    private final FilledApiServer api;
+    private final Path work;
+    private final String launcher;
+    private final int teams;
+    private final Nodes nodes;
+
+    private LargeCluster(FilledApiServer api, Path work, String launcher, int pods) {
+        this.api = api;
+        this.work = work;
+        this.launcher = launcher;
+        this.teams = pods / MixedDump.PODS_OF_TEAM;
+        this.nodes = MixedDump.nodes(pods);
+    }
+
+    /** {@code PODS WORK BINARIES LAUNCHER} */
+    public static void main(String[] arguments) throws Exception {
+        Path work = Path.of(arguments[1]).toAbsolutePath();
+        Path dump = work.resolve("dump.json");
+        MixedDump.main(new String[] {arguments[0], "many", dump.toString()});
+        try (FilledApiServer api = new FilledApiServer(work, Path.of(arguments[2]))) {
+            Runtime.getRuntime().addShutdownHook(new Thread(api::close));
+            api.start(dump);
+            Files.delete(dump);
+            LargeCluster cluster =
+                    new LargeCluster(api, work, arguments[3], Integer.parseInt(arguments[0]));
+            System.out.printf(Locale.ROOT, "pods\t%s%n", arguments[0]);
+            cluster.ask();
+            cluster.serve();
+        }
+    }
+
+    private void ask() throws IOException, InterruptedException {
+        long begun = System.nanoTime();
+        for (String list :
+                List.of(
+                        "/api/v1/nodes",
+                        "/api/v1/pods",
+                        "/api/v1/persistentvolumes",
+                        "/api/v1/persistentvolumeclaims",
+                        "/apis/apps/v1/statefulsets")) {
+            api.kubectl("get", "--raw=" + list);
+        }
+        System.out.printf(Locale.ROOT, "kubectl fetches all\t%.1f s%n", since(begun));
+        begun = System.nanoTime();
+        int code =
+                new ProcessBuilder(
+                                launcher,
+                                "drain-check",
+                                nodes.name(0),
+                                "--kubeconfig=" + api.kubeconfig())
+                        .redirectErrorStream(true)
+                        .redirectOutput(work.resolve("drain-check.log").toFile())
+                        .start()
+                        .waitFor();
+        // 0, 1 and 2 are answers.
+        if (code > 2) {
+            throw new IOException(Files.readString(work.resolve("drain-check.log")));
+        }
+        System.out.printf(Locale.ROOT, "drain-check\t%.1f s%n", since(begun));
+    }
+
+    private void serve()
+            throws IOException, InterruptedException, GeneralSecurityException, ExecutionException {
+        SteadyLoad load = new SteadyLoad(api, nodes, teams);
+        int port = ServiceProcess.freePort();
+        Path certificate = work.resolve("tls.crt");
+        Path config =
+                Files.writeString(
+                        work.resolve("holdfast.yaml"),
+                        """
+                        protect: Enforce
+                        admission:
+                          listen: {host: 127.0.0.1, port: %1$d, tls: {certificate: "%2$s", key: "%3$s"}}
+                          url: https://127.0.0.1:%1$d
+                          caBundle: "%2$s"
+                        """
+                                .formatted(port, certificate, work.resolve("tls.key")));
+        Duration ofApi = api.cpu();
+        try (ServiceProcess service =
+                ServiceProcess.serve(
+                        launcher,
+                        work.resolve("service.log"),
+                        List.of("--config=" + config, "--kubeconfig=" + api.kubeconfig()),
+                        Map.of("JDK_JAVA_OPTIONS", "-XX:MaxRAM=512m -XX:MaxRAMPercentage=60"))) {
+            service.ready();
+            print("ready", service, ofApi);
+            awaitJudged(service, teams);
+            System.out.printf(
+                    Locale.ROOT,
+                    "a new database has a policy and a status\t%.1f s%n",
+                    newDatabase());
+            awaitJudged(service, teams * DATABASES_OF_TEAM + 2);
+            print("all judged", service, ofApi);
+            awaitRest(service);
+            print("at rest", service, ofApi);
+            steady(service, load, port, certificate);
+            System.out.printf(
+                    Locale.ROOT, "peak memory\t%d MiB%n", service.kibibytes("VmHWM") >> 10);
+            System.out.printf(Locale.ROOT, "live heap\t%d MiB%n", service.liveBytes() >> 20);
+        }
+    }
+
+    private static void awaitJudged(ServiceProcess service, int databases)
+            throws IOException, InterruptedException {
+        while (service.metrics()
+                        .lines()
+                        .filter(line -> line.startsWith("holdfast_databases{"))
+                        .mapToDouble(
+                                line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
+                        .sum()
+                < databases) {
+            if (service.age().compareTo(LONGEST) > 0) {
+                throw new IOException("fewer than " + databases + " databases are judged");
+            }
+            Thread.sleep(Duration.ofSeconds(5));
+        }
+    }
+
+    /** The labels of the members may come after their statuses. */
+    private void awaitRest(ServiceProcess service) throws IOException, InterruptedException {
+        String unlabelled =
+                "/api/v1/pods?limit=1&labelSelector=app.kubernetes.io/name%3Detcd,!holdfast.dev/policy&fieldSelector=metadata.namespace!%3Dnew";
+        while (!api.send("GET", unlabelled, "").path("items").isEmpty()
+                && service.age().compareTo(LONGEST) < 0) {
+            Thread.sleep(Duration.ofSeconds(10));
+        }
+    }
+
+    /** While most of the others still wait for theirs. */
+    private double newDatabase() throws IOException, InterruptedException {
+        ObjectNode set =
+                SteadyLoad.unborn(
+                        api.send(
+                                "GET", "/apis/apps/v1/namespaces/team-0/statefulsets/t0-etcd", ""));
+        set.withObjectProperty("metadata").put("namespace", "new");
+        api.send("POST", "/api/v1/namespaces", "{\"metadata\": {\"name\": \"new\"}}");
+        long begun = System.nanoTime();
+        api.send("POST", "/apis/apps/v1/namespaces/new/statefulsets", set);
+        while (!api.send(
+                        "GET",
+                        "/apis/holdfast.dev/v1alpha1/namespaces/new/dataplacementpolicies",
+                        "")
+                .at("/items/0")
+                .has("status")) {
+            if (since(begun) > LONGEST.toSeconds()) {
+                throw new IOException("the new database gets no policy");
+            }
+            Thread.sleep(200);
+        }
+        return since(begun);
+    }
+
+    private void steady(ServiceProcess service, SteadyLoad load, int port, Path certificate)
+            throws IOException, InterruptedException, GeneralSecurityException, ExecutionException {
+        Duration ofService = service.cpu();
+        Duration ofApi = api.cpu();
+        long begun = System.nanoTime();
+        try (Caller admission =
+                        new Caller.Plain(
+                                Caller.trusting(certificate)
+                                        .getSocketFactory()
+                                        .createSocket("127.0.0.1", port));
+                Caller extender = Caller.plain(service.port());
+                Caller forLag = Caller.plain(service.port())) {
+            load.run(STEADY_SECONDS, admission, extender, forLag);
+        }
+        double seconds = since(begun);
+        System.out.printf(
+                Locale.ROOT,
+                "steady\t%.0f events a second\tservice %.2f cores\tAPI server and etcd %.2f cores%n",
+                load.events.get() / seconds,
+                seconds(service.cpu().minus(ofService)) / seconds,
+                seconds(api.cpu().minus(ofApi)) / seconds);
+        print("lag of the view", load.lag);
+        print("webhook for pods", load.podHook);
+        print("filter", load.filter);
+    }
+
+    private void print(String step, ServiceProcess service, Duration ofApi) {
+        System.out.printf(
+                Locale.ROOT,
+                "%s\t%.0f s\tservice %.0f s of processor time\tAPI server and etcd %.0f s%n",
+                step,
+                seconds(service.age()),
+                seconds(service.cpu()),
+                seconds(api.cpu().minus(ofApi)));
+    }
+
+    private static void print(String what, Samples times) {
+        System.out.printf(
+                Locale.ROOT,
+                "%s\tmedian %.1f ms\tp99 %.1f ms\tslowest %.1f ms%n",
+                what,
+                times.micros(0.5) / 1e3,
+                times.micros(0.99) / 1e3,
+                times.micros(1) / 1e3);
+    }
+
+    private static double since(long nanos) {
+        return (System.nanoTime() - nanos) / 1e9;
+    }
+
+    private static double seconds(Duration time) {
+        return time.toMillis() / 1e3;
+    }
+}
