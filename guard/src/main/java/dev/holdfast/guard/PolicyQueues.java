@@ -51,10 +51,10 @@ final class PolicyQueues {
     private final Map<List<String>, Waiting> queues = new HashMap<>();
     private final Deque<Waiting> line = new ArrayDeque<>();
     private int workers;
+    private long placements;
 
-    /** Since when the placements without a verdict wait, the oldest first. */
-    private final SequencedMap<CompletableFuture<Verdict>, Instant> undecided =
-            new LinkedHashMap<>();
+    /** Since when the placements without a verdict wait, by their numbers in order. */
+    private final SequencedMap<Long, Instant> undecided = new LinkedHashMap<>();
 
     /** The calls of one policy. They are in the line, have their turn, or pause. */
     private static final class Waiting {
@@ -111,12 +111,13 @@ final class PolicyQueues {
     }
 
     private synchronized void noteUndecided(CompletableFuture<Verdict> verdict) {
-        undecided.put(verdict, time.instant());
-        var _ = verdict.whenComplete((_, _) -> decided(verdict));
+        long number = placements++;
+        undecided.put(number, time.instant());
+        var _ = verdict.whenComplete((_, _) -> decided(number));
     }
 
-    private synchronized void decided(CompletableFuture<Verdict> verdict) {
-        undecided.remove(verdict);
+    private synchronized void decided(long number) {
+        undecided.remove(number);
     }
 
     /** Whether many placements wait, and are halfway to being refused. */

@@ -22,7 +22,7 @@ public record Software(
         reports = Map.copyOf(reports);
     }
 
-    /** Only the images, which is all that is read of software that no preset knows. */
+    /** Only the images, which is all that is read of most stateless pods. */
     public Software withoutSettings() {
         return new Software(
                 containers.stream()

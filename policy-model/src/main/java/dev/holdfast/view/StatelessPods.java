@@ -15,7 +15,7 @@ public final class StatelessPods {
     private StatelessPods() {}
 
     /**
-     * Whether nothing on a pod or in a view ties it to data. A preset may still know it, and its
+     * Whether nothing on a pod or in a view ties it to data. A preset may still read it, and its
      * Deployment may have an annotation.
      */
     public static boolean includes(ClusterView view, PodState pod) {

@@ -10,7 +10,6 @@ import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
-import java.io.BufferedOutputStream;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -21,7 +20,7 @@ import java.util.stream.Collectors;
 /** The listener for people and probes: {@code /livez}, {@code /readyz} and {@code /metrics}. */
 public final class HealthListener {
     private static final int MOST_CONNECTIONS = 64;
-    private static final int CHUNK = 1 << 16;
+    private static final int CHUNK = 1 << 18;
 
     private final SequencedSet<HttpConnection> connections = new LinkedHashSet<>();
     private final Vertx vertx;
@@ -95,23 +94,22 @@ public final class HealthListener {
 
     private void metrics(RoutingContext context) {
         context.response().putHeader("content-type", "text/plain; version=0.0.4; charset=utf-8");
-        HttpServerResponse response = context.response().setChunked(true);
+        Chunks body = new Chunks(context.response());
         // The series of thousands of policies are megabytes. Probes must not wait for them, and one
         // scrape at a time bounds the memory.
         var _ =
                 vertx.executeBlocking(
                                 () -> {
-                                    try (OutputStream body =
-                                            new BufferedOutputStream(new Chunks(response), CHUNK)) {
-                                        registry.scrape(body);
-                                    }
-                                    return response.end();
+                                    registry.scrape(body);
+                                    return body.end();
                                 })
                         .onFailure(context::fail);
     }
 
+    /** A short answer goes in one piece, with its length. */
     private static final class Chunks extends OutputStream {
         private final HttpServerResponse response;
+        private Buffer chunk = Buffer.buffer();
 
         Chunks(HttpServerResponse response) {
             this.response = response;
@@ -119,12 +117,23 @@ public final class HealthListener {
 
         @Override
         public void write(int one) {
-            write(new byte[] {(byte) one}, 0, 1);
+            chunk.appendByte((byte) one);
         }
 
         @Override
         public void write(byte[] bytes, int from, int length) {
-            var _ = response.write(Buffer.buffer(length).appendBytes(bytes, from, length));
+            chunk.appendBytes(bytes, from, length);
+            if (chunk.length() >= CHUNK) {
+                if (!response.isChunked()) {
+                    response.setChunked(true);
+                }
+                var _ = response.write(chunk);
+                chunk = Buffer.buffer();
+            }
+        }
+
+        Future<Void> end() {
+            return response.end(chunk);
         }
     }
 

@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.harness.Wire;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -69,6 +73,21 @@ final class HealthListenerIT {
         assertThat(get("/metrics"))
                 .startsWith("HTTP/1.1 200")
                 .contains("text/plain; version=0.0.4", "# TYPE jvm_memory_used_bytes gauge");
+    }
+
+    @Test
+    void thousandsOfSeriesArriveWhole() throws IOException {
+        IntStream.range(0, 10_000)
+                .forEach(i -> shell.registry().counter("many", "policy", "n".repeat(50) + i));
+
+        try (InputStream page =
+                URI.create("http://127.0.0.1:" + port + "/metrics").toURL().openStream()) {
+            assertThat(
+                            new String(page.readAllBytes(), StandardCharsets.UTF_8)
+                                    .lines()
+                                    .filter(line -> line.startsWith("many_total{")))
+                    .hasSize(10_000);
+        }
     }
 
     @Test

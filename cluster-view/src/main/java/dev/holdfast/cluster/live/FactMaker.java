@@ -27,8 +27,8 @@ public interface FactMaker {
      */
     Made of(ClusterView view, String namespace, boolean offered, OperatorObjects objects);
 
-    /** Whether a pod may be of some software that it knows. */
-    default boolean mayKnow(PodState pod) {
+    /** Whether it may read the settings of a pod. */
+    default boolean mayRead(PodState pod) {
         return true;
     }
 

@@ -20,7 +20,7 @@ final class QuietPods {
     private final Map<String, Map<String, Integer>> replicas = new HashMap<>();
 
     /**
-     * @param known whether a preset may know a pod
+     * @param known whether a preset may read a pod
      */
     QuietPods(Predicate<PodState> known) {
         this.known = known;

@@ -65,6 +65,7 @@ final class ResourceWatch implements FirstLists.Resource {
     private volatile boolean stopped;
     private volatile boolean forbidden;
     private volatile long heard = System.nanoTime();
+    private volatile long arrived = heard;
     private volatile @Nullable String problem;
 
     /** Since when {@link #ask} can list the resource while there is no watch. */
@@ -121,7 +122,8 @@ final class ResourceWatch implements FirstLists.Resource {
     }
 
     private GenericKubernetesResource listed(Map<String, Object> tree) {
-        heard = System.nanoTime();
+        // Not a sign of life: the page may still break off.
+        arrived = System.nanoTime();
         ObjectId id = ObjectId.of(tree);
         ObjectMeta metadata = new ObjectMeta();
         metadata.setNamespace(id.namespace());
@@ -209,6 +211,7 @@ final class ResourceWatch implements FirstLists.Resource {
         boolean patient =
                 started == 0
                         || !isSilentFor(PATIENCE)
+                        || System.nanoTime() - arrived <= PATIENCE.toNanos()
                         || System.nanoTime() - started <= PATIENCE.toNanos();
         return !listed && !stopped && problem == null && patient;
     }

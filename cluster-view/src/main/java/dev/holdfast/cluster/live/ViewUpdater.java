@@ -20,6 +20,7 @@ import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PendingPolicy;
 import dev.holdfast.view.PodState;
+import dev.holdfast.view.StatelessPods;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.ArrayList;
 import java.util.List;
@@ -116,7 +117,7 @@ final class ViewUpdater implements Runnable {
                         restores,
                         namespace -> tell(new ViewEvent.Touched(namespace)));
         // While the cluster is listed, everything counts as changed anyway.
-        this.quiet = new QuietPods(pod -> missing != null || maker.mayKnow(pod));
+        this.quiet = new QuietPods(pod -> missing != null || maker.mayRead(pod));
         this.facts = new LiveFacts(maker, objects, assembly, namespaces, this::mayExist, changes);
     }
 
@@ -312,7 +313,7 @@ final class ViewUpdater implements Runnable {
             }
             // Their settings would be a fifth of the heap.
             case ObservedObject.OfPod(PodState pod)
-                    when pod.claims().isEmpty() && !maker.mayKnow(pod) ->
+                    when StatelessPods.includes(ClusterView.EMPTY, pod) && !maker.mayRead(pod) ->
                     assembly.put(
                             id,
                             new ObservedObject.OfPod(

@@ -5,7 +5,7 @@ import dev.holdfast.cluster.live.OperatorObjects;
 import dev.holdfast.presets.discovery.NamespaceFacts;
 import dev.holdfast.presets.facts.OfferedDatabases;
 import dev.holdfast.presets.format.Preset;
-import dev.holdfast.presets.recognition.Recognition;
+import dev.holdfast.presets.recognition.ReadPods;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import java.util.HashMap;
@@ -47,9 +47,9 @@ public final class PresetFactMaker implements FactMaker {
     }
 
     @Override
-    public boolean mayKnow(PodState pod) {
+    public boolean mayRead(PodState pod) {
         if (known == null) {
-            known = Recognition.candidates(presets.get());
+            known = new ReadPods(presets.get());
         }
         return known.test(pod);
     }

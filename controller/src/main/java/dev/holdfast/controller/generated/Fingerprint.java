@@ -21,7 +21,7 @@ final class Fingerprint {
     private Fingerprint() {}
 
     /**
-     * @param known whether a preset may know a pod
+     * @param known whether a preset may read a pod
      */
     static long of(ClusterView view, String namespace, Predicate<PodState> known) {
         List<DataPlacementPolicy> kept = view.kept(namespace);

@@ -7,7 +7,7 @@ import dev.holdfast.controller.protect.PresetInputs;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.presets.format.Preset;
 import dev.holdfast.presets.generate.Generation;
-import dev.holdfast.presets.recognition.Recognition;
+import dev.holdfast.presets.recognition.ReadPods;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
@@ -162,7 +162,7 @@ public final class GeneratedPolicies extends Reconciler {
 
     private long fingerprint(ClusterView view, String namespace) {
         if (known == null) {
-            known = Recognition.candidates(presets.get());
+            known = new ReadPods(presets.get());
         }
         return Fingerprint.of(view, namespace, known);
     }

@@ -56,8 +56,13 @@ public final class DatabaseGauges implements LeaderTask, MultiCollector {
 
     @Override
     public MetricSnapshots collect() {
+        ClusterView view = latest;
+        // A status may be a moment ahead of this view, or behind it.
         List<Row> rows =
                 judged.entrySet().stream()
+                        .filter(each ->
+                                view.policy(each.getKey()).isPresent()
+                                        || pending(view, each.getKey()).isPresent())
                         .map(each -> row(each.getKey(), each.getValue()))
                         .toList();
         return rows.isEmpty()
@@ -71,7 +76,7 @@ public final class DatabaseGauges implements LeaderTask, MultiCollector {
                                                 new GaugeDataPointSnapshot(
                                                         1,
                                                         row.names.merge(
-                                                                settings(policy(latest, row.key))),
+                                                                settings(policy(view, row.key))),
                                                         null))),
                         state(
                                 "at_risk",
@@ -82,7 +87,7 @@ public final class DatabaseGauges implements LeaderTask, MultiCollector {
                                 "risk_accepted",
                                 "1 while only goals of single pods fail whose pause is accepted",
                                 rows,
-                                row -> isAccepted(row.key, row.status)),
+                                row -> isAccepted(view, row.key, row.status)),
                         state(
                                 "unknown",
                                 "1 while no goal is known to fail, and one is not known to hold",
@@ -138,14 +143,15 @@ public final class DatabaseGauges implements LeaderTask, MultiCollector {
 
     /** Empty if no version of it could be read. */
     private static Optional<DataPlacementPolicy> policy(ClusterView view, String key) {
-        int slash = key.indexOf('/');
         return view.policy(key)
                 .map(PolicyMembers::policy)
-                .or(() ->
-                        Optional.ofNullable(
-                                        view.pendingPolicy(
-                                                key.substring(0, slash), key.substring(slash + 1)))
-                                .flatMap(PendingPolicy::policy));
+                .or(() -> pending(view, key).flatMap(PendingPolicy::policy));
+    }
+
+    private static Optional<PendingPolicy> pending(ClusterView view, String key) {
+        int slash = key.indexOf('/');
+        return Optional.ofNullable(
+                view.pendingPolicy(key.substring(0, slash), key.substring(slash + 1)));
     }
 
     private static Labels settings(Optional<DataPlacementPolicy> policy) {
@@ -160,8 +166,7 @@ public final class DatabaseGauges implements LeaderTask, MultiCollector {
         return status.state().orElse(Result.UNKNOWN) == result;
     }
 
-    private boolean isAccepted(String key, PolicyStatus status) {
-        ClusterView view = latest;
+    private static boolean isAccepted(ClusterView view, String key, PolicyStatus status) {
         return is(status, Result.FAIL)
                 && view.policy(key)
                         .filter(policy ->

@@ -99,7 +99,7 @@ public final class ServiceLevels implements LeaderTask, MultiCollector {
     /** Adds and removes counters as policies come and go. */
     @Override
     public void changed(Changed change) {
-        for (String namespace : change.objects()) {
+        for (String namespace : change.namespaces()) {
             change.before().policies(namespace).stream()
                     .map(members -> members.policy().key())
                     .filter(key -> change.now().policy(key).isEmpty())
@@ -132,6 +132,9 @@ public final class ServiceLevels implements LeaderTask, MultiCollector {
 
     @Override
     public void lead(ClusterView view) {
+        if (!counting) {
+            counters.keySet().forEach(this::judge);
+        }
         newlyJudged.get().forEach(this::judge);
         long now = nanos.getAsLong();
         led = led + (counting ? now - countedTo : 0);

@@ -1,0 +1,63 @@
+package dev.holdfast.presets.recognition;
+
+import dev.holdfast.presets.format.Preset;
+import dev.holdfast.presets.format.SettingSource;
+import dev.holdfast.view.PodState;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Which pods presets may read settings of: their members, and others that a source names, such as a
+ * router. For one thread.
+ */
+public final class ReadPods implements Predicate<PodState> {
+    private final Predicate<PodState> members;
+    private final List<Map<String, Pattern>> others;
+
+    /** By these presets. */
+    public ReadPods(List<Preset> presets) {
+        this.members = Recognition.candidates(presets);
+        this.others =
+                presets.stream()
+                        .flatMap(Preset::sources)
+                        .filter(source -> source.label().isEmpty())
+                        .map(SettingSource::of)
+                        .filter(labels -> !labels.isEmpty())
+                        .distinct()
+                        .map(ReadPods::patterns)
+                        .toList();
+    }
+
+    @Override
+    public boolean test(PodState pod) {
+        return members.test(pod) || others.stream().anyMatch(labels -> mayHave(pod, labels));
+    }
+
+    private static boolean mayHave(PodState pod, Map<String, Pattern> labels) {
+        for (Map.Entry<String, Pattern> label : labels.entrySet()) {
+            @Nullable String value = pod.labels().get(label.getKey());
+            if (value == null || !label.getValue().matcher(value).matches()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** A placeholder differs from one database to the next, so anything may stand there. */
+    private static Map<String, Pattern> patterns(Map<String, String> labels) {
+        return labels.entrySet().stream()
+                .collect(
+                        Collectors.toMap(
+                                Map.Entry::getKey,
+                                label ->
+                                        Pattern.compile(
+                                                Stream.of(label.getValue().split("<[^>]*>", -1))
+                                                        .map(Pattern::quote)
+                                                        .collect(Collectors.joining(".*")))));
+    }
+}
