@@ -7,7 +7,8 @@ import dev.holdfast.app.Run;
 import dev.holdfast.app.config.Configuration;
 import dev.holdfast.app.config.ConfigurationKeys;
 import dev.holdfast.exit.CommandFailed;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -91,7 +92,9 @@ final class DemoIT {
 
         assertThatThrownBy(() ->
                         ClusterSource.open(
-                                everywhere, new SimpleMeterRegistry(), new OpenResources()))
+                                everywhere,
+                                new PrometheusMeterRegistry(PrometheusConfig.DEFAULT),
+                                new OpenResources()))
                 .hasMessageContaining("nobody can check the tokens");
     }
 

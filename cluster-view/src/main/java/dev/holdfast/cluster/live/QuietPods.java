@@ -1,5 +1,6 @@
 package dev.holdfast.cluster.live;
 
+import dev.holdfast.cluster.object.SharedValues;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.StatelessPods;
@@ -38,6 +39,15 @@ final class QuietPods {
         boolean first = now != null && count(now, 1) == 1;
         boolean last = before != null && count(before, -1) == 0;
         return !first && !last && isStateless(view, before) && isStateless(view, now);
+    }
+
+    /**
+     * A stateless pod without its settings, which would be a fifth of the heap. Others stay whole.
+     */
+    PodState reduced(PodState pod) {
+        return isStateless(ClusterView.EMPTY, pod)
+                ? pod.with(its -> its.software = SharedValues.of(pod.software().withoutSettings()))
+                : pod;
     }
 
     private boolean isStateless(ClusterView view, @Nullable PodState pod) {

@@ -5,7 +5,6 @@ import dev.holdfast.cluster.object.NamespaceReader;
 import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.cluster.object.ObjectReader;
 import dev.holdfast.cluster.object.ObservedObject;
-import dev.holdfast.cluster.object.SharedValues;
 import dev.holdfast.cluster.object.StorageFact;
 import dev.holdfast.cluster.rest.RestEndpoint;
 import dev.holdfast.cluster.rest.RestSource;
@@ -20,7 +19,6 @@ import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PendingPolicy;
 import dev.holdfast.view.PodState;
-import dev.holdfast.view.StatelessPods;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,7 +55,7 @@ final class ViewUpdater implements Runnable {
     private final ResourceWatch labels;
     private final WatchedNamespaces namespaces;
     private final OperatorObjects objects;
-    private final FactMaker maker;
+
     private final LiveFacts facts;
     private final QuietPods quiet;
     private final Map<ObjectId, List<Problem>> refused = new ConcurrentSkipListMap<>();
@@ -94,7 +92,7 @@ final class ViewUpdater implements Runnable {
         this.client = client;
         this.options = options;
         this.listener = listener;
-        this.maker = maker;
+
         this.assembly = new ViewAssembly(options.speakers(), this::changed);
         this.storage = new StorageReader(options.profiles());
         this.copies = new StorageSources(options);
@@ -116,8 +114,7 @@ final class ViewUpdater implements Runnable {
                         options,
                         restores,
                         namespace -> tell(new ViewEvent.Touched(namespace)));
-        // While the cluster is listed, everything counts as changed anyway.
-        this.quiet = new QuietPods(pod -> missing != null || maker.mayRead(pod));
+        this.quiet = new QuietPods(maker::mayRead);
         this.facts = new LiveFacts(maker, objects, assembly, namespaces, this::mayExist, changes);
     }
 
@@ -311,16 +308,8 @@ final class ViewUpdater implements Runnable {
                 label.filter(value -> !ProtectedNamespaces.isKnown(value))
                         .ifPresent(value -> refuseLabel(id, value));
             }
-            // Their settings would be a fifth of the heap.
-            case ObservedObject.OfPod(PodState pod)
-                    when StatelessPods.includes(ClusterView.EMPTY, pod) && !maker.mayRead(pod) ->
-                    assembly.put(
-                            id,
-                            new ObservedObject.OfPod(
-                                    pod.with(its ->
-                                            its.software =
-                                                    SharedValues.of(
-                                                            pod.software().withoutSettings()))));
+            case ObservedObject.OfPod(PodState pod) ->
+                    assembly.put(id, new ObservedObject.OfPod(quiet.reduced(pod)));
             default -> assembly.put(id, fact);
         }
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
+import dev.holdfast.view.Software;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,6 +47,23 @@ final class QuietPodsTest {
             assertThat(pods.isQuiet(VIEW, web(0), web(0).with(tie))).isFalse();
             assertThat(pods.isQuiet(VIEW, web(0).with(tie), web(0))).isFalse();
         }
+    }
+
+    @Test
+    void onlyAPodThatNoPresetReadsLosesItsSettings() {
+        Software software =
+                new Software(
+                        List.of(
+                                new Software.Container(
+                                        "web:1", List.of("-copies=2"), Map.of(), List.of())),
+                        List.of(),
+                        Map.of());
+        PodState plain = web(0).with(pod -> pod.software = software);
+        PodState read = plain.with(pod -> pod.labels = Map.of("known", "yes"));
+
+        assertThat(pods.reduced(plain).software().containers())
+                .containsExactly(new Software.Container("web:1", List.of(), Map.of(), List.of()));
+        assertThat(pods.reduced(read)).isEqualTo(read);
     }
 
     @Test

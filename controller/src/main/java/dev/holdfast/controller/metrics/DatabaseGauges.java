@@ -111,17 +111,20 @@ public final class DatabaseGauges implements LeaderTask, MultiCollector {
     }
 
     private static Row row(String key, PolicyStatus status) {
+        return new Row(key, Labels.of(names(key)), status);
+    }
+
+    /** The labels that name a policy, each before its value. */
+    static String[] names(String key) {
         int slash = key.indexOf('/');
-        return new Row(
-                key,
-                Labels.of(
-                        "policy",
-                        key,
-                        "database_namespace",
-                        key.substring(0, slash),
-                        "database",
-                        key.substring(slash + 1)),
-                status);
+        return new String[] {
+            "policy",
+            key,
+            "database_namespace",
+            key.substring(0, slash),
+            "database",
+            key.substring(slash + 1)
+        };
     }
 
     private static GaugeSnapshot state(
