@@ -2,7 +2,15 @@ package dev.holdfast.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.controller.LeaderTask;
+import dev.holdfast.controller.metrics.DatabaseGauges;
+import dev.holdfast.controller.metrics.ServiceLevels;
+import dev.holdfast.policy.PolicyStatus;
+import dev.holdfast.policy.document.DecodedPolicy;
 import dev.holdfast.policy.document.OldName;
+import dev.holdfast.policy.document.PolicyDecoder;
+import dev.holdfast.view.Change;
+import dev.holdfast.view.ClusterView;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Timer;
@@ -15,6 +23,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -63,10 +73,43 @@ final class MetricsPageTest {
         for (MatchResult builder : BUILDER.matcher(source).results().toList()) {
             names(builder.group(2)).forEach(name -> register(builder.group(1), name, registry));
         }
+        addCollectors(registry);
         return Pattern.compile("(?m)^# TYPE (\\w+) (\\w+)$")
                 .matcher(registry.scrape())
                 .results()
                 .collect(Collectors.toMap(type -> type.group(1), type -> type.group(2)));
+    }
+
+    /** The series of policies are made at each scrape, so they need a policy. */
+    private static void addCollectors(PrometheusMeterRegistry registry) {
+        Map<String, Object> policy =
+                Map.of(
+                        "apiVersion",
+                        "holdfast.dev/v1alpha1",
+                        "kind",
+                        "DataPlacementPolicy",
+                        "metadata",
+                        Map.of("name", "db", "namespace", "db"),
+                        "spec",
+                        Map.of(
+                                "selector",
+                                Map.of("matchLabels", Map.of("app", "db")),
+                                "roles",
+                                List.of(Map.of("replication", Map.of("factor", 3)))));
+        ClusterView view =
+                ClusterView.EMPTY.apply(
+                        new Change.PolicyPut(
+                                ((DecodedPolicy.Ok) PolicyDecoder.decode(policy)).policy()));
+        PolicyStatus status =
+                PolicyDecoder.status(Map.of("status", Map.of("observedGeneration", 1)))
+                        .orElseThrow();
+        DatabaseGauges gauges = new DatabaseGauges(Map.of("db/db", status));
+        gauges.lead(view);
+        ServiceLevels levels = new ServiceLevels(_ -> Optional.empty(), Set::of, () -> 0);
+        levels.changed(
+                new LeaderTask.Changed(ClusterView.EMPTY, view, Set.of("db"), Set.of(), Set.of()));
+        registry.getPrometheusRegistry().register(gauges);
+        registry.getPrometheusRegistry().register(levels);
     }
 
     private static void register(String type, String name, PrometheusMeterRegistry registry) {

@@ -24,6 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -57,7 +58,7 @@ public final class ServiceLevels implements LeaderTask, MultiCollector {
     private long countedTo;
 
     /** For how long this instance has led, in nanoseconds. */
-    private volatile long led;
+    private final AtomicLong led = new AtomicLong();
 
     /**
      * @param judged what was found of a policy last, by its key
@@ -80,14 +81,15 @@ public final class ServiceLevels implements LeaderTask, MultiCollector {
         private long since;
 
         synchronized void become(Map<String, Result> now) {
-            long until = led;
+            long until = led.get();
             results.forEach((what, result) -> counted[index(what, result)] += until - since);
             results = now;
             since = until;
         }
 
         synchronized double seconds(String what, Result result) {
-            return (counted[index(what, result)] + (results.get(what) == result ? led - since : 0))
+            return (counted[index(what, result)]
+                            + (results.get(what) == result ? led.get() - since : 0))
                     / 1e9;
         }
 
@@ -137,7 +139,7 @@ public final class ServiceLevels implements LeaderTask, MultiCollector {
         }
         newlyJudged.get().forEach(this::judge);
         long now = nanos.getAsLong();
-        led = led + (counting ? now - countedTo : 0);
+        led.addAndGet(counting ? now - countedTo : 0);
         countedTo = now;
         counting = true;
     }

@@ -48,7 +48,7 @@ final class WebhookConfigurationsKT extends RunningLeader {
                             many);
             MutatingWebhookConfiguration mutating = new MutatingWebhookConfiguration();
             mutating.setMetadata(new ObjectMetaBuilder().withName("trial").build());
-            mutating.setWebhooks(webhooks.mutating("o'neil\n").getFirst().entries().subList(0, 8));
+            mutating.setWebhooks(webhooks.mutating("o'neil\n").getFirst().entries());
             ValidatingWebhookConfiguration validating = new ValidatingWebhookConfiguration();
             validating.setMetadata(mutating.getMetadata());
             validating.setWebhooks(webhooks.validating());
