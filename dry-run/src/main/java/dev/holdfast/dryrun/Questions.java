@@ -81,6 +81,17 @@ public final class Questions {
         this.whyPodsAreMissing = whyPodsAreMissing;
     }
 
+    /**
+     * Questions about a cluster whose databases were found already.
+     *
+     * @param databases what {@link Situation#databases} gives for its view
+     */
+    public static Questions knowing(Situation situation, Databases databases, LongSupplier clock) {
+        Questions questions = new Questions(situation, clock);
+        questions.databases = databases;
+        return questions;
+    }
+
     /** The same questions, whose answers give this cause if not all namespaces were read. */
     public Questions missingPodsBecause(String cause) {
         return new Questions(situation, clock, cause);

@@ -6,9 +6,11 @@ import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.presets.discovery.NamespaceFacts;
 import dev.holdfast.presets.dump.ReadSettings;
 import dev.holdfast.presets.format.Preset;
+import dev.holdfast.presets.generate.UnreadSettings;
 import dev.holdfast.presets.recognition.AutoscalerStatus;
 import dev.holdfast.view.ClusterView;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -25,7 +27,8 @@ record ClusterLister(
         ListProgress progress) {
 
     /** The objects that rules read, and those that presets read. */
-    record Listed(ClusterListing listing, OperatorResources resources) {}
+    record Listed(
+            ClusterListing listing, OperatorResources resources, ClusterState.Judged judged) {}
 
     /**
      * Only the settings of a database tell where it needs another one, so that namespace takes a
@@ -57,19 +60,18 @@ record ClusterLister(
     private Listed only(List<String> namespaces) {
         ClusterListing listing = ClusterListing.of(client, namespaces, profiles, forDump, progress);
         ClusterView view = listing.read().view();
+        ResourceLister lister = new ResourceLister(client, listing.namespaces().contains(""));
+        // Only judging tells which resources the presets read.
+        Instant now = Instant.now();
+        ClusterView corrected = UnreadSettings.applied(view, presets, lister).at(now);
+        Databases databases = Databases.of(corrected, presets, lister);
+        if (namespaces.isEmpty()) {
+            var _ = AutoscalerStatus.in(lister);
+        }
+        if (forDump) {
+            var _ = new ReadSettings(view, presets, lister);
+        }
         return new Listed(
-                listing,
-                OperatorResources.list(
-                        client,
-                        listing.namespaces(),
-                        listed -> {
-                            Databases.of(view, presets, listed);
-                            if (namespaces.isEmpty()) {
-                                var _ = AutoscalerStatus.in(listed);
-                            }
-                            if (forDump) {
-                                var _ = new ReadSettings(view, presets, listed);
-                            }
-                        }));
+                listing, lister.finish(), new ClusterState.Judged(now, corrected, databases));
     }
 }

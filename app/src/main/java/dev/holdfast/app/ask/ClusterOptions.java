@@ -115,7 +115,14 @@ final class ClusterOptions {
         List<DataPlacementPolicy> given = given(more, err);
         Set<String> wanted =
                 given.stream().map(DataPlacementPolicy::namespace).collect(Collectors.toSet());
-        Situation situation = situation(more, place, wanted, withoutNodes, err);
+        List<Preset> known = presets();
+        ClusterState source = state(more, place, wanted, known, withoutNodes, err);
+        Situation situation = situation(source, known);
+        // To find the databases of a large cluster takes as long as to list it.
+        if (source.judged().isPresent() && now.isEmpty() && policies.isEmpty()) {
+            return Questions.knowing(
+                    situation, source.judged().get().databases(), System::nanoTime);
+        }
         return new Questions(situation.with(instead(situation.view(), given)), System::nanoTime);
     }
 
@@ -127,24 +134,35 @@ final class ClusterOptions {
     /** The cluster with its own policies, before {@link #candidates} take their place. */
     Situation situation(List<Path> more, Optional<String> place, int withoutNodes, PrintWriter err)
             throws CommandFailed {
-        return situation(more, place, Set.of(), withoutNodes, err);
+        List<Preset> known = presets();
+        return situation(state(more, place, Set.of(), known, withoutNodes, err), known);
     }
 
-    private Situation situation(
+    private ClusterState state(
             List<Path> more,
             Optional<String> place,
             Set<String> wanted,
+            List<Preset> known,
             int withoutNodes,
             PrintWriter err)
             throws CommandFailed {
         List<Path> files = new ArrayList<>(state);
         files.addAll(more);
-        List<Preset> known = presets();
         ClusterState source = options.state(files, place, wanted, known, false, err);
-        Dump read = files.isEmpty() ? source.read() : complete(source.read());
+        if (!files.isEmpty()) {
+            var _ = complete(source.read());
+        }
         source.requireUsable(withoutNodes);
+        return source;
+    }
+
+    private Situation situation(ClusterState source, List<Preset> known) {
+        Dump read = source.read();
         return new Situation(
-                UnreadSettings.applied(read.view(), known, source.resources()),
+                source.judged()
+                        .map(ClusterState.Judged::view)
+                        .orElseGet(() ->
+                                UnreadSettings.applied(read.view(), known, source.resources())),
                 known,
                 source.resources(),
                 now.or(source::now).or(read::newest).orElseGet(Instant::now),

@@ -5,6 +5,8 @@ import dev.holdfast.dryrun.situation.NamespaceScope;
 import dev.holdfast.dryrun.situation.Situation.Unread;
 import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.view.ClusterView;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -13,14 +15,14 @@ import java.util.Optional;
  * A cluster as it was read.
  *
  * @param resources what operators say about the databases that presets judge
- * @param now when, for a running cluster
+ * @param judged for a running cluster
  * @param everyPod whether it has the pods of all namespaces
  * @param unusable why nothing can be judged; empty when something can
  */
 record ClusterState(
         Dump read,
         OperatorResources resources,
-        Optional<Instant> now,
+        Optional<Judged> judged,
         List<Unread> unread,
         boolean everyPod,
         DisruptionBudgets budgets,
@@ -32,6 +34,20 @@ record ClusterState(
 
     /** Without nodes nobody can tell what a failure takes. */
     static final String NO_NODES = "the state has no nodes, so nothing can be judged; ";
+
+    /**
+     * What was found while a running cluster was read.
+     *
+     * @param now when its objects had arrived
+     * @param view corrected by {@link UnreadSettings}
+     * @param databases of that view at that time, by all presets
+     */
+    record Judged(Instant now, ClusterView view, Databases databases) {}
+
+    /** When it was read, for a running cluster. */
+    Optional<Instant> now() {
+        return judged.map(Judged::now);
+    }
 
     /**
      * Checks that something can be judged.

@@ -17,7 +17,6 @@ import dev.holdfast.view.ClusterView;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.PrintWriter;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -57,7 +56,7 @@ record RunningCluster(Kubeconfig cluster) {
             return new ClusterState(
                     listing.read(),
                     resources,
-                    Optional.of(Instant.now()),
+                    Optional.of(all.judged()),
                     Stream.concat(
                                     unreadable(listing.read(), err).stream(),
                                     listing
