@@ -176,7 +176,7 @@ public abstract class Reconciler implements LeaderTask {
         long start = nanos.getAsLong();
         while (queue.hasNext() && leads()) {
             String key = queue.next();
-            queue.addAfter(key, attempt(view, key));
+            queue.done(key, attempt(view, key));
             if (endsRound() || nanos.getAsLong() - start >= ROUND.toNanos()) {
                 break;
             }

@@ -17,8 +17,8 @@ import java.util.function.LongSupplier;
 
 /**
  * The keys that are to be reconciled. Each is handed out at most once in a gap. Keys that have
- * changed take turns with the others, so that a change never waits for a pass over all keys. For
- * one thread.
+ * changed share the time with the others, so that a change never waits for a pass over all keys.
+ * For one thread.
  */
 final class WorkQueue {
     /** A time from a report may be centuries away. */
@@ -38,7 +38,14 @@ final class WorkQueue {
     private final Map<String, Timer> timers = new HashMap<>();
     private final NavigableSet<Timer> byTime =
             new TreeSet<>(Comparator.comparingLong(Timer::at).thenComparing(Timer::key));
-    private boolean routineHasTurn;
+    private boolean lastWasRoutine = true;
+    private long handedOut;
+
+    /**
+     * The time that changed keys may take before the next other key. Most changes need no work, and
+     * a pass causes many.
+     */
+    private long owed;
 
     private record Timer(String key, long at) {}
 
@@ -76,8 +83,13 @@ final class WorkQueue {
         }
     }
 
-    /** Adds a key after a delay, or never. It replaces the key's earlier delay. */
-    void addAfter(String key, Optional<Duration> delay) {
+    /**
+     * Ends the turn of the key that was handed out. It is added again after a delay, or never. That
+     * replaces its earlier delay.
+     */
+    void done(String key, Optional<Duration> delay) {
+        long took = nanos.getAsLong() - handedOut;
+        owed = lastWasRoutine ? took : owed - took;
         Optional.ofNullable(timers.remove(key)).ifPresent(byTime::remove);
         delay.ifPresent(time -> {
             Timer timer =
@@ -111,10 +123,10 @@ final class WorkQueue {
     }
 
     String next() {
-        boolean ofRoutine = changed.isEmpty() || (routineHasTurn && !routine.isEmpty());
-        routineHasTurn = !ofRoutine;
-        String key = (ofRoutine ? routine : changed).removeFirst();
-        recent.putLast(key, nanos.getAsLong());
+        lastWasRoutine = changed.isEmpty() || (!lastWasRoutine && owed <= 0 && !routine.isEmpty());
+        String key = (lastWasRoutine ? routine : changed).removeFirst();
+        handedOut = nanos.getAsLong();
+        recent.putLast(key, handedOut);
         return key;
     }
 

@@ -94,6 +94,21 @@ final class ReconcilerTest {
     }
 
     @Test
+    void aChangeDoesNotWaitForOneSlowKeyOfThePassForEachQuickChangeBeforeIt() {
+        all = IntStream.range(0, 1000).mapToObj(i -> "old-" + i).toList();
+        meanwhile = () -> millis -= done.getLast().startsWith("old") ? 0 : 99;
+        lead();
+
+        IntStream.range(0, 150).forEach(i -> change("quick-" + i));
+        change("new");
+        lead();
+
+        assertThat(done.subList(0, done.indexOf("new")))
+                .filteredOn(key -> key.startsWith("old"))
+                .hasSize(4);
+    }
+
+    @Test
     void nodesThatChangeAllTheTimeCauseOnePassInAWhileAndDelayNoChange() {
         ClusterView view =
                 ClusterView.of(
