@@ -30,6 +30,12 @@ public final class PolicyCensus implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PolicyCensus.class);
     private static final long PERIOD_SECONDS = 5;
 
+    /**
+     * A large cluster changes all the time. After a look, one period is left out for so many
+     * policies.
+     */
+    private static final int POLICIES_PER_PERIOD = 500;
+
     /** The values of the label {@code state}. */
     private enum Validity {
         ACCEPTED,
@@ -44,6 +50,7 @@ public final class PolicyCensus implements AutoCloseable {
                     Thread.ofPlatform().name("holdfast-policies").daemon().factory());
     private Map<String, List<PolicyFinding>> told = new HashMap<>();
     private ClusterView last = ClusterView.EMPTY;
+    private int periodsToRest;
 
     private PolicyCensus(Supplier<ViewState> views, MeterRegistry registry) {
         this.views = views;
@@ -57,7 +64,10 @@ public final class PolicyCensus implements AutoCloseable {
         }
     }
 
-    /** Looks now, and then every five seconds when something changed. */
+    /**
+     * Looks now, and then every five seconds when something changed; less often with hundreds of
+     * policies.
+     */
     public static PolicyCensus start(Supplier<ViewState> views, MeterRegistry registry) {
         PolicyCensus census = new PolicyCensus(views, registry);
         var _ =
@@ -67,6 +77,10 @@ public final class PolicyCensus implements AutoCloseable {
     }
 
     private void lookSafely() {
+        if (periodsToRest > 0) {
+            periodsToRest--;
+            return;
+        }
         try {
             if (views.get() instanceof ViewState.Ready(ClusterView view)
                     && !view.isSameButForReports(last)) {
@@ -84,6 +98,7 @@ public final class PolicyCensus implements AutoCloseable {
         view.forEachPolicy(members -> found.put(members.policy().key(), review.of(members)));
         found.forEach(this::tell);
         told = found;
+        periodsToRest = found.size() / POLICIES_PER_PERIOD;
         Map<Validity, Integer> counted = new EnumMap<>(Validity.class);
         found.values().forEach(each -> counted.merge(validity(each), 1, Integer::sum));
         counts.forEach((validity, count) -> count.set(counted.getOrDefault(validity, 0)));
