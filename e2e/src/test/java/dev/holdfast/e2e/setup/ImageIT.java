@@ -102,7 +102,7 @@ final class ImageIT {
 
     @Test
     void answersAndServesAsAUserWhoOwnsNothing() throws IOException, InterruptedException {
-        Terminal container = Terminal.bare(folder, "cat", "cut", "sha256sum");
+        Terminal container = Terminal.bare(folder, "cat", "cut", "cksum", "sha256sum");
         Unpacked unpacked = new Unpacked(image);
 
         unpacked.answersSurvive(container, Unpacked.asStranger(), unpacked.launcher());

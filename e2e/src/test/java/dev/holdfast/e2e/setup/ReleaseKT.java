@@ -152,7 +152,7 @@ final class ReleaseKT {
             developer.succeed("tar", "-C", root, "-xpzf", root.resolve(layer.asString()));
         }
         Unpacked image = new Unpacked(root.resolve("opt/holdfast"));
-        Terminal container = Terminal.bare(folder, "cat", "cut", "sha256sum");
+        Terminal container = Terminal.bare(folder, "cat", "cut", "cksum", "sha256sum");
 
         assertThat(manifest.at("/RepoTags/0").asString()).isEqualTo(IMAGE);
         image.answersSurvive(container, AS_OWNER, image.launcher());
