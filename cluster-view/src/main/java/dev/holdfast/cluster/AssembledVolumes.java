@@ -80,7 +80,7 @@ final class AssembledVolumes {
 
     void trust(StorageProfile profile, CopyIndex.Trust trust) {
         for (CopyIndex source : sources) {
-            if (source.profile().equals(profile)) {
+            if (source.profile().name().equals(profile.name())) {
                 publish(source.trust(trust));
             }
         }
@@ -88,7 +88,7 @@ final class AssembledVolumes {
 
     void nodeRenamed(StorageProfile profile, String storageName) {
         for (CopyIndex source : sources) {
-            if (source.profile().equals(profile)) {
+            if (source.profile().name().equals(profile.name())) {
                 publish(source.volumesOn(storageName));
             }
         }
