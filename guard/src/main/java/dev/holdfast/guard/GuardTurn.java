@@ -10,9 +10,11 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Decides the calls that wait for the same policies, one after the other, with one write for all:
@@ -26,7 +28,13 @@ import java.util.Optional;
  */
 final class GuardTurn {
     /** How often the calls are decided again because another instance came first. */
-    private static final int ATTEMPTS = 8;
+    private static final int ATTEMPTS = 10;
+
+    /**
+     * So many of the attempts may begin with a ledger from memory. That saves a read; if it is
+     * outdated, the write fails.
+     */
+    private static final int GUESSES = 4;
 
     /** After this time no further call is decided; the rest waits for the next turn. */
     private static final Duration LONGEST = Duration.ofMillis(300);
@@ -70,13 +78,21 @@ final class GuardTurn {
     Rest take(List<GuardCall> calls, ClusterView view) {
         try {
             Map<String, CurrentPod> read = new HashMap<>();
+            Set<String> tried = new HashSet<>();
             for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
                 List<GuardCall> waiting =
                         calls.stream().filter(call -> !call.verdict().isDone()).toList();
                 Optional<Rest> rest =
                         waiting.isEmpty()
                                 ? Optional.of(Rest.NONE)
-                                : attempt(waiting, view, read, attempt == 0);
+                                : attempt(
+                                        waiting,
+                                        view,
+                                        read,
+                                        attempt < GUESSES
+                                                ? recent(waiting.getLast())
+                                                        .filter(guess -> tried.add(guess.version()))
+                                                : Optional.empty());
                 if (rest.isPresent()) {
                     return rest.get();
                 }
@@ -93,20 +109,29 @@ final class GuardTurn {
      * Empty when the ledgers were other ones than those that were read.
      *
      * @param read the pods to be placed that earlier attempts have read
+     * @param guess is taken for the stored ledger
      */
     private Optional<Rest> attempt(
-            List<GuardCall> calls, ClusterView view, Map<String, CurrentPod> read, boolean first)
+            List<GuardCall> calls,
+            ClusterView view,
+            Map<String, CurrentPod> read,
+            Optional<Ledger> guess)
             throws IOException {
         GuardCall newest = calls.getLast();
-        // A ledger from memory saves a read. If it is outdated, the write fails.
-        boolean fromMemory = first && newest.isPlacing() && newest.policies().size() == 1;
         Instant now = time.instant();
-        List<LedgerDraft> ledgers = ledgers(newest.policies(), fromMemory);
+        List<LedgerDraft> ledgers =
+                guess.isPresent()
+                        ? List.of(new LedgerDraft(guess.get()))
+                        : ledgers(newest.policies());
         LatestView latest = new LatestView(current, view, ledgers, now);
         Judge judge =
                 newest.isPlacing()
                         ? BindingDecisions.read(current, latest, calls, read)
                         : EvictionDecisions.read(current, latest, calls, leases);
+
+        if (isOvertaken(guess, newest)) {
+            return Optional.empty();
+        }
 
         List<Runnable> answers = new ArrayList<>();
         List<GuardCall> later = new ArrayList<>();
@@ -121,23 +146,38 @@ final class GuardTurn {
                 calls.stream().allMatch(GuardTurn::isDryRun)
                         ? List.of()
                         : ledgers.stream().filter(LedgerDraft::isChanged).toList();
-        if ((fromMemory && changed.isEmpty()) || !write(changed)) {
+        if ((guess.isPresent() && changed.isEmpty())
+                || isOvertaken(guess, newest)
+                || !write(changed)) {
             return Optional.empty();
         }
         answers.forEach(Runnable::run);
         return Optional.of(new Rest(calls.subList(done, calls.size()), later, pause(changed)));
     }
 
-    private List<LedgerDraft> ledgers(List<PolicyMembers> policies, boolean fromMemory)
-            throws IOException {
+    /** The ledger from memory, for a placement under one policy. */
+    private Optional<Ledger> recent(GuardCall call) throws IOException {
+        if (!call.isPlacing() || call.policies().size() != 1) {
+            return Optional.empty();
+        }
+        DataPlacementPolicy policy = call.policies().getFirst().policy();
+        return Optional.of(current.recentLedger(policy.namespace(), policy.name()));
+    }
+
+    /**
+     * Whether another instance has written meanwhile. A write that fails costs the API server as
+     * much as any.
+     */
+    private boolean isOvertaken(Optional<Ledger> guess, GuardCall call) throws IOException {
+        return guess.isPresent()
+                && !recent(call).map(Ledger::version).equals(guess.map(Ledger::version));
+    }
+
+    private List<LedgerDraft> ledgers(List<PolicyMembers> policies) throws IOException {
         List<LedgerDraft> ledgers = new ArrayList<>();
         for (PolicyMembers members : policies) {
             DataPlacementPolicy policy = members.policy();
-            ledgers.add(
-                    new LedgerDraft(
-                            fromMemory
-                                    ? current.recentLedger(policy.namespace(), policy.name())
-                                    : current.ledger(policy.namespace(), policy.name())));
+            ledgers.add(new LedgerDraft(current.ledger(policy.namespace(), policy.name())));
         }
         return ledgers;
     }

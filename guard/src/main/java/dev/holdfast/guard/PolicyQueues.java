@@ -31,7 +31,10 @@ final class PolicyQueues {
      * placements are refused at once. They would outlast the API server's patience, and each
      * timeout costs a new TLS connection, which slows the turns further.
      */
-    static final Duration LONGEST_WAIT = Duration.ofSeconds(2);
+    static final Duration LONGEST_WAIT = Duration.ofSeconds(6);
+
+    /** Many placements that have waited for so long are a crowd. */
+    static final Duration CROWD_WAIT = Duration.ofSeconds(1);
 
     /**
      * The API server keeps 25 connections to a webhook, for all instances. Each further call at a
@@ -120,14 +123,10 @@ final class PolicyQueues {
         undecided.remove(number);
     }
 
-    /** Whether many placements wait, and are halfway to being refused. */
+    /** Whether many placements wait, and not just for a moment. */
     synchronized boolean isCrowded() {
         return undecided.size() >= CROWD
-                && undecided
-                        .firstEntry()
-                        .getValue()
-                        .plus(LONGEST_WAIT.dividedBy(2))
-                        .isBefore(time.instant());
+                && undecided.firstEntry().getValue().plus(CROWD_WAIT).isBefore(time.instant());
     }
 
     private synchronized boolean enqueue(GuardCall call) {

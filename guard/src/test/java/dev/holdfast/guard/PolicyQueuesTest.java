@@ -113,6 +113,41 @@ class PolicyQueuesTest {
     }
 
     @Test
+    void aTurnSendsNoWriteThatItKnowsToFail() throws IOException {
+        ClusterView view = shards(1, false).view();
+        List<Boolean> writes = new ArrayList<>();
+        SharedState raced =
+                new SharedState(view) {
+                    private boolean overtaken;
+
+                    @Override
+                    public Optional<CurrentPod> pod(String namespace, String name)
+                            throws IOException {
+                        if (!overtaken) {
+                            overtaken = true;
+                            super.write(
+                                    Ledger.empty(
+                                            "ns", view.policies("ns").getFirst().policy().name()));
+                        }
+                        return super.pod(namespace, name);
+                    }
+
+                    @Override
+                    public boolean write(Ledger ledger) throws IOException {
+                        writes.add(super.write(ledger));
+                        return writes.getLast();
+                    }
+                };
+        List<CompletableFuture<Verdict>> verdicts = bind(raced.guard(0, turns::add), view, 1);
+
+        runUntil(verdicts);
+
+        assertThat(verdicts.getFirst())
+                .isCompletedWithValueMatching(Verdict.Allowed.class::isInstance);
+        assertThat(writes).containsExactly(true);
+    }
+
+    @Test
     void theGuardIsCrowdedOnlyWhileManyPlacementsHaveWaitedForLong() throws IOException {
         ClusterView view = shards(PolicyQueues.CROWD, false).view();
         var now = new AtomicReference<>(SharedState.NOW);
@@ -121,7 +156,7 @@ class PolicyQueuesTest {
         List<CompletableFuture<Verdict>> verdicts = bind(guard, view, PolicyQueues.CROWD);
         assertThat(guard.isCrowded()).isFalse();
 
-        now.set(SharedState.NOW.plus(PolicyQueues.LONGEST_WAIT));
+        now.set(SharedState.NOW.plus(PolicyQueues.CROWD_WAIT).plusMillis(1));
         assertThat(guard.isCrowded()).isTrue();
 
         verdicts.getFirst().cancel(false);

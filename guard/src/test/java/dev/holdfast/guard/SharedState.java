@@ -43,6 +43,7 @@ class SharedState implements CurrentState {
     private final @Nullable Interleavings steps;
     private final Map<String, Ledger> ledgers = new HashMap<>();
     private final Map<String, Ledger> before = new HashMap<>();
+    private final Map<List<Object>, Optional<Ledger>> stuck = new HashMap<>();
     private final Map<String, CurrentPod> pods = new HashMap<>();
     private final Map<String, CurrentClaim> claims = new HashMap<>();
     private final Map<String, CurrentVolume> volumes = new HashMap<>();
@@ -132,11 +133,19 @@ class SharedState implements CurrentState {
         return call("ledger " + policy, () -> stored(policy));
     }
 
-    /** The last one, or the one before. */
+    /**
+     * The last one; or for an actor whose watch is silent, the one before the last when it first
+     * asked.
+     */
     @Override
     public Ledger recentLedger(String namespace, String policy) throws IOException {
         @Nullable Ledger old = before.get(policy);
-        return steps != null && old != null && steps.choose(2) == 1 ? old : stored(policy);
+        return stuck.computeIfAbsent(
+                        List.of(Thread.currentThread(), policy),
+                        _ ->
+                                Optional.ofNullable(old)
+                                        .filter(_ -> steps != null && steps.choose(2) == 1))
+                .orElseGet(() -> stored(policy));
     }
 
     @Override

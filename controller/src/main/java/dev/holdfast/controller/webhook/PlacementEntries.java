@@ -29,6 +29,12 @@ record PlacementEntries(WebhookEntries entries, String scheduler) {
     /** A webhook that hangs delays the pods of others by the whole timeout. */
     private static final int OTHERS_TIMEOUT_SECONDS = 1;
 
+    /**
+     * kube-scheduler goes on meanwhile. In a burst a call that waits costs nothing, and one that
+     * times out costs a new attempt and a new connection.
+     */
+    private static final int OWN_TIMEOUT_SECONDS = 10;
+
     List<MutatingWebhook> of(CoveredPolicies policies) {
         List<MutatingWebhookBuilder> all = new ArrayList<>();
         Set<String> enforced = policies.enforcedNamespaces();
@@ -56,6 +62,7 @@ record PlacementEntries(WebhookEntries entries, String scheduler) {
 
     private MutatingWebhookBuilder byHoldfast(MutatingWebhookBuilder entry) {
         return entry.withFailurePolicy(entries.enforcing())
+                .withTimeoutSeconds(OWN_TIMEOUT_SECONDS)
                 .addToMatchConditions(
                         condition("by-holdfast", Cel.USER + " == " + Cel.text(scheduler)));
     }

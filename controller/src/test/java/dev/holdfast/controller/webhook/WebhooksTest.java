@@ -178,7 +178,7 @@ final class WebhooksTest {
                         yaml(
                                 """
                                 - - Fail
-                                  - 5
+                                  - 10
                                   - matchExpressions: [{key: kubernetes.io/metadata.name, operator: In, values: [shop]}]
                                   - [{name: by-holdfast, expression: "request.userInfo.username == 'system:serviceaccount:holdfast:o\\\\'neil'"}]
                                 - - Ignore
@@ -223,9 +223,9 @@ final class WebhooksTest {
         assertThat(choices(SETTINGS, policy("blog", "db"))).isEmpty();
         assertThat(choices(SETTINGS, enforced))
                 .containsExactly(
-                        "claims.holdfast.dev Fail 5 NoneOnDryRun",
+                        "claims.holdfast.dev Fail 10 NoneOnDryRun",
                         "claims-by-others.holdfast.dev Ignore 1 NoneOnDryRun",
-                        "volumes.holdfast.dev Fail 5 NoneOnDryRun");
+                        "volumes.holdfast.dev Fail 10 NoneOnDryRun");
         assertThat(choices(without, enforced))
                 .hasSize(4)
                 .endsWith("volumes-by-others.holdfast.dev Ignore 1 NoneOnDryRun");
