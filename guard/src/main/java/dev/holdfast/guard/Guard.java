@@ -110,7 +110,12 @@ public final class Guard {
         List<PolicyMembers> policies = Eviction.enforcing(view, pod);
         return policies.isEmpty()
                 ? completedFuture(new Verdict.Allowed(pod, "", List.of()))
-                : queues.add(new GuardCall(new GuardCall.Bind(name, uid, node), view, policies));
+                : queues.add(
+                        new GuardCall(
+                                new GuardCall.Bind(name, uid, node),
+                                time.instant(),
+                                view,
+                                policies));
     }
 
     /** The API server itself refuses the binding of a pod that was recreated, or is bound. */
@@ -151,7 +156,10 @@ public final class Guard {
             if (!view.placing(pod).isEmpty()) {
                 return queues.add(
                         new GuardCall(
-                                new GuardCall.Choose(pod.name(), choice), view, view.placing(pod)));
+                                new GuardCall.Choose(pod.name(), choice),
+                                time.instant(),
+                                view,
+                                view.placing(pod)));
             }
         }
         return completedFuture(
@@ -294,7 +302,11 @@ public final class Guard {
             return completedFuture(warned(departure, view, pod, time.instant()));
         }
         return decide.apply(
-                new GuardCall(new GuardCall.Leave(departure, found.get(), dryRun), view, policies));
+                new GuardCall(
+                        new GuardCall.Leave(departure, found.get(), dryRun),
+                        time.instant(),
+                        view,
+                        policies));
     }
 
     /**

@@ -4,23 +4,26 @@ import dev.holdfast.eviction.Departure;
 import dev.holdfast.guard.CurrentState.CurrentPod;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PolicyMembers;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
  * A question that waits for the turn of its policies.
  *
- * @param view as it was when the question came
+ * @param came when the question came
+ * @param view as it was then
  * @param policies the enforced ones that have a say; a storage system's pod may have none
  * @param verdict once it is done, by the guard or because the caller gave up, the call is dropped
  */
 record GuardCall(
         Question question,
+        Instant came,
         ClusterView view,
         List<PolicyMembers> policies,
         CompletableFuture<Verdict> verdict) {
-    GuardCall(Question question, ClusterView view, List<PolicyMembers> policies) {
-        this(question, view, policies, new CompletableFuture<>());
+    GuardCall(Question question, Instant came, ClusterView view, List<PolicyMembers> policies) {
+        this(question, came, view, policies, new CompletableFuture<>());
     }
 
     /** What is asked. */

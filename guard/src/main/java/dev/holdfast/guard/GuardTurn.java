@@ -123,7 +123,7 @@ final class GuardTurn {
                 guess.isPresent()
                         ? List.of(new LedgerDraft(guess.get()))
                         : ledgers(newest.policies());
-        LatestView latest = new LatestView(current, view, ledgers, now);
+        LatestView latest = new LatestView(current, view, ledgers, calls.getFirst().came(), now);
         Judge judge =
                 newest.isPlacing()
                         ? BindingDecisions.read(current, latest, calls, read)

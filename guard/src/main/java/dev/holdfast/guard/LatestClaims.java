@@ -97,8 +97,7 @@ final class LatestClaims {
                     if (claim == null || !hasVolume(claim)) {
                         latest.noteLet(namespace, entry.pod(), entry.node(), entry.letAt());
                     }
-                    if (unsure.contains(name)
-                            || latest.isWithin(LatestView.RECENT, entry.letAt())) {
+                    if (unsure.contains(name) || latest.isRecent(entry.letAt())) {
                         latest.addNews(namespace, entry.pod());
                     }
                     if ((unsure.contains(name) || latest.isWithin(Ledger.PENDING, entry.letAt()))

@@ -30,8 +30,10 @@ import org.jspecify.annotations.Nullable;
  * ledgers: if another instance allows a change after that, the write of the ledgers fails.
  */
 final class LatestView {
-    /** What was allowed in this time may be new to whoever chose a node. */
-    static final Duration RECENT = Duration.ofSeconds(5);
+    /**
+     * What was allowed so long before a question, or after it, may be new to whoever chose a node.
+     */
+    private static final Duration RECENT = Duration.ofSeconds(5);
 
     private static final int LEAST_FOR_A_LIST = 8;
 
@@ -40,6 +42,7 @@ final class LatestView {
 
     private final CurrentState current;
     private final List<LedgerDraft> ledgers;
+    private final Instant asked;
     private final Instant now;
 
     /** The pods that were read, by key; empty for those that are gone. */
@@ -53,7 +56,16 @@ final class LatestView {
 
     private ClusterView view;
 
-    LatestView(CurrentState current, ClusterView seen, List<LedgerDraft> ledgers, Instant now) {
+    /**
+     * @param asked when the oldest question of the turn came
+     */
+    LatestView(
+            CurrentState current,
+            ClusterView seen,
+            List<LedgerDraft> ledgers,
+            Instant asked,
+            Instant now) {
+        this.asked = asked;
         this.current = current;
         this.view = seen;
         this.ledgers = ledgers;
@@ -75,6 +87,10 @@ final class LatestView {
 
     void apply(Change change) {
         view = view.apply(change);
+    }
+
+    boolean isRecent(long letAt) {
+        return Ledger.isWithin(RECENT, letAt, asked);
     }
 
     boolean isWithin(Duration time, long second) {
@@ -218,7 +234,7 @@ final class LatestView {
                 && seen.uid().equals(entry.uid())
                 && seen.node().map(view::node).isPresent()
                 && entry.evictedAt() == 0
-                && !isWithin(RECENT, entry.letAt());
+                && !isRecent(entry.letAt());
     }
 
     /** Whether an entry can be believed without a look at its pod. */
@@ -238,7 +254,7 @@ final class LatestView {
             }
             return;
         }
-        if (isWithin(RECENT, entry.letAt())) {
+        if (isRecent(entry.letAt())) {
             news.add(pod.key());
         }
         noteLet(pod.namespace(), name, entry.node(), entry.letAt());

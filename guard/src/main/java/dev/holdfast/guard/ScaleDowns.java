@@ -81,7 +81,7 @@ public final class ScaleDowns {
     private Verdict judge(
             ClusterView view, ScaleDown.Request request, List<PodState> leaving, Instant now)
             throws IOException {
-        LatestView read = new LatestView(current, view, List.of(), now);
+        LatestView read = new LatestView(current, view, List.of(), now, now);
         List<PolicyMembers> policies = Eviction.enforcing(view, leaving.getFirst());
         for (PolicyMembers policy : policies) {
             read.readAll(policy);

@@ -14,6 +14,8 @@ import dev.holdfast.view.NodeState;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -154,6 +156,19 @@ class GuardTest {
                         Map.of()));
 
         assertThat(bind(state, view, "db-0", 1)).isInstanceOf(Verdict.Refused.class);
+        // The node was chosen without that knowledge, however long the call then waits.
+        var now = new AtomicReference<>(NOW.plusSeconds(1));
+        Guard slow =
+                new Guard(
+                        state,
+                        UnaryOperator.identity(),
+                        now::get,
+                        turn -> {
+                            now.set(NOW.plusSeconds(8));
+                            turn.run();
+                        });
+        assertThat(Guard.await(slow.bind(view, "ns", "db-0", "db-0", "b1")))
+                .isInstanceOf(Verdict.Refused.class);
         assertThat(bind(state, view, "db-0", 6)).isInstanceOf(Verdict.Allowed.class);
     }
 }
