@@ -1,11 +1,12 @@
 package dev.holdfast.cluster.object;
 
+import java.lang.ref.WeakReference;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One instance for equal values that many objects of a cluster hold: the name of a node, a label,
- * an affinity. A cache of fixed size that forgets, so that a cluster that changes for months leaves
- * nothing behind here; what it forgot is merely held twice.
+ * an affinity. The cache has a fixed size, and keeps no value alive: the view drops the settings of
+ * most pods. What it forgot is merely held twice.
  */
 public final class SharedValues {
     /** Room for the names of 50,000 volumes until their claims come, which name them. */
@@ -14,7 +15,7 @@ public final class SharedValues {
     /**
      * Written without synchronisation: values are immutable, and a lost entry costs memory only.
      */
-    private static final @Nullable Object[] CACHE = new @Nullable Object[1 << BITS];
+    private static final @Nullable WeakReference<?>[] CACHE = new WeakReference<?>[1 << BITS];
 
     private SharedValues() {}
 
@@ -28,11 +29,12 @@ public final class SharedValues {
         // An Optional hashes as its content does: by the class they do not displace one another.
         int hash = 31 * value.hashCode() + value.getClass().getName().hashCode();
         int slot = (hash * 0x9E3779B9) >>> (32 - BITS);
-        @Nullable Object cached = CACHE[slot];
+        @Nullable WeakReference<?> entry = CACHE[slot];
+        @Nullable Object cached = entry == null ? null : entry.get();
         if (cached != null && value.equals(cached)) {
             return (T) cached;
         }
-        CACHE[slot] = value;
+        CACHE[slot] = new WeakReference<>(value);
         return value;
     }
 }

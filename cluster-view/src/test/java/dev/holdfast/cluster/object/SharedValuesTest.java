@@ -2,6 +2,7 @@ package dev.holdfast.cluster.object;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.lang.ref.WeakReference;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
@@ -20,6 +21,15 @@ final class SharedValuesTest {
         assertThat(SharedValues.of(node(1))).isSameAs(SharedValues.of(node(1)));
         assertThat(SharedValues.of(Map.of("name", node(1)))).isSameAs(labels);
         assertThat(SharedValues.of(Map.of("name", node(2)))).isEqualTo(Map.of("name", node(2)));
+    }
+
+    @Test
+    void aValueThatNobodyHoldsIsNotKeptAlive() {
+        var shared = new WeakReference<>(SharedValues.of(node(4)));
+
+        System.gc();
+
+        assertThat(shared.get()).isNull();
     }
 
     @Test
