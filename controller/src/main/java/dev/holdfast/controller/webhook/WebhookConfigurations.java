@@ -75,10 +75,20 @@ public final class WebhookConfigurations implements LeaderTask {
     /** Policies whose entries were in place at {@link #readAt}. */
     private Set<String> written = Set.of();
 
+    private @Nullable Made made;
     private String user = "";
     private long notBefore;
     private long readAt;
     private String problem = "";
+
+    /**
+     * The mutating entries, and what they were made from. To make those of thousands of policies
+     * takes a second.
+     */
+    private record Made(
+            WebhookAccess access,
+            List<DataPlacementPolicy> policies,
+            List<ConfigurationPart> parts) {}
 
     WebhookConfigurations(
             ConfigurationObjects objects,
@@ -271,7 +281,10 @@ public final class WebhookConfigurations implements LeaderTask {
             if (!attempt("the entries for bindings", WebhookConfigurations.this::learnUser)) {
                 return;
             }
-            List<ConfigurationPart> parts = webhooks.mutating(user);
+            if (made == null || !made.access.equals(access) || !made.policies.equals(wanted)) {
+                made = new Made(access, wanted, webhooks.mutating(user));
+            }
+            List<ConfigurationPart> parts = made.parts;
             for (int i = 0; i < parts.size(); i++) {
                 ConfigurationPart part = parts.get(i);
                 String name = name(i);
