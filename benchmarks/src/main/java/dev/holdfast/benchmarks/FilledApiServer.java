@@ -83,6 +83,9 @@ final class FilledApiServer implements AutoCloseable {
                         + Files.writeString(
                                 work.resolve("tokens"), token + ",admin,admin,system:masters\n"),
                 "--authorization-mode=RBAC",
+                // That check decodes all objects every five minutes, on the cores that the service
+                // needs.
+                "--feature-gates=DetectCacheInconsistency=false",
                 "--disable-admission-plugins=ServiceAccount",
                 "--service-cluster-ip-range=10.0.0.0/24",
                 "--service-account-issuer=https://kubernetes.default.svc",

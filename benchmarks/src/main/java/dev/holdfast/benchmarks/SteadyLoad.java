@@ -29,6 +29,9 @@ final class SteadyLoad {
     /** kube-scheduler offers a tenth of 5,000 nodes. */
     private static final int OFFERED = 500;
 
+    /** While the API server is slow, turns wait: one connection takes 100 requests at a time. */
+    private static final int THREADS = 40;
+
     private static final String PROBE = "/api/v1/namespaces/probe/pods";
 
     final Samples lag = new Samples();
@@ -95,7 +98,7 @@ final class SteadyLoad {
             throws InterruptedException, ExecutionException {
         byte[] review = Request.review("team-0", member.toString());
         byte[] call = Request.body(member.toString(), nodes, Math.min(OFFERED, nodes.count()));
-        try (ExecutorService threads = Executors.newCachedThreadPool()) {
+        try (ExecutorService threads = Executors.newFixedThreadPool(THREADS)) {
             List<Task> all =
                     List.of(
                             () ->
