@@ -13,7 +13,6 @@ import dev.holdfast.view.PolicyWait;
 import dev.holdfast.view.Schedulers;
 import dev.holdfast.view.StatefulSetState;
 import dev.holdfast.view.ViewState;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,24 +31,20 @@ public final class PodWebhook {
     private final Supplier<ViewState> views;
     private final Function<Map<?, ?>, PodState> reader;
     private final Supplier<Schedulers> schedulers;
-    private final InstantSource time;
 
     /**
      * @param views the cluster as it is known when a call comes
      * @param reader reads a Pod from its plain tree; throws a RuntimeException whose message says
      *     what is wrong with it
      * @param schedulers as they are when a call comes
-     * @param time for the age of what is known
      */
     public PodWebhook(
             Supplier<ViewState> views,
             Function<Map<?, ?>, PodState> reader,
-            Supplier<Schedulers> schedulers,
-            InstantSource time) {
+            Supplier<Schedulers> schedulers) {
         this.views = views;
         this.reader = reader;
         this.schedulers = schedulers;
-        this.time = time;
     }
 
     /** From the body of an AdmissionReview to the answer. */
@@ -162,9 +157,9 @@ public final class PodWebhook {
                 + "; add a label to one selector that tells their pods apart";
     }
 
-    private List<String> dataNodes(ClusterView view, PodState member) {
+    private static List<String> dataNodes(ClusterView view, PodState member) {
         List<String> names = new ArrayList<>();
-        for (int id : Placement.decide(view, member, time.instant()).dataNodes()) {
+        for (int id : Placement.dataNodes(view, member)) {
             @Nullable NodeState node = view.node(id);
             if (node != null) {
                 names.add(node.name());

@@ -75,7 +75,7 @@ record Reviewed(WebhookAnswer answer, JsonNode response, ObjectNode object) {
     }
 
     static PodWebhook pods(ViewState state, Schedulers schedulers) {
-        return new PodWebhook(() -> state, Reviewed::read, () -> schedulers, TIME);
+        return new PodWebhook(() -> state, Reviewed::read, () -> schedulers);
     }
 
     static PodState read(Map<?, ?> pod) {

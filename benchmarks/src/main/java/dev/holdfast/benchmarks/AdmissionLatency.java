@@ -18,7 +18,6 @@ import java.lang.management.ThreadMXBean;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -86,8 +85,7 @@ public final class AdmissionLatency {
                 new PodWebhook(
                         () -> new ViewState.Ready(scene.view()),
                         pod -> ((ObservedObject.OfPod) reader.read(pod).orElseThrow()).pod(),
-                        () -> Schedulers.of("holdfast-scheduler"),
-                        InstantSource.system());
+                        () -> Schedulers.of("holdfast-scheduler"));
         return List.of(
                 new Endpoint("admission", "pods", "/pods", body -> timed(hook, body)),
                 new Endpoint("admission", "no-op", "/no-op", _ -> Reply.json(ALLOWED, "allowed")));

@@ -1,11 +1,13 @@
 package dev.holdfast.placement;
 
+import dev.holdfast.replica.RoleContext;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 
@@ -54,6 +56,19 @@ public final class Placement {
         var decision = remembered(view, new MemoKey(pod, now.getEpochSecond(), LITTLE_WORK));
         boolean whole = decision.policies().stream().allMatch(one -> one.work() <= LITTLE_WORK);
         return whole ? Optional.of(decision) : Optional.empty();
+    }
+
+    /** As {@link PlacementDecision#dataNodes}, without the work of a decision. */
+    public static int[] dataNodes(ClusterView view, PodState pod) {
+        for (PolicyMembers policy : view.policies(pod.namespace())) {
+            InitializedMember as = placedAs(view, policy, pod);
+            if (!as.roles().isEmpty()) {
+                BitSet lost = new BitSet();
+                RoleContext first = RoleContext.placing(view, policy, as.roles().getFirst(), lost);
+                return new VolumeRules(first, as.member(), lost).dataNodes();
+            }
+        }
+        return new int[0];
     }
 
     private static PolicyDecisions remembered(ClusterView view, MemoKey key) {

@@ -10,6 +10,7 @@ import dev.holdfast.view.ClusterView;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 /** Which of several nodes is preferred, and what is said for the better one. */
@@ -71,6 +72,8 @@ class ScoreTest {
 
         ClusterView view = cluster.view();
         assertThat(Arrays.stream(place(cluster, "db-0").dataNodes()))
+                .containsExactly(view.nodeId("b1"));
+        assertThat(Placement.dataNodes(view, Objects.requireNonNull(view.pod("ns", "db-0"))))
                 .containsExactly(view.nodeId("b1"));
     }
 

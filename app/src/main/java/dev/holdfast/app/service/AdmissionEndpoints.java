@@ -74,8 +74,7 @@ final class AdmissionEndpoints {
             Supplier<ViewState> views,
             Supplier<Schedulers> scheduler,
             Optional<GuardService> guarding) {
-        PodWebhook pods =
-                new PodWebhook(views, AdmissionEndpoints::pod, scheduler, InstantSource.system());
+        PodWebhook pods = new PodWebhook(views, AdmissionEndpoints::pod, scheduler);
         List<Endpoint> all = new ArrayList<>();
         all.add(endpoint("pods", Runs.ON_EVENT_LOOP, pods::review));
         FirstPodWebhook firstPods =

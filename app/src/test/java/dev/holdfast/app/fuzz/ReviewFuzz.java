@@ -31,11 +31,7 @@ public final class ReviewFuzz {
     private static final ObjectReader READER = new ObjectReader(new StorageReader(List.of()));
     private static final ViewState STATE = new ViewState.Ready(Cluster.VIEW);
     private static final PodWebhook PODS =
-            new PodWebhook(
-                    () -> STATE,
-                    ReviewFuzz::pod,
-                    () -> Schedulers.of("holdfast-scheduler"),
-                    () -> Cluster.NOW);
+            new PodWebhook(() -> STATE, ReviewFuzz::pod, () -> Schedulers.of("holdfast-scheduler"));
     private static final PolicyWebhook POLICIES = new PolicyWebhook(() -> STATE);
     private static final GuardCalls CALLS = new GuardCalls(() -> STATE, _ -> {});
     private static final Guard GUARD =
