@@ -354,7 +354,7 @@
     - "pods/binding"
     scope: "*"
   sideEffects: "NoneOnDryRun"
-  timeoutSeconds: 5
+  timeoutSeconds: 10
 - admissionReviewVersions:
   - "v1"
   clientConfig:
@@ -428,7 +428,7 @@
     - "persistentvolumeclaims"
     scope: "*"
   sideEffects: "NoneOnDryRun"
-  timeoutSeconds: 5
+  timeoutSeconds: 10
 - admissionReviewVersions:
   - "v1"
   clientConfig:
@@ -506,7 +506,7 @@
     - "persistentvolumes"
     scope: "*"
   sideEffects: "NoneOnDryRun"
-  timeoutSeconds: 5
+  timeoutSeconds: 10
 - admissionReviewVersions:
   - "v1"
   clientConfig:
