@@ -82,17 +82,15 @@ final class GuardTurn {
             for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
                 List<GuardCall> waiting =
                         calls.stream().filter(call -> !call.verdict().isDone()).toList();
-                Optional<Rest> rest =
-                        waiting.isEmpty()
-                                ? Optional.of(Rest.NONE)
-                                : attempt(
-                                        waiting,
-                                        view,
-                                        read,
-                                        attempt < GUESSES
-                                                ? recent(waiting.getLast())
-                                                        .filter(guess -> tried.add(guess.version()))
-                                                : Optional.empty());
+                if (waiting.isEmpty()) {
+                    return Rest.NONE;
+                }
+                Optional<Ledger> guess =
+                        attempt < GUESSES ? recent(waiting.getLast()) : Optional.empty();
+                if (guess.isPresent() && !tried.add(guess.get().version())) {
+                    guess = Optional.empty();
+                }
+                Optional<Rest> rest = attempt(waiting, view, read, guess);
                 if (rest.isPresent()) {
                     return rest.get();
                 }
