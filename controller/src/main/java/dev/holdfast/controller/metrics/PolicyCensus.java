@@ -52,7 +52,7 @@ public final class PolicyCensus implements AutoCloseable {
     private ClusterView last = ClusterView.EMPTY;
     private int periodsToRest;
 
-    private PolicyCensus(Supplier<ViewState> views, MeterRegistry registry) {
+    PolicyCensus(Supplier<ViewState> views, MeterRegistry registry) {
         this.views = views;
         for (Validity validity : Validity.values()) {
             AtomicInteger count = new AtomicInteger();
@@ -76,7 +76,8 @@ public final class PolicyCensus implements AutoCloseable {
         return census;
     }
 
-    private void lookSafely() {
+    /** The work of one period. */
+    void lookSafely() {
         if (periodsToRest > 0) {
             periodsToRest--;
             return;
