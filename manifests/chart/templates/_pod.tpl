@@ -50,3 +50,11 @@ scheduler: {{ $ports.scheduler | default (.Values.hostNetwork | default false | 
 {{- end }}
 {{- toYaml $all }}
 {{- end }}
+
+{{/* The memory limit of Holdfast's container in bytes; 0 without one. */}}
+{{- define "holdfast.memoryBytes" -}}
+{{- $limit := ((.Values.resources).limits).memory | default 0 | toString }}
+{{- $unit := regexFind "[kKMGT]i?$" $limit }}
+{{- $units := dict "" 1 "k" 1e3 "M" 1e6 "G" 1e9 "T" 1e12 "Ki" 1024 "Mi" 1048576 "Gi" 1073741824 "Ti" 1099511627776 }}
+{{- mulf (trimSuffix $unit $limit) (get $units $unit) | int64 }}
+{{- end }}

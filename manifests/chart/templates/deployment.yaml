@@ -95,6 +95,11 @@ spec:
         # Java takes a quarter of the memory limit by itself.
         - name: JAVA_TOOL_OPTIONS
           value: -XX:MaxRAMPercentage=60
+        {{- if ge (include "holdfast.memoryBytes" . | int64) 1000000000 }}
+        # G1 needs more memory, and does not pause for seconds in a large cluster. Only this variable wins over the image's options.
+        - name: _JAVA_OPTIONS
+          value: {{ .Files.Get "files/g1.jvm" | trim }}
+        {{- end }}
         ports:
         - {name: hooks, containerPort: {{ $ports.hooks }}}
         - {name: probes, containerPort: {{ $ports.probes }}}

@@ -218,6 +218,31 @@ final class FilledApiServer implements AutoCloseable {
         return (ObjectNode) JSON.readTree(exchange(method, url(path), body.toString()));
     }
 
+    /** The objects of a watch's events, as they come. Closing the stream ends the watch. */
+    Stream<JsonNode> watch(String path) throws IOException, InterruptedException {
+        return client.send(
+                        request("GET", url(path + "?watch=true"), ""),
+                        HttpResponse.BodyHandlers.ofLines())
+                .body()
+                .map(line -> JSON.readTree(line).path("object"));
+    }
+
+    private HttpRequest request(String method, String url, String body) {
+        return HttpRequest.newBuilder(URI.create(url))
+                .version(
+                        url.startsWith("https")
+                                ? HttpClient.Version.HTTP_2
+                                : HttpClient.Version.HTTP_1_1)
+                .header("Authorization", url.startsWith("https") ? "Bearer " + token : "")
+                .header(
+                        "Content-Type",
+                        method.equals("PATCH")
+                                ? "application/strategic-merge-patch+json"
+                                : "application/json")
+                .method(method, HttpRequest.BodyPublishers.ofString(body))
+                .build();
+    }
+
     private String url(String path) {
         return "https://127.0.0.1:" + port + path;
     }
@@ -225,23 +250,7 @@ final class FilledApiServer implements AutoCloseable {
     private byte[] exchange(String method, String url, String body)
             throws IOException, InterruptedException {
         HttpResponse<byte[]> answer =
-                client.send(
-                        HttpRequest.newBuilder(URI.create(url))
-                                .version(
-                                        url.startsWith("https")
-                                                ? HttpClient.Version.HTTP_2
-                                                : HttpClient.Version.HTTP_1_1)
-                                .header(
-                                        "Authorization",
-                                        url.startsWith("https") ? "Bearer " + token : "")
-                                .header(
-                                        "Content-Type",
-                                        method.equals("PATCH")
-                                                ? "application/strategic-merge-patch+json"
-                                                : "application/json")
-                                .method(method, HttpRequest.BodyPublishers.ofString(body))
-                                .build(),
-                        HttpResponse.BodyHandlers.ofByteArray());
+                client.send(request(method, url, body), HttpResponse.BodyHandlers.ofByteArray());
         if (answer.statusCode() >= 300) {
             throw new IOException(method + " " + url + ": " + new String(answer.body(), UTF_8));
         }

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -22,13 +23,18 @@ final class LargeCluster {
     private final String launcher;
     private final int teams;
     private final Nodes nodes;
+    private final Path certificate;
+    private final int port;
 
-    private LargeCluster(FilledApiServer api, Path work, String launcher, int pods) {
+    private LargeCluster(FilledApiServer api, Path work, String launcher, int pods)
+            throws IOException {
         this.api = api;
         this.work = work;
         this.launcher = launcher;
         this.teams = pods / MixedDump.PODS_OF_TEAM;
         this.nodes = MixedDump.nodes(pods);
+        this.certificate = work.resolve("tls.crt");
+        this.port = ServiceProcess.freePort();
     }
 
     /** {@code PODS WORK BINARIES LAUNCHER} */
@@ -44,7 +50,9 @@ final class LargeCluster {
                     new LargeCluster(api, work, arguments[3], Integer.parseInt(arguments[0]));
             System.out.printf(Locale.ROOT, "pods\t%s%n", arguments[0]);
             cluster.ask();
-            cluster.serve();
+            SteadyLoad.prepare(api, cluster.nodes);
+            cluster.install();
+            cluster.restart();
         }
     }
 
@@ -78,11 +86,47 @@ final class LargeCluster {
         System.out.printf(Locale.ROOT, "drain-check\t%.1f s%n", since(begun));
     }
 
-    private void serve()
+    /** The first start, with the chart's memory: no database has a policy yet. */
+    private void install()
             throws IOException, InterruptedException, GeneralSecurityException, ExecutionException {
-        SteadyLoad load = new SteadyLoad(api, nodes, teams);
-        int port = ServiceProcess.freePort();
-        Path certificate = work.resolve("tls.crt");
+        Duration ofApi = api.cpu();
+        try (ServiceProcess service = serve("512m", Map.of())) {
+            service.ready();
+            print("ready", service, ofApi);
+            awaitJudged(service, teams);
+            System.out.printf(
+                    Locale.ROOT,
+                    "a new database has a policy and a status\t%.1f s%n",
+                    newDatabase());
+            awaitJudged(service, allDatabases());
+            print("all judged", service, ofApi);
+            awaitRest(service);
+            print("at rest", service, ofApi);
+            steady(service);
+        }
+    }
+
+    /** A later start, with the collector that the chart chooses for 1 GiB. */
+    private void restart()
+            throws IOException, InterruptedException, GeneralSecurityException, ExecutionException {
+        System.out.println("restarted with\t1 GiB");
+        Duration ofApi = api.cpu();
+        String collector = Files.readString(Path.of("manifests/chart/files/g1.jvm"));
+        try (ServiceProcess service = serve("1g", Map.of("_JAVA_OPTIONS", collector))) {
+            service.ready();
+            print("ready", service, ofApi);
+            awaitJudged(service, allDatabases());
+            print("all judged", service, ofApi);
+            steady(service);
+        }
+    }
+
+    /** With the new one, and the one of {@link SteadyLoad}. */
+    private int allDatabases() {
+        return teams * DATABASES_OF_TEAM + 2;
+    }
+
+    private ServiceProcess serve(String memory, Map<String, String> options) throws IOException {
         Path config =
                 Files.writeString(
                         work.resolve("holdfast.yaml"),
@@ -94,29 +138,13 @@ final class LargeCluster {
                           caBundle: "%2$s"
                         """
                                 .formatted(port, certificate, work.resolve("tls.key")));
-        Duration ofApi = api.cpu();
-        try (ServiceProcess service =
-                ServiceProcess.serve(
-                        launcher,
-                        work.resolve("service.log"),
-                        List.of("--config=" + config, "--kubeconfig=" + api.kubeconfig()),
-                        Map.of("JDK_JAVA_OPTIONS", "-XX:MaxRAM=512m -XX:MaxRAMPercentage=60"))) {
-            service.ready();
-            print("ready", service, ofApi);
-            awaitJudged(service, teams);
-            System.out.printf(
-                    Locale.ROOT,
-                    "a new database has a policy and a status\t%.1f s%n",
-                    newDatabase());
-            awaitJudged(service, teams * DATABASES_OF_TEAM + 2);
-            print("all judged", service, ofApi);
-            awaitRest(service);
-            print("at rest", service, ofApi);
-            steady(service, load, port, certificate);
-            System.out.printf(
-                    Locale.ROOT, "peak memory\t%d MiB%n", service.kibibytes("VmHWM") >> 10);
-            System.out.printf(Locale.ROOT, "live heap\t%d MiB%n", service.liveBytes() >> 20);
-        }
+        Map<String, String> environment = new HashMap<>(options);
+        environment.put("JDK_JAVA_OPTIONS", "-XX:MaxRAM=" + memory + " -XX:MaxRAMPercentage=60");
+        return ServiceProcess.serve(
+                launcher,
+                work.resolve("service-" + memory + ".log"),
+                List.of("--config=" + config, "--kubeconfig=" + api.kubeconfig()),
+                environment);
     }
 
     private static void awaitJudged(ServiceProcess service, int databases)
@@ -169,8 +197,9 @@ final class LargeCluster {
         return since(begun);
     }
 
-    private void steady(ServiceProcess service, SteadyLoad load, int port, Path certificate)
+    private void steady(ServiceProcess service)
             throws IOException, InterruptedException, GeneralSecurityException, ExecutionException {
+        SteadyLoad load = new SteadyLoad(api, nodes, teams);
         Duration ofService = service.cpu();
         Duration ofApi = api.cpu();
         long begun = System.nanoTime();
@@ -191,8 +220,11 @@ final class LargeCluster {
                 seconds(service.cpu().minus(ofService)) / seconds,
                 seconds(api.cpu().minus(ofApi)) / seconds);
         print("lag of the view", load.lag);
+        print("lag of a bare watch", load.watchLag);
         print("webhook for pods", load.podHook);
         print("filter", load.filter);
+        System.out.printf(Locale.ROOT, "peak memory\t%d MiB%n", service.kibibytes("VmHWM") >> 10);
+        System.out.printf(Locale.ROOT, "live heap\t%d MiB%n", service.liveBytes() >> 20);
     }
 
     private void print(String step, ServiceProcess service, Duration ofApi) {

@@ -35,6 +35,10 @@ final class SteadyLoad {
     private static final String PROBE = "/api/v1/namespaces/probe/pods";
 
     final Samples lag = new Samples();
+
+    /** The lag of a watch that does nothing: the share of the API server. */
+    final Samples watchLag = new Samples();
+
     final Samples podHook = new Samples();
     final Samples filter = new Samples();
     final AtomicInteger events = new AtomicInteger();
@@ -45,7 +49,6 @@ final class SteadyLoad {
     private final ObjectNode stateless;
     private final ObjectNode member;
 
-    /** Creates the database by which the lag is seen. */
     SteadyLoad(FilledApiServer api, Nodes nodes, int teams)
             throws IOException, InterruptedException {
         this.api = api;
@@ -55,6 +58,10 @@ final class SteadyLoad {
                 unborn(api.send("GET", "/api/v1/namespaces/team-0/pods/t0-api4-84868569c8-0", ""));
         this.member = unborn(api.send("GET", "/api/v1/namespaces/team-0/pods/t0-etcd-0", ""));
         member.withObjectProperty("spec").remove("nodeName");
+    }
+
+    /** Creates the database by which the lag is seen. */
+    static void prepare(FilledApiServer api, Nodes nodes) throws IOException, InterruptedException {
         api.send("POST", "/api/v1/namespaces", "{\"metadata\": {\"name\": \"probe\"}}");
         api.send(
                 "POST",
@@ -111,7 +118,7 @@ final class SteadyLoad {
                                             seconds,
                                             filter,
                                             () -> extender.post("/extender/filter", call)),
-                            () -> watchLag(seconds, forLag),
+                            () -> measureLag(seconds, forLag),
                             () -> changePods(seconds, threads));
             for (Future<?> done : all.stream().map(task -> task.in(threads)).toList()) {
                 done.get();
@@ -144,32 +151,37 @@ final class SteadyLoad {
      * A pod joins a database or leaves it. The next member may use that pod's zone only while it is
      * out.
      */
-    private void watchLag(int seconds, Caller extender) throws IOException, InterruptedException {
-        byte[] call =
-                "{\"Pod\": %s, \"NodeNames\": [\"%s\"]}"
-                        .formatted(probe("next", ""), nodes.name(0))
-                        .getBytes(UTF_8);
-        long start = System.nanoTime();
-        for (int i = 0; i < 2 * seconds; i++) {
-            var _ = until(start, i, 2);
-            boolean out = i % 2 == 0;
-            api.send(
-                    "PATCH",
-                    PROBE + "/placed",
-                    "{\"metadata\": {\"labels\": {\"app\": \"%s\"}}}"
-                            .formatted(out ? "out" : "probe"));
-            long written = System.nanoTime();
-            while (JsonMapper.shared()
-                            .readTree(extender.post("/extender/filter", call))
-                            .path("NodeNames")
-                            .isEmpty()
-                    == out) {
-                if (System.nanoTime() - written > Duration.ofMinutes(1).toNanos()) {
-                    throw new IOException("the view does not follow");
+    private void measureLag(int seconds, Caller extender) throws IOException, InterruptedException {
+        try (BareWatch bare = new BareWatch(api.watch(PROBE))) {
+
+            byte[] call =
+                    "{\"Pod\": %s, \"NodeNames\": [\"%s\"]}"
+                            .formatted(probe("next", ""), nodes.name(0))
+                            .getBytes(UTF_8);
+            long start = System.nanoTime();
+            for (int i = 0; i < 2 * seconds; i++) {
+                var _ = until(start, i, 2);
+                boolean out = i % 2 == 0;
+                ObjectNode changed =
+                        api.send(
+                                "PATCH",
+                                PROBE + "/placed",
+                                "{\"metadata\": {\"labels\": {\"app\": \"%s\"}}}"
+                                        .formatted(out ? "out" : "probe"));
+                long written = System.nanoTime();
+                while (JsonMapper.shared()
+                                .readTree(extender.post("/extender/filter", call))
+                                .path("NodeNames")
+                                .isEmpty()
+                        == out) {
+                    if (System.nanoTime() - written > Duration.ofMinutes(1).toNanos()) {
+                        throw new IOException("the view does not follow");
+                    }
+                    Thread.sleep(2);
                 }
-                Thread.sleep(2);
+                lag.add(System.nanoTime() - written);
+                watchLag.add(Math.max(0, bare.arrival(changed) - written));
             }
-            lag.add(System.nanoTime() - written);
         }
     }
 

@@ -6,6 +6,7 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryNotificationInfo;
 import java.lang.management.MemoryPoolMXBean;
 import java.util.Optional;
+import java.util.Set;
 import javax.management.ListenerNotFoundException;
 import javax.management.Notification;
 import javax.management.NotificationEmitter;
@@ -18,10 +19,11 @@ import org.slf4j.LoggerFactory;
  * Bounds the garbage in the old generation, so that the process stays small. The serial collector
  * collects it only when the heap is full, and by default the heap may be a quarter of the machine.
  * This class sets a lower limit, and runs a full collection when the JVM reports that the limit is
- * passed. It warns when memory is low. With another collector it does nothing.
+ * passed. G1 needs no such help. With either collector, it warns when memory is low.
  */
 public final class OldGeneration implements AutoCloseable {
     private static final String SERIAL_OLD = "Tenured Gen";
+    private static final String G1_OLD = "G1 Old Gen";
 
     /** Less garbage than this is not worth a pause, in bytes. */
     private static final long LEAST_GARBAGE = 48L << 20;
@@ -29,15 +31,21 @@ public final class OldGeneration implements AutoCloseable {
     /** The alert HoldfastLowMemory has the same limit. */
     private static final double LOW_MEMORY = 0.85;
 
+    /** With so many live bytes, the serial collector pauses for about a second. */
+    private static final long LONG_PAUSES = 128L << 20;
+
     private static final Logger LOG = LoggerFactory.getLogger(OldGeneration.class);
 
     private final Optional<MemoryPoolMXBean> pool =
             ManagementFactory.getMemoryPoolMXBeans().stream()
-                    .filter(each -> each.getName().equals(SERIAL_OLD))
+                    .filter(each -> Set.of(SERIAL_OLD, G1_OLD).contains(each.getName()))
                     .findFirst();
+    private final Optional<MemoryPoolMXBean> serial =
+            pool.filter(old -> old.getName().equals(SERIAL_OLD));
     private final NotificationListener listener = this::onNotification;
 
     private volatile boolean warned;
+    private volatile boolean warnedOfPauses;
 
     private OldGeneration() {}
 
@@ -46,12 +54,12 @@ public final class OldGeneration implements AutoCloseable {
         OldGeneration watch = new OldGeneration();
         Gauge.builder("holdfast.memory.live.ratio", watch::liveShare)
                 .description(
-                        "The share of the heap's limit that the last full collection left in use")
+                        "The share of the heap's limit that the last collection of old objects left in use")
                 .register(registry);
-        if (watch.pool.isPresent()) {
-            memory().addNotificationListener(watch.listener, null, null);
-            watch.setLimit();
-        }
+        memory().addNotificationListener(watch.listener, null, null);
+        // The JVM then reports each collection of the old generation.
+        watch.pool.ifPresent(old -> old.setCollectionUsageThreshold(1));
+        watch.setLimit();
         return watch;
     }
 
@@ -64,19 +72,24 @@ public final class OldGeneration implements AutoCloseable {
         if (notification.getType().equals(MemoryNotificationInfo.MEMORY_THRESHOLD_EXCEEDED)) {
             // The JVM reports again only after a collection has ended below the limit.
             // So the limit is lifted during this collection.
-            pool.filter(old -> old.getUsage().getMax() > 0)
+            serial.filter(old -> old.getUsage().getMax() > 0)
                     .ifPresent(old -> old.setUsageThreshold(old.getUsage().getMax()));
             collect();
             setLimit();
         }
+        warnIfLow();
+        warnOfLongPauses();
     }
 
     /** Sets the limit from the live bytes that the last full collection found. */
     private void setLimit() {
-        pool.ifPresent(old -> {
+        serial.ifPresent(old -> {
             long live = old.getCollectionUsage().getUsed();
             old.setUsageThreshold(limit(live, old.getUsage().getMax()));
         });
+    }
+
+    private void warnIfLow() {
         boolean isLow = liveShare() >= LOW_MEMORY;
         if (isLow && !warned) {
             LOG.atWarn()
@@ -87,7 +100,18 @@ public final class OldGeneration implements AutoCloseable {
         warned = isLow;
     }
 
-    /** The share of the old generation's limit that the last full collection left in use. */
+    private void warnOfLongPauses() {
+        long live = serial.map(old -> old.getCollectionUsage().getUsed()).orElse(0L);
+        if (live >= LONG_PAUSES && !warnedOfPauses) {
+            warnedOfPauses = true;
+            LOG.atWarn()
+                    .log(
+                            "with {} MiB of live data, the serial collector stops all answers for seconds at a time. Give Holdfast 1 GiB and the collector G1. With Helm, resources.limits.memory does both",
+                            live >> 20);
+        }
+    }
+
+    /** The share of the old generation's limit that its last collection left in use. */
     private double liveShare() {
         return pool.filter(old -> old.getUsage().getMax() > 0)
                 .map(old -> (double) old.getCollectionUsage().getUsed() / old.getUsage().getMax())
@@ -121,7 +145,7 @@ public final class OldGeneration implements AutoCloseable {
         try {
             memory().removeNotificationListener(listener);
         } catch (ListenerNotFoundException _) {
-            // Another collector: there was nothing to listen to.
+            // It was closed before.
         }
     }
 }

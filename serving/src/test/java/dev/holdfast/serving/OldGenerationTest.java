@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class OldGenerationTest {
     private static final int MIB = 1 << 20;
@@ -32,11 +34,18 @@ final class OldGenerationTest {
         assertThat(OldGeneration.limit(35 * MIB, 36 * MIB)).isEqualTo(36 * MIB);
     }
 
-    @Test
-    void aProcessWhoseHeapFillsSaysSoBeforeItEnds() throws IOException {
-        assertThat(output(Hoarding.class, "-Xmx128m"))
+    @ParameterizedTest
+    @ValueSource(strings = {"-XX:+UseSerialGC", "-XX:+UseG1GC"})
+    void aProcessWhoseHeapFillsSaysSoBeforeItEnds(String collector) throws IOException {
+        assertThat(output(Hoarding.class, collector, "-Xmx128m"))
                 .containsOnlyOnce("memory is low")
-                .doesNotContain("OutOfMemoryError");
+                .doesNotContain("OutOfMemoryError", "serial collector");
+    }
+
+    @Test
+    void aProcessWithMuchLiveDataNamesTheCollectorWithShortPauses() throws IOException {
+        assertThat(output(Hoarding.class, "-XX:+UseSerialGC", "-Xmx176m"))
+                .containsOnlyOnce("the collector G1");
     }
 
     /** Keeps ever more, until its gauge reaches the alert's limit. */
@@ -65,7 +74,12 @@ final class OldGenerationTest {
 
     private static long mebibytesKeptBy(String mode) throws IOException {
         return Long.parseLong(
-                output(Littering.class, "-Xms512m", "-Xmx512m", "-Dmode=" + mode)
+                output(
+                                Littering.class,
+                                "-XX:+UseSerialGC",
+                                "-Xms512m",
+                                "-Xmx512m",
+                                "-Dmode=" + mode)
                         .lines()
                         .toList()
                         .getLast());
@@ -76,7 +90,6 @@ final class OldGenerationTest {
                 new ArrayList<>(
                         List.of(
                                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                                "-XX:+UseSerialGC",
                                 "-Xmn8m"));
         command.addAll(List.of(options));
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));

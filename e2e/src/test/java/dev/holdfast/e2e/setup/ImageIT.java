@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
@@ -129,6 +130,16 @@ final class ImageIT {
     }
 
     @Test
+    void theCollectorOfTheChartStartsWithTheseClassesToo() throws IOException {
+        String options = Files.readString(ROOT.resolve("manifests/chart/files/g1.jvm"));
+
+        Start start = run(image, Map.of("_JAVA_OPTIONS", options + " -Xlog:gc"), "serve");
+
+        assertThat(start.log()).contains("Using G1", OLD);
+        assertThat(start.ownClassesFromArchive()).isPositive();
+    }
+
+    @Test
     @Tag("full")
     void aChangedJarOfTheSameSizeAndTimeRunsItsOwnCode() throws IOException {
         Path changed = copied("changed");
@@ -216,6 +227,11 @@ final class ImageIT {
 
     /** Starts a command, and ends it once it has said enough: when it listens, or is trained. */
     private static Start run(Path image, String... command) throws IOException {
+        return run(image, Map.of(), command);
+    }
+
+    private static Start run(Path image, Map<String, String> variables, String... command)
+            throws IOException {
         Predicate<String> enough =
                 command[0].equals("--train")
                         ? said -> said.contains("\"warm\"")
@@ -238,6 +254,7 @@ final class ImageIT {
                 .put(
                         "JAVA_TOOL_OPTIONS",
                         "-XX:TieredStopAtLevel=1 -Xlog:class+load:file=" + classes);
+        launcher.environment().putAll(variables);
         Process process = launcher.start();
         try {
             long end = System.nanoTime() + Duration.ofMinutes(4).toNanos();

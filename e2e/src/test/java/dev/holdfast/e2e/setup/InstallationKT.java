@@ -17,6 +17,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
 /** The manifests on a real API server: installed, upgraded, removed. */
@@ -246,6 +248,23 @@ class InstallationKT {
                         Helm.on(cluster, folder)
                                 .refusal("template", "safety", Manifests.CHART, kubelets))
                 .contains("port 10250 is the kubelet's");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "900Mi, false",
+        "0.5Gi, false",
+        "null, false",
+        "1Gi, true",
+        "1.5G, true",
+        "1024Mi, true",
+        "2147483648, true"
+    })
+    void aMemoryLimitOfAGigabyteChoosesTheCollectorWithShortPauses(String limit, boolean g1) {
+        JsonNode variables =
+                podOf(template("--set=resources.limits.memory=" + limit)).at("/containers/0/env");
+
+        assertThat(variables.toString().contains("-XX:+UseG1GC")).isEqualTo(g1);
     }
 
     @Test
