@@ -365,7 +365,7 @@ final class DrainKT {
         Path ann = cluster.kubeconfigFor("ann");
 
         assertThat(drain(ann, firstOfZones.getFirst()).endsWith(69))
-                .contains("you may not create leases in kube-system");
+                .contains("you may not create leases in namespace kube-system");
         assertNothingIsLeft();
 
         cluster.kubectl(
