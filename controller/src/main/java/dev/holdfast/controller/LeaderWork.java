@@ -120,6 +120,9 @@ public final class LeaderWork implements ViewListener, AutoCloseable {
         LeaderTask.Changed change = new LeaderTask.Changed(last, view, changed, inUse, reported);
         last = view;
         for (LeaderTask task : tasks) {
+            if (Thread.currentThread().isInterrupted()) {
+                return;
+            }
             try {
                 work(task, change, ofNodes);
             } catch (RuntimeException e) {

@@ -115,7 +115,12 @@ public abstract class Reconciler implements LeaderTask {
 
     /** To be asked before each further write of one reconcile. */
     protected final boolean leads() {
-        return leads.getAsBoolean();
+        return !isEnding() && leads.getAsBoolean();
+    }
+
+    /** The instance shuts down, and every call to the API server fails at once. */
+    private static boolean isEnding() {
+        return Thread.currentThread().isInterrupted();
     }
 
     /** The keys of all policies. */
@@ -190,7 +195,9 @@ public abstract class Reconciler implements LeaderTask {
             failures.remove(key);
             return again;
         } catch (IOException | KubernetesClientException e) {
-            LOG.atWarn().addKeyValue("key", key).log("could not {}: {}", job, e.getMessage());
+            if (!isEnding()) {
+                LOG.atWarn().addKeyValue("key", key).log("could not {}: {}", job, e.getMessage());
+            }
         } catch (RuntimeException e) {
             LOG.atError()
                     .setCause(e)

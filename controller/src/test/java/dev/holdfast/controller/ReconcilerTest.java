@@ -152,6 +152,17 @@ final class ReconcilerTest {
     }
 
     @Test
+    void aShutdownEndsTheRoundAtTheKeyThatItInterrupts() {
+        all = List.of("a", "b");
+        fails = true;
+        meanwhile = Thread.currentThread()::interrupt;
+        lead();
+
+        assertThat(Thread.interrupted()).isTrue();
+        assertThat(done).containsExactly("a");
+    }
+
+    @Test
     void nothingIsReconciledOnceTheLeadIsLostAndTheNextLeadBeginsWithAllKeys() {
         all = List.of("a", "b");
         meanwhile = () -> leads = false;
