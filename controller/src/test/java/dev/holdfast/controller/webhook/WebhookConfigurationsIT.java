@@ -45,6 +45,7 @@ final class WebhookConfigurationsIT {
             HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 8);
     private final KubernetesClient client;
     private final WebhookConfigurations configurations;
+    private WebhookAccess access = new WebhookAccess("PEM", "/" + SECRET);
 
     WebhookConfigurationsIT() throws IOException {
         stored.put("zz-holdfast-pods", List.of());
@@ -70,7 +71,7 @@ final class WebhookConfigurationsIT {
                                 true,
                                 List.of(),
                                 Set.of()),
-                        () -> Optional.of(new WebhookAccess("PEM", "/" + SECRET)),
+                        () -> Optional.of(access),
                         () -> seconds.get() * 1_000_000_000);
     }
 
@@ -142,6 +143,20 @@ final class WebhookConfigurationsIT {
 
         readBack.follow(view);
         assertThat(trusted.get()).isEmpty();
+    }
+
+    @Test
+    void entriesOfUnchangedPoliciesGetANewBundleAndANewSecret() {
+        ClusterView view = Scene.empty("Enforce", "Off");
+        lead(view);
+
+        access = new WebhookAccess("RENEWED", "/another");
+        lead(view);
+
+        assertThat(configurations.readBack()).contains("RENEWED");
+        assertThat(String.valueOf(stored.get("zz-holdfast-pods")))
+                .contains("/another")
+                .doesNotContain(SECRET);
     }
 
     @Test
