@@ -69,6 +69,15 @@ interface Caller extends AutoCloseable {
         return tls;
     }
 
+    /** A plain connection got the status 503. */
+    final class Unavailable extends IOException {
+        private static final long serialVersionUID = 1;
+
+        Unavailable(String message) {
+            super(message);
+        }
+    }
+
     /** See {@link Caller#plain}. */
     record Plain(Socket socket, InputStream in) implements Caller {
         Plain(Socket socket) throws IOException {
@@ -95,7 +104,10 @@ interface Caller extends AutoCloseable {
             }
             byte[] answer = in.readNBytes(length);
             if (!status.startsWith("HTTP/1.1 200 ")) {
-                throw new IOException(status + ": " + new String(answer, StandardCharsets.UTF_8));
+                String message = status + ": " + new String(answer, StandardCharsets.UTF_8);
+                throw status.startsWith("HTTP/1.1 503 ")
+                        ? new Unavailable(message)
+                        : new IOException(message);
             }
             return answer;
         }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
+import javax.net.SocketFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The service and {@code drain-check} at a real API server with a {@link MixedDump}. */
@@ -203,14 +204,15 @@ final class LargeCluster {
         Duration ofService = service.cpu();
         Duration ofApi = api.cpu();
         long begun = System.nanoTime();
-        try (Caller admission =
-                        new Caller.Plain(
-                                Caller.trusting(certificate)
-                                        .getSocketFactory()
-                                        .createSocket("127.0.0.1", port));
-                Caller extender = Caller.plain(service.port());
-                Caller forLag = Caller.plain(service.port())) {
+        SocketFactory tls = Caller.trusting(certificate).getSocketFactory();
+        int refused;
+        try (var admission =
+                        new RetryingCaller(
+                                () -> new Caller.Plain(tls.createSocket("127.0.0.1", port)));
+                var extender = new RetryingCaller(() -> Caller.plain(service.port()));
+                var forLag = new RetryingCaller(() -> Caller.plain(service.port()))) {
             load.run(STEADY_SECONDS, admission, extender, forLag);
+            refused = admission.refused() + extender.refused() + forLag.refused();
         }
         double seconds = since(begun);
         System.out.printf(
@@ -223,6 +225,7 @@ final class LargeCluster {
         print("lag of a bare watch", load.watchLag);
         print("webhook for pods", load.podHook);
         print("filter", load.filter);
+        System.out.printf(Locale.ROOT, "calls refused\t%d%n", refused);
         System.out.printf(Locale.ROOT, "peak memory\t%d MiB%n", service.kibibytes("VmHWM") >> 10);
         System.out.printf(Locale.ROOT, "live heap\t%d MiB%n", service.liveBytes() >> 20);
     }
