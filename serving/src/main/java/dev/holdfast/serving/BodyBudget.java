@@ -1,6 +1,9 @@
 package dev.holdfast.serving;
 
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +18,8 @@ final class BodyBudget {
     private final Map<HttpCall, Integer> claimed = new HashMap<>();
     private long sum;
 
+    private record Claim(HttpCall call, int bytes, double speed) {}
+
     /**
      * @param most bytes
      */
@@ -28,14 +33,32 @@ final class BodyBudget {
         int now = (int) Math.min(bytes, most);
         @Nullable Integer before = claimed.put(call, now);
         sum += now - (before == null ? 0 : before);
-        while (sum > most) {
-            HttpCall slowest = call;
-            for (HttpCall other : claimed.keySet()) {
-                slowest = other.speed() < slowest.speed() ? other : slowest;
-            }
-            released(slowest);
-            slowest.giveWay(full());
+        if (sum > most) {
+            List<HttpCall> leaving = withoutRoom();
+            // All first: an answer may claim room itself.
+            leaving.forEach(this::released);
+            leaving.forEach(each -> each.giveWay(full()));
         }
+    }
+
+    /**
+     * The fastest calls get their room first. So a short call stays if it fits beside them, also
+     * when a faster long one does not.
+     */
+    private List<HttpCall> withoutRoom() {
+        List<Claim> claims = new ArrayList<>();
+        claimed.forEach((call, bytes) -> claims.add(new Claim(call, bytes, call.speed())));
+        claims.sort(Comparator.comparingDouble(Claim::speed).reversed());
+        List<HttpCall> leaving = new ArrayList<>();
+        long room = most;
+        for (Claim claim : claims) {
+            if (claim.bytes() <= room) {
+                room -= claim.bytes();
+            } else {
+                leaving.add(claim.call());
+            }
+        }
+        return leaving;
     }
 
     /** A call takes nothing any more. */

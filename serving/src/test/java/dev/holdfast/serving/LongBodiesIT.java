@@ -134,6 +134,24 @@ final class LongBodiesIT {
         }
     }
 
+    @Test
+    void aShortBodyThatPausesStaysWhenOnlyALongOneCanMakeRoom() throws Exception {
+        try (ServerShell other = new ServerShell()) {
+            int there = other.openCalls(ANYWHERE, limits(2_000_000), "extender", List.of(ECHO));
+            try (Wire paused = new Wire(there).say(announcing(2) + "x");
+                    Wire later = new Wire(there)) {
+                // By this answer the first byte is read, so that body is the slowest.
+                assertThat(later.say(Wire.post("/echo", "x")).answer()).startsWith("HTTP/1.1 200");
+                try (Wire _ = new Wire(there).say(announcing(1_900_000));
+                        Wire _ = new Wire(there).say(announcing(1_900_000));
+                        Wire _ = new Wire(there).say(announcing(1_900_000))) {
+                    awaitShed(other, 1);
+                    assertThat(paused.say("x").answer()).startsWith("HTTP/1.1 200");
+                }
+            }
+        }
+    }
+
     private static String announcing(int bytes) {
         return "POST /echo HTTP/1.1\r\nHost: x\r\nContent-Length: " + bytes + "\r\n\r\n";
     }
