@@ -3,8 +3,8 @@ package dev.holdfast.benchmarks;
 import java.io.IOException;
 
 /**
- * Repeats a call that the service refuses with 503, as it does after a long collection. The service
- * may close the connection then, so the call goes over a new one.
+ * Repeats a call that the service refuses with 503, as after a long collection. The service may
+ * close the connection then, so the call goes over a new one.
  */
 final class RetryingCaller implements Caller {
     private static final int MOST_TRIES = 5;

@@ -29,6 +29,7 @@ final class UnderAttack {
 
     private final Path work;
     private final byte[] request;
+    private int refused;
 
     private UnderAttack(Path work, byte[] request) {
         this.work = work;
@@ -65,6 +66,7 @@ final class UnderAttack {
             times = run.measure(service, other, Integer.parseInt(arguments[0]));
         }
         report(times, arguments[2]);
+        System.out.println("good calls refused\t" + run.refused);
     }
 
     private static ServiceProcess serve(Path work, String log, Path dump) throws IOException {
@@ -131,7 +133,7 @@ final class UnderAttack {
 
     private void call(ServiceProcess service, Samples samples) throws IOException {
         long end = System.nanoTime() + TURN.toNanos();
-        try (Caller caller = Caller.plain(service.port())) {
+        try (var caller = new RetryingCaller(() -> Caller.plain(service.port()))) {
             for (long next = System.nanoTime(); next < end; next += EVERY.toNanos()) {
                 while (System.nanoTime() < next) {
                     LockSupport.parkNanos(next - System.nanoTime());
@@ -141,6 +143,7 @@ final class UnderAttack {
                 samples.add(System.nanoTime() - begun);
                 next = Math.max(next, System.nanoTime() - EVERY.toNanos());
             }
+            refused += caller.refused();
         }
     }
 
