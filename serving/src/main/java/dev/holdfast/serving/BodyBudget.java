@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The memory of bodies that are not whole yet or wait for a thread, and of answers that are not
- * read yet, of all calls of a listener. When it would be too much, the slowest call gives way: who
- * sends or reads slowly stands in nobody's way, however long the calls of others are. Belongs to
- * one event loop.
+ * read yet, of all calls of a listener. When it would be too much, slower calls give way: who sends
+ * or reads slowly stands in nobody's way, however long the calls of others are. Belongs to one
+ * event loop.
  */
 final class BodyBudget {
     private final long most;
@@ -27,7 +27,7 @@ final class BodyBudget {
         this.most = most;
     }
 
-    /** A call takes this many bytes; the slowest calls give way if it is too much. */
+    /** A call takes this many bytes; slower calls give way if it is too much. */
     void claims(HttpCall call, int bytes) {
         // One alone always has room.
         int now = (int) Math.min(bytes, most);
@@ -72,7 +72,7 @@ final class BodyBudget {
                 503,
                 "holdfast: bodies of waiting requests would take more than "
                         + most
-                        + " bytes, and this is the slowest; send it faster, or later",
+                        + " bytes, and others are faster; send it faster, or later",
                 "shed",
                 "");
     }

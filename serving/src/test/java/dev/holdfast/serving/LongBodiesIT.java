@@ -112,7 +112,7 @@ final class LongBodiesIT {
                         .anyMatch(answer -> answer.startsWith("HTTP/1.1 200"))
                         .allMatch(answer ->
                                 answer.startsWith("HTTP/1.1 200")
-                                        || answer.contains("and this is the slowest"));
+                                        || answer.contains("and others are faster"));
             }
         }
     }

@@ -244,7 +244,7 @@ final class LoadIT {
 
     private static boolean isCutOff(String answer) {
         return answer.contains("HF2004: ")
-                || answer.contains("and this is the slowest")
+                || answer.contains("and others are faster")
                 || (answer.startsWith("no answer: ") && !answer.contains("a gigabyte was taken"));
     }
 
@@ -252,7 +252,7 @@ final class LoadIT {
     private static void isLate(String answer) {
         assertThat(answer)
                 .containsAnyOf(
-                        "holdfast: the request waited longer than ", "and this is the slowest");
+                        "holdfast: the request waited longer than ", "and others are faster");
     }
 
     private static void isWrong(String answer) {
