@@ -6,6 +6,7 @@ import dev.holdfast.presets.recognition.ReadPods;
 import dev.holdfast.view.PodState;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class ReadPodsTest {
@@ -30,6 +31,15 @@ final class ReadPodsTest {
                                         "vminsert")))
                 .matches(read);
         assertThat(ofDeployment(Map.of("cluster", "bus", "component", "broker"))).matches(read);
+    }
+
+    @Test
+    void podsWithTheSameKeysAreToldApartByTheirValues() {
+        PodState broker = ofDeployment(Map.of("cluster", "bus", "component", "broker"));
+        PodState web = ofDeployment(Map.of("cluster", "bus", "component", "web"));
+
+        assertThat(Stream.of(web, broker, web, broker).map(read::test))
+                .containsExactly(false, true, false, true);
     }
 
     @Test

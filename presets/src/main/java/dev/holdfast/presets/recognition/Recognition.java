@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -33,6 +34,7 @@ public final class Recognition {
     private final List<Matcher> matchers;
     private final Consumer<RecognisedDatabase> refused;
     private final Map<List<Object>, RecognisedDatabase> found = new LinkedHashMap<>();
+    private final Map<List<Object>, List<Matcher>> byKeys = new HashMap<>();
     private final Map<List<Object>, List<Matcher>> byLooks = new HashMap<>();
 
     private Recognition(
@@ -90,18 +92,25 @@ public final class Recognition {
 
     /** The presets that know the pod's labels and images. The pods of a Deployment ask once. */
     private List<Matcher> candidates(PodState pod) {
-        List<Object> looks =
-                List.of(
-                        pod.labels(),
-                        pod.software().containers().stream()
-                                .map(Software.Container::image)
-                                .toList());
         if (byLooks.size() > MOST_REMEMBERED) {
             byLooks.clear();
             matchers.forEach(Matcher::trim);
         }
+        List<String> images =
+                pod.software().containers().stream().map(Software.Container::image).toList();
         return byLooks.computeIfAbsent(
-                looks, _ -> matchers.stream().filter(matcher -> matcher.knows(pod)).toList());
+                List.of(pod.labels(), images),
+                _ -> possible(pod, images).stream().filter(it -> it.selects(pod)).toList());
+    }
+
+    /** The members of a StatefulSet differ in the values of their labels, so these ask once too. */
+    private List<Matcher> possible(PodState pod, List<String> images) {
+        if (byKeys.size() > MOST_REMEMBERED) {
+            byKeys.clear();
+        }
+        return byKeys.computeIfAbsent(
+                List.of(pod.labels().keySet(), images),
+                _ -> matchers.stream().filter(matcher -> matcher.mayKnow(pod)).toList());
     }
 
     private void add(PodState pod) {
@@ -130,7 +139,6 @@ public final class Recognition {
         final Preset preset;
         private final Map<String, String> fixed = new HashMap<>();
         private final Optional<Pattern> image;
-        private final Map<String, Boolean> images = new HashMap<>();
         private final Map<Map<String, String>, LabelSelector> selectors = new HashMap<>();
         private @Nullable Boolean templated;
 
@@ -147,9 +155,6 @@ public final class Recognition {
 
         /** The values of {@link Preset#each}; null when the pod lacks a label. */
         @Nullable Map<String, String> labels(PodState pod) {
-            if (!preset.each().isEmpty() && !pod.labels().containsKey(preset.each().getFirst())) {
-                return null;
-            }
             for (Map.Entry<String, String> label : fixed.entrySet()) {
                 if (!label.getValue().equals(pod.labels().get(label.getKey()))) {
                     return null;
@@ -166,18 +171,24 @@ public final class Recognition {
             return values;
         }
 
-        /** A watch sees new images and labels for months. */
+        /** A watch sees new labels for months. */
         void trim() {
-            if (images.size() + selectors.size() > MOST_REMEMBERED) {
-                images.clear();
+            if (selectors.size() > MOST_REMEMBERED) {
                 selectors.clear();
             }
         }
 
-        boolean knows(PodState pod) {
+        /** Looks only at the keys of the pod's labels, and at its images. */
+        boolean mayKnow(PodState pod) {
+            Set<String> keys = pod.labels().keySet();
+            return keys.containsAll(preset.each())
+                    && keys.containsAll(fixed.keySet())
+                    && image.map(pattern -> runs(pod, pattern)).orElse(true);
+        }
+
+        boolean selects(PodState pod) {
             @Nullable Map<String, String> labels = labels(pod);
             return labels != null
-                    && image.map(pattern -> runs(pod, pattern)).orElse(true)
                     && selectors
                             .computeIfAbsent(
                                     isTemplated() ? labels : Map.of(),
@@ -208,12 +219,9 @@ public final class Recognition {
             return preset.match().map(match -> fits(match, pod, labels)).orElse(true);
         }
 
-        private boolean runs(PodState pod, Pattern pattern) {
+        private static boolean runs(PodState pod, Pattern pattern) {
             return pod.software().containers().stream()
-                    .anyMatch(container ->
-                            images.computeIfAbsent(
-                                    container.image(),
-                                    _ -> pattern.matcher(container.repository()).find()));
+                    .anyMatch(container -> pattern.matcher(container.repository()).find());
         }
 
         private boolean fits(Preset.Match match, PodState pod, Map<String, String> labels) {
