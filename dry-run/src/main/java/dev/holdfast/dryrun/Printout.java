@@ -67,16 +67,22 @@ public record Printout(
                 () -> withHint(withNote(SurviveText.of(answer, details), coverage), details);
         return new Printout(
                 () -> SurviveJson.of(answer).in(coverage),
-                () ->
-                        details.isEmpty() && answer.summary().databases().size() > 1
-                                ? whole.get()
-                                        .orIfTooLong(
-                                                () -> withNote(SurviveBrief.of(answer), coverage))
-                                : whole.get(),
+                () -> details.isEmpty() ? forOneScreen(answer, whole, coverage) : whole.get(),
                 whole,
                 answer.findings(),
                 failOn.fails(result) ? result : Result.HOLD,
                 Optional.of(() -> SurviveJunit.of(answer, coverage, failOn)));
+    }
+
+    private static Lines forOneScreen(
+            Survive answer, Supplier<Lines> whole, NamespaceScope coverage) {
+        int databases = answer.summary().databases().size();
+        Supplier<Lines> brief = () -> withNote(SurviveBrief.of(answer), coverage);
+        // Each has a line, so the whole text need not be made to see that it is too long.
+        if (databases > Lines.SCREEN) {
+            return brief.get();
+        }
+        return databases > 1 ? whole.get().orIfTooLong(brief) : whole.get();
     }
 
     private static Lines withNote(Lines text, NamespaceScope coverage) {

@@ -10,6 +10,8 @@ import java.nio.file.Path;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.w3c.dom.Element;
 import org.xml.sax.InputSource;
 import tools.jackson.databind.JsonNode;
@@ -131,10 +133,11 @@ final class SurviveGateTest {
         assertThat(exitCode("unknown")).isEqualTo(1);
     }
 
-    @Test
-    void manyDatabasesFitOneScreenUnlessAllIsAskedFor() {
+    @ParameterizedTest
+    @ValueSource(ints = {30, 60})
+    void manyDatabasesFitOneScreenUnlessAllIsAskedFor(int good) {
         cluster.nodes(NODES);
-        for (int i = 10; i < 40; i++) {
+        for (int i = 10; i < 10 + good; i++) {
             cluster.statefulSet("good" + i, "app: good" + i, MAJORITY, "a1", "b1", "c1");
         }
         cluster.statefulSet("packed", "app: packed", MAJORITY, "a1", "a2", "b1");
@@ -145,8 +148,8 @@ final class SurviveGateTest {
         assertThat(said(brief))
                 .containsSubsequence(
                         "db/packed NO",
-                        "and 21 more",
-                        "31 databases: 1 NO",
+                        "and " + (good - 9) + " more",
+                        (good + 1) + " databases: 1 NO",
                         "db/packed:",
                         "NO: without zone a",
                         "--verbose")

@@ -38,7 +38,7 @@ import java.util.stream.Stream;
  * @param unjudged those of them that not even the general rules judge
  * @param unread why whole databases may be missing from the answer
  * @param storage what the answers rest on as far as storage goes
- * @param zoneless whether no node has a zone
+ * @param summary one line for each database of the roles
  * @param unasked what it takes for granted without reports, and how to get them
  */
 public record Survive(
@@ -49,17 +49,12 @@ public record Survive(
         Lint findings,
         List<String> unread,
         List<StorageNote> storage,
-        boolean zoneless,
+        SurviveSummary summary,
         Optional<String> unasked) {
 
     public Survive {
         roles = List.copyOf(roles);
         unknown = List.copyOf(unknown);
-    }
-
-    /** One line for each database. */
-    public SurviveSummary summary() {
-        return SurviveSummary.of(roles, zoneless);
     }
 
     /** The roles in the order of the {@link #summary}. */
@@ -252,8 +247,10 @@ public record Survive(
                 lint.join(),
                 List.of(),
                 storage.notes(),
-                view.nodes().stream()
-                        .noneMatch(node -> node.labels().containsKey(Domain.ZONE.key())),
+                SurviveSummary.of(
+                        roles,
+                        view.nodes().stream()
+                                .noneMatch(node -> node.labels().containsKey(Domain.ZONE.key()))),
                 databases.unasked(
                         policies.stream().map(it -> it.policy().key()).toList(),
                         withYes::contains,
@@ -267,15 +264,16 @@ public record Survive(
      * @param asked those of them that concern the namespaces of the question
      */
     public Survive knowingLess(List<Unread> all, List<Unread> asked) {
+        List<OfRole> less = roles.stream().map(role -> role.knowingLess(all)).toList();
         return new Survive(
-                roles.stream().map(role -> role.knowingLess(all)).toList(),
+                less,
                 held,
                 unknown,
                 unjudged,
                 findings,
                 Unread.hiding(asked),
                 storage,
-                zoneless,
+                all.isEmpty() ? summary : SurviveSummary.of(less, summary.zoneless()),
                 unasked);
     }
 }

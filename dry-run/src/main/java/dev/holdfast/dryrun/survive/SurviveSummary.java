@@ -63,7 +63,7 @@ public record SurviveSummary(List<Database> databases, boolean zoneless, String 
      */
     public static int weight(
             Optional<Result> zone, Optional<Result> node, Optional<Result> other, boolean down) {
-        int worst = Stream.of(zone, node, other).mapToInt(SurviveSummary::weight).max().orElse(0);
+        int worst = Math.max(weight(zone), Math.max(weight(node), weight(other)));
         return (down ? 1000 : 0) + 100 * worst + 10 * weight(node) + weight(zone);
     }
 

@@ -85,7 +85,7 @@ public final class SurviveText {
             withoutReports(answer, lines);
             summary.addTo(lines, rows);
         }
-        if (answer.zoneless()) {
+        if (summary.zoneless()) {
             withoutZones(answer, lines);
         }
     }

@@ -18,7 +18,7 @@ public final class Lines {
     public static final int WIDTH = 80;
 
     /** The lines of one screen. */
-    private static final int SCREEN = 40;
+    public static final int SCREEN = 40;
 
     private static final String RESET = "\u001b[0m";
 
