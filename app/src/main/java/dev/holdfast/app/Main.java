@@ -64,8 +64,10 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         versionProvider = Main.Version.class)
 public final class Main implements Callable<Integer> {
-    private static final Set<String> QUESTIONS =
+    /** The commands that need the built-in presets and profiles. */
+    private static final Set<String> JUDGING =
             Set.of(
+                    "serve",
                     "survive",
                     "init",
                     "advise",
@@ -195,7 +197,7 @@ public final class Main implements Callable<Integer> {
         try {
             // The files take as long to read as the options, and the other processor is idle.
             CompletableFuture<?> files =
-                    args.length > 0 && QUESTIONS.contains(args[0])
+                    args.length > 0 && JUDGING.contains(args[0])
                             ? CompletableFuture.runAsync(Main::readBuiltInFiles)
                             : CompletableFuture.completedFuture(null);
             CommandLine line = commandLine(args);
