@@ -4,6 +4,7 @@ import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ReasonCode;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * What the policies say about every node for one pod. Allowed are the places of the greatest value;
@@ -48,6 +49,9 @@ public interface PlacementDecision {
      * @param into their scores, in the same order
      */
     void scores(int[] nodes, byte[] into);
+
+    /** Why one allowed node has a higher score than another allowed node. */
+    Set<Preference> preferences(int node, int other);
 
     /** Why a node is refused, for people; empty when it is allowed. */
     List<Reason> reasons(int node);

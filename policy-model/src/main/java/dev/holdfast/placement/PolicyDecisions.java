@@ -8,8 +8,10 @@ import dev.holdfast.view.PodState;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The verdicts of all policies that cover a pod: all rules hold. */
@@ -93,6 +95,13 @@ record PolicyDecisions(
     public void scores(int[] nodes, byte[] into) {
         Arrays.fill(into, policies.isEmpty() ? 0 : Byte.MAX_VALUE);
         policies.forEach(policy -> policy.lowerScores(nodes, into));
+    }
+
+    @Override
+    public Set<Preference> preferences(int node, int other) {
+        Set<Preference> all = EnumSet.noneOf(Preference.class);
+        policies.forEach(policy -> all.addAll(policy.preferences(node, other)));
+        return all;
     }
 
     @Override

@@ -72,7 +72,7 @@ final class PolicyPlacement {
         /** The greater, the more the place is worth; equal for equal values. */
         private int rank = -1;
 
-        private byte score;
+        private NodeScore score = NodeScore.EXCLUDED;
     }
 
     /**
@@ -216,10 +216,6 @@ final class PolicyPlacement {
         }
     }
 
-    /**
-     * Scores, 0 to 10: the value of a place decides 6 points, its spare margin 1, dataLocality and
-     * Preferred spread share 3 by the weight of dataLocality.
-     */
     private void score() {
         for (Kind kind : kinds) {
             @Nullable NodeState node = kind.example < 0 ? null : view.node(kind.example);
@@ -228,9 +224,12 @@ final class PolicyPlacement {
                 double rank = (kind.rank + 1.0) / ranks;
                 double margin = (Math.clamp(value.leastMargin(), -1, 1) + 1) / 2.0;
                 double weight = roles.getFirst().role().role().dataLocality().weight() / 100.0;
-                double near =
-                        volumes.locality(node) * weight + (1 - weight) / (1 + crowd(kind.example));
-                kind.score = (byte) Math.round(rank * 6 + margin + near * 3);
+                kind.score =
+                        new NodeScore(
+                                rank,
+                                margin,
+                                volumes.locality(node) * weight,
+                                (1 - weight) / (1 + crowd(kind.example)));
             }
         }
     }
@@ -372,7 +371,11 @@ final class PolicyPlacement {
 
     /** How good a node is, 0 to 10; 0 for those that are excluded. */
     byte score(int node) {
-        return kind(node).score;
+        return kind(node).score.points();
+    }
+
+    Set<Preference> preferences(int node, int other) {
+        return kind(node).score.over(kind(other).score);
     }
 
     /** Lowers the scores of many nodes to those of this policy. */

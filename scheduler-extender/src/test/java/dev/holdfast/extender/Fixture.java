@@ -1,6 +1,7 @@
 package dev.holdfast.extender;
 
 import dev.holdfast.placement.PlacementDecision;
+import dev.holdfast.placement.Preference;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.view.Change;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -128,6 +130,11 @@ final class Fixture {
         @Override
         public int score(int node) {
             return scores.getOrDefault(node, 0);
+        }
+
+        @Override
+        public Set<Preference> preferences(int node, int other) {
+            return Set.of();
         }
 
         @Override

@@ -2,11 +2,13 @@ package dev.holdfast.extender;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.placement.Preference;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.view.ClusterView;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -37,6 +39,11 @@ final class SamplingTest {
         @Override
         public int score(int node) {
             return 0;
+        }
+
+        @Override
+        public Set<Preference> preferences(int node, int other) {
+            return Set.of();
         }
 
         @Override

@@ -42,6 +42,7 @@ import java.util.function.Predicate;
  * @param parked whether somebody parked the member
  * @param awaitsPolicyUntil present while the pod waits for the policy of its new database
  * @param nodes sorted by name
+ * @param preferred the allowed nodes that have a higher score than others, the best first
  * @param refusals why it may not run on the nodes that are not allowed
  * @param toDo what gives it a node, if it may run on none
  * @param notModelled what may exclude more nodes, and is not checked
@@ -57,6 +58,7 @@ public record Why(
         boolean parked,
         Optional<Instant> awaitsPolicyUntil,
         List<OfNode> nodes,
+        List<PreferredNodes> preferred,
         List<Refusal> refusals,
         Optional<ToDo> toDo,
         List<String> notModelled,
@@ -67,6 +69,7 @@ public record Why(
         Lint findings) {
     public Why {
         nodes = List.copyOf(nodes);
+        preferred = List.copyOf(preferred);
         refusals = List.copyOf(refusals);
         notModelled = List.copyOf(notModelled);
         volumes = List.copyOf(volumes);
@@ -131,6 +134,7 @@ public record Why(
                 pod.isParked(),
                 PolicyWait.heldUntil(pod, now).filter(_ -> pod.isPending()),
                 nodes,
+                PreferredNodes.of(places),
                 refusals(places),
                 newClaims(view, pod, now).or(() -> toDo(view, pod, places)),
                 pod.isParked() ? List.of() : NodeFit.notModelled(view, pod),
@@ -186,6 +190,7 @@ public record Why(
         Lines lines = new Lines();
         if (nodes.stream().anyMatch(OfNode::allowed)) {
             lines.add("", allowed());
+            preferences().forEach(sentence -> lines.add("", sentence));
         } else {
             lines.verdict(allowed(), Result.FAIL);
         }
@@ -202,6 +207,14 @@ public record Why(
         lines.gap();
         remarks().forEach(remark -> lines.add("", remark));
         return lines;
+    }
+
+    /** Which of the allowed nodes are preferred and why, in whole sentences. */
+    public List<String> preferences() {
+        if (preferred.isEmpty() && applies && names(OfNode::allowed).size() > 1) {
+            return List.of("None of them is preferred: they have the same score.");
+        }
+        return preferred.stream().map(group -> group.text(volumes.size())).toList();
     }
 
     /** What to know besides, in whole sentences. */

@@ -5,9 +5,12 @@ import static dev.holdfast.dryrun.Examples.withRole;
 import static dev.holdfast.testkit.Answers.NOW;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import dev.holdfast.dryrun.Examples;
 import dev.holdfast.dryrun.text.NodeNames;
+import dev.holdfast.placement.Preference;
+import dev.holdfast.policy.Amount;
 import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.presets.discovery.Databases;
@@ -17,6 +20,7 @@ import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodNeeds;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -83,6 +87,44 @@ final class WhyTest {
 
                         Evidence: declared.
                         """);
+    }
+
+    @Test
+    void theNodesWithACurrentCopyArePreferred() {
+        SmallCluster cluster =
+                thirdMember().nodes("c2", "c3").replicated("db-2", Amount.Word.One, "c1", "c3");
+
+        assertThat(why(cluster, "db-2").lines().text())
+                .startsWith("db/db-2 may run on: c1 to c3\nPreferred: c1, c3 (score ")
+                .containsIgnoringWhitespaces("because a current copy of its volume is there.");
+    }
+
+    @Test
+    void theBestNodesComeFirstEachWithItsReasons() {
+        SmallCluster cluster =
+                withRole(
+                                "replication: {factor: 3}, survive: [{lose: {node: 1}}], spread: [{domain: zone, mode: Preferred}]")
+                        .nodes("a1", "a2", "a3", "b1", "b2")
+                        .db("db-0@a1", "db-1@a2", "db-2")
+                        .replicated("db-2", Amount.Word.One, "b2");
+
+        assertThat(why(cluster, "db-2").preferred())
+                .extracting(PreferredNodes::nodes, PreferredNodes::because)
+                .containsExactly(
+                        tuple(List.of("b2"), Set.of(Preference.BESIDE_DATA, Preference.APART)),
+                        tuple(List.of("b1"), Set.of(Preference.APART)));
+    }
+
+    @Test
+    void aCopyOnANodeThatIsNotAllowedGivesNoPreference() {
+        SmallCluster cluster =
+                thirdMember()
+                        .nodes("c2", "c3")
+                        .replicated("db-2", Amount.Word.One, "c3")
+                        .change(NodeState::cordoned, "c3");
+
+        assertThat(why(cluster, "db-2").preferences())
+                .containsExactly("None of them is preferred: they have the same score.");
     }
 
     @Test

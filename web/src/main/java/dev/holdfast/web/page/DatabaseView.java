@@ -300,6 +300,7 @@ record DatabaseView(OverviewCache.Known known, Database database, Optional<Simul
     private static Html why(Why why) {
         return Html.all(
                 Html.of("<h2>Where may {} run?</h2>\n<p>{}</p>\n", why.pod(), why.allowed()),
+                Html.all(why.preferences().stream().map(text -> Html.of("<p>{}</p>\n", text))),
                 why.toDo().map(DatabaseView::toDo).orElse(Html.NONE),
                 refusals(why),
                 notes(why.remarks()));
