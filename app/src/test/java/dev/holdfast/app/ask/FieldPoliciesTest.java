@@ -102,7 +102,10 @@ final class FieldPoliciesTest {
                 .readTree(EXAMPLES.toFile())
                 .forEach(it -> unused.remove(it.path("preset").asString()));
         for (List<String> cluster : FieldCase.clusters().toList()) {
-            unused.removeAll(byPresets(cluster).databases().presets());
+            byPresets(cluster)
+                    .databases()
+                    .recognised()
+                    .forEach(database -> unused.remove(database.preset().name()));
         }
 
         assertThat(unused).isEmpty();

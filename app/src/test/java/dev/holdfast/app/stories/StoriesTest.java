@@ -29,7 +29,11 @@ final class StoriesTest {
 
     @Test
     void noStoryDoesHarm() {
-        assertThat(Story.failures(0, Long.getLong("holdfast.stories", 2_000))).isEmpty();
+        // The seeds take the databases in turn, and each gets at least one story.
+        int databases = Database.ALL.size();
+        long stories = Math.max(databases, Long.getLong("holdfast.stories", 4L * databases));
+
+        assertThat(Story.failures(0, stories)).isEmpty();
     }
 
     @Test
@@ -55,8 +59,9 @@ final class StoriesTest {
         database.parts().forEach(part -> world.create(part, part.sizes().getFirst()));
         world.settle();
 
-        assertThat(Databases.of(world.view(), Presets.builtIn(), database.resources()).presets())
-                .containsExactly(database.preset().name());
+        assertThat(Databases.of(world.view(), Presets.builtIn(), database.resources()).recognised())
+                .map(found -> found.preset().name())
+                .containsOnly(database.preset().name());
         assertThat(world.view().policies(World.NAMESPACE))
                 .singleElement()
                 .matches(PolicyMembers::isEnforced, "is enforced");

@@ -7,6 +7,7 @@ import dev.holdfast.policy.document.Printable;
 import dev.holdfast.presets.format.Preset;
 import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.presets.recognition.EmbeddedEtcd;
+import dev.holdfast.presets.recognition.RecognisedDatabase;
 import dev.holdfast.presets.recognition.Workload;
 import dev.holdfast.replica.FormerMembers;
 import dev.holdfast.replica.RoleHealth;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,7 +39,7 @@ import java.util.stream.Stream;
  * @param unknown sets of pods, and single pods, with data that neither a policy, an annotation nor
  *     a preset knows, {@code namespace/name}, sorted
  * @param unjudged those of them that not even the general rules judge
- * @param presets the names of those that know some pod
+ * @param recognised the databases that a preset knows, with or without a policy
  * @param askable the keys of the policies whose databases a reporter can ask
  */
 public record Databases(
@@ -46,7 +48,7 @@ public record Databases(
         Map<String, Known> known,
         List<String> unknown,
         List<String> unjudged,
-        Set<String> presets,
+        List<RecognisedDatabase> recognised,
         ReportedRoles reported,
         Set<String> askable,
         DatabaseGrowth growth,
@@ -128,6 +130,24 @@ public record Databases(
                         judging,
                         _ -> Optional.empty())
                 .with(presets);
+    }
+
+    /**
+     * The key of the policy that 0.2.0 called {@code namespace/name}. Users' links still have that
+     * name.
+     */
+    public Optional<String> formerlyNamed(String namespace, String name) {
+        Set<String> taken = new HashSet<>();
+        for (RecognisedDatabase database : recognised) {
+            if (database.namespace().equals(namespace)) {
+                for (String former : database.formerPolicyNames()) {
+                    if (RecognisedDatabase.freeName(former, it -> !taken.add(it)).equals(name)) {
+                        return database.policies(view).stream().findFirst();
+                    }
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     /** Whether the pod is of a set in {@link #unknown}, and not even the general rules judge it. */

@@ -210,7 +210,7 @@ final class Discovery {
                 known,
                 names,
                 judging.generates() ? List.of() : names,
-                Set.copyOf(recognised.stream().map(it -> it.preset().name()).toList()),
+                recognised,
                 reported,
                 askable,
                 growth,

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * One database that a preset knows, with or without a policy.
@@ -36,7 +37,8 @@ public record RecognisedDatabase(
     public Set<String> policies(ClusterView view) {
         Set<String> keys = new TreeSet<>();
         for (PodState pod : pods) {
-            view.policiesOf(Objects.requireNonNull(view.pod(namespace, pod.name())))
+            // The pods of a stopped database are not in every view.
+            view.policiesOf(Objects.requireNonNullElse(view.pod(namespace, pod.name()), pod))
                     .forEach(policy -> keys.add(policy.policy().key()));
         }
         return keys;
@@ -47,18 +49,11 @@ public record RecognisedDatabase(
      * word.
      */
     public String policyName() {
-        List<String> values = new ArrayList<>(labels.values());
-        if (!apart.isEmpty()) {
-            values.add(apart);
-        }
         if (!BuiltIn.isOne(preset)) {
-            return plainName(preset.name() + "-" + String.join("-", values));
+            return plainName(allWords());
         }
         List<String> words = new ArrayList<>();
-        for (String word :
-                OTHER.split(
-                        (preset.name() + "-" + String.join("-", values)).toLowerCase(Locale.ROOT),
-                        -1)) {
+        for (String word : OTHER.split(allWords().toLowerCase(Locale.ROOT), -1)) {
             // Numbers tell databases apart.
             if (!word.isEmpty()
                     && (!words.contains(word) || word.chars().allMatch(Character::isDigit))) {
@@ -66,6 +61,32 @@ public record RecognisedDatabase(
             }
         }
         return plainName(String.join("-", words));
+    }
+
+    /** The names that 0.2.0 gave its policy: for some presets all values, for others none twice. */
+    public List<String> formerPolicyNames() {
+        String shorter = preset.name();
+        for (String value : values()) {
+            if (!("-" + shorter + "-").contains("-" + value + "-")) {
+                shorter += "-" + value;
+            }
+        }
+        return Stream.of(allWords(), shorter)
+                .distinct()
+                .map(RecognisedDatabase::plainName)
+                .toList();
+    }
+
+    private String allWords() {
+        return preset.name() + "-" + String.join("-", values());
+    }
+
+    private List<String> values() {
+        List<String> values = new ArrayList<>(labels.values());
+        if (!apart.isEmpty()) {
+            values.add(apart);
+        }
+        return values;
     }
 
     /** This name, or else the first with a number behind it that is not taken. */

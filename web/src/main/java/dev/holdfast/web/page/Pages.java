@@ -1,5 +1,6 @@
 package dev.holdfast.web.page;
 
+import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.serving.Reply;
 import dev.holdfast.serving.RouteTable;
 import dev.holdfast.serving.RoutedRequest;
@@ -142,10 +143,20 @@ public final class Pages {
     }
 
     private Reply database(OverviewCache.Known known, String name, Optional<SimulatedLoss> loss) {
+        DatabaseName asked = DatabaseName.of(name);
+        Databases databases = known.snapshot().questions().databases();
         return known.overview()
                 .database(name)
-                .map(database -> new DatabaseView(known, database, loss).content())
-                .map(content -> layout.page(Layout.Tab.NONE, name, content, about(known)))
+                .or(() ->
+                        databases
+                                .formerlyNamed(asked.namespace(), asked.name())
+                                .flatMap(known.overview()::database))
+                .map(database ->
+                        layout.page(
+                                Layout.Tab.NONE,
+                                database.policy(),
+                                new DatabaseView(known, database, loss).content(),
+                                about(known)))
                 .orElseGet(() -> noDatabase(name));
     }
 
