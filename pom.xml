@@ -39,7 +39,7 @@
 
   <properties>
     <!-- The version of all modules. A test holds the chart to it. -->
-    <revision>0.3.0-SNAPSHOT</revision>
+    <revision>0.4.0-SNAPSHOT</revision>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- Fixed, so that two builds of one commit give equal jars. -->
@@ -569,13 +569,31 @@
       </properties>
     </profile>
     <profile>
-      <!-- For ./verify, quickly. Its classes have directories of their own, so that a later build checks all. -->
+      <!-- For the quick tests: without Error Prone. Its classes have directories of their own, so that a later build checks all. -->
       <id>quick</id>
       <properties>
         <classes.directory>${project.build.directory}/quick</classes.directory>
         <test.classes.directory>${project.build.directory}/quick-tests</test.classes.directory>
-        <errorprone.flags>-XepDisableAllChecks</errorprone.flags>
       </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs combine.self="override" />
+              <annotationProcessorPaths combine.self="override" />
+            </configuration>
+            <executions>
+              <execution>
+                <id>default-testCompile</id>
+                <configuration>
+                  <compilerArgs combine.self="override" />
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <!-- What ./holdfast builds: the program alone, without checks and tests. Its classes have a directory of their own, so that a later build checks all. -->

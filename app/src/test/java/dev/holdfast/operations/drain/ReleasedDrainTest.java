@@ -29,16 +29,22 @@ final class ReleasedDrainTest {
                         assertThat(unzipped(LeaseJournal.encode(LeaseJournal.decode(journal))))
                                 .isEqualTo(unzipped(journal));
                     } else {
-                        DrainNode node =
-                                DrainObjects.node(
-                                        Field.root(JSON.treeToValue(stored, Map.class)), 0);
+                        Field object = Field.root(JSON.treeToValue(stored, Map.class));
+                        DrainNode node = DrainObjects.node(object, 0);
                         JsonNode patch =
                                 JSON.valueToTree(
                                         DrainObjects.patch(
-                                                Field.root(Map.of()), node, node, false));
-                        assertThat(notes.properties())
-                                .filteredOn(note -> note.getKey().startsWith("holdfast.dev/"))
-                                .hasSameElementsAs(patch.at("/metadata/annotations").properties());
+                                                object,
+                                                node,
+                                                node,
+                                                notes.has(WellKnown.DRAIN_ADDED)));
+                        assertThat(patch.at("/metadata/annotations").properties())
+                                .filteredOn(note -> !note.getValue().isNull())
+                                .hasSameElementsAs(
+                                        notes.propertyStream()
+                                                .filter(note ->
+                                                        !note.getKey().startsWith("node.alpha."))
+                                                .toList());
                     }
                 });
     }

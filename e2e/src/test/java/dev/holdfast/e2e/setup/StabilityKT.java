@@ -52,7 +52,7 @@ class StabilityKT {
     private static final JsonMapper JSON = new JsonMapper();
     private static final String OURS = "dpp,placementledgers";
 
-    /** A policy that no release's definition takes. */
+    /** A policy with the newest field. It tells which definition the API server serves. */
     private static final String TODAY =
             """
             apiVersion: holdfast.dev/v1alpha1
@@ -60,6 +60,9 @@ class StabilityKT {
             metadata: {name: today}
             spec: {selector: {}, roles: [{replication: {factor: 1}, enforcement: Warn}]}
             """;
+
+    private static final String NEWEST_FIELD =
+            "/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/roles/items/properties/enforcement";
 
     /** The namespace of the release that has {@code by: Annotation} and names of any length. */
     private static final String FIRST = "bcb35d9b";
@@ -247,8 +250,11 @@ class StabilityKT {
         String manifest = manifest(release);
         String[] apply = {"apply", "--validate=strict", "-f", manifest};
 
+        boolean takesToday =
+                Manifests.objects(release.text("recorded/crds.yaml")).stream()
+                        .anyMatch(definition -> definition.at(NEWEST_FIELD).isObject());
         cluster.await(
-                () -> !servesToday() && cluster.kubectl(apply).exitCode() == 0,
+                () -> servesToday() == takesToday && cluster.kubectl(apply).exitCode() == 0,
                 "the objects are stored under the old definitions");
     }
 
@@ -278,7 +284,7 @@ class StabilityKT {
                             ? document.path("items").valueStream().toList()
                             : List.of(document));
         }
-        // DocumentsTest reads what a drain has stored.
+        // ReleasedDrainTest reads what a drain has stored.
         objects.removeIf(
                 object -> Set.of("Node", "Lease").contains(object.path("kind").asString()));
         for (JsonNode object : objects) {
