@@ -1,20 +1,16 @@
 package dev.holdfast.app.command;
 
-import dev.holdfast.app.ask.Colours;
 import dev.holdfast.app.config.ConfigurationKeys;
 import dev.holdfast.app.service.Service;
-import dev.holdfast.dryrun.Unanswerable;
-import dev.holdfast.dryrun.survive.SurviveText;
-import dev.holdfast.dryrun.text.Lines;
+import dev.holdfast.dryrun.plan.PlacementReview;
 import dev.holdfast.exit.CommandFailed;
 import dev.holdfast.exit.ExitCode;
+import dev.holdfast.reason.ShellCommand;
 import dev.holdfast.serving.ServerShell;
-import dev.holdfast.web.snapshot.Snapshot;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -26,7 +22,7 @@ import picocli.CommandLine.Spec;
         name = "demo",
         header = "Serve an example cluster",
         description =
-                "Serves on an example cluster: 3 zones, 9 nodes, a Cassandra and a PostgreSQL.",
+                "Serves the extender, the webhook for pods and the dry-run API on an example cluster, and prints how to call them.",
         footerHeading = "%nExamples:%n",
         footer = {"  holdfast demo"},
         mixinStandardHelpOptions = true)
@@ -38,7 +34,7 @@ public final class DemoCommand implements Callable<Integer> {
             names = "--extender-port",
             paramLabel = "PORT",
             defaultValue = "9446",
-            description = "default 9446")
+            description = "also of the webhook; default 9446")
     private int extenderPort;
 
     @Option(
@@ -57,7 +53,7 @@ public final class DemoCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws CommandFailed {
-        Path demo = home().resolve("manifests/examples/demo");
+        Path demo = home().resolve("manifests/examples/demo").toAbsolutePath().normalize();
         if (!Files.isDirectory(demo.resolve("cluster"))) {
             throw new CommandFailed(
                     ExitCode.DATA,
@@ -86,40 +82,60 @@ public final class DemoCommand implements Callable<Integer> {
                         .with("extender.listen.port", extenderPort)
                         .with("probes.port", probesPort)
                         .with("dryRun.listen.port", pagePort),
-                service -> {
+                configuration -> {
+                    Service service = Service.startDemo(configuration);
                     PrintWriter out = spec.commandLine().getOut();
-                    out.print(Colours.forTerminal(survive(service)) + more(service, demo));
+                    out.print(whatToTry(service, demo));
                     out.flush();
+                    return service;
                 });
     }
 
-    private static Lines survive(Service service) {
-        try {
-            return SurviveText.of(service.clusters().read().questions().survive(""), Set.of());
-        } catch (Snapshot.NotKnown | Unanswerable e) {
-            throw new IllegalStateException("the example is always known, and has databases", e);
-        }
-    }
-
-    private String more(Service service, Path demo) {
+    /** The paths are absolute, because the other terminal may be in any folder. */
+    private static String whatToTry(Service service, Path demo) {
+        String extender = "http://127.0.0.1:" + service.extenderPort();
+        String page = "http://127.0.0.1:" + service.pagePort();
+        String cluster = demo.resolve("cluster").toString();
         return """
 
-        This is an example cluster: 3 zones with 3 nodes each. See it in your browser:
+        Holdfast serves an example cluster: 3 zones with 3 nodes each. The pod db/pay-3
+        is pending. Its volume has a current copy on c2, and a stale copy on c3.
+        Try these in another terminal.
 
-          http://127.0.0.1:%d
+        kube-scheduler asks where the pod may run, and which node is best:
+          %s
+          %s
+        The API server asks the mutating webhook about the new pod:
+          %s
+          To read the patch, add: | jq -r .response.patch | base64 -d
+        A dry run asks where the members would run:
+          %s
+        The command line needs no service:
+          %s
+          %s
 
-        More questions, in another terminal:
-
-          %s why --state %s db/pay-3
-          %2$s drain-check --state %3$s a1
-
-        kube-scheduler would ask http://127.0.0.1:%d/extender/filter. Ctrl-C ends it.
+        See the cluster in your browser: %s
+        Ctrl-C ends the demo.
         """
                 .formatted(
-                        service.pagePort(),
-                        // Only a clone has the launcher at its top.
-                        Files.exists(home().resolve("holdfast")) ? "./holdfast" : "holdfast",
-                        demo.resolve("cluster"),
-                        service.extenderPort());
+                        curl(demo, "postgres-pending.json", extender + "/extender/filter"),
+                        curl(demo, "postgres-pending.json", extender + "/extender/prioritize"),
+                        curl(demo, "postgres-new.json", extender + "/admission/pods"),
+                        curl(demo, "postgres-dry-run.json", page + PlacementReview.PATH),
+                        ShellCommand.of(launcher(), "why", "db/pay-3", "--state", cluster),
+                        ShellCommand.of(launcher(), "survive", cluster),
+                        page);
+    }
+
+    private static String curl(Path demo, String request, String url) {
+        return "curl -sS -d @%s %s"
+                .formatted(
+                        ShellCommand.of(demo.resolve("requests").resolve(request).toString()), url);
+    }
+
+    /** A clone has the launcher at its top, and an archive in {@code bin}. */
+    private static String launcher() {
+        Path ofClone = home().resolve("holdfast");
+        return (Files.exists(ofClone) ? ofClone : home().resolve("bin/holdfast")).toString();
     }
 }

@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
-import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -99,15 +98,16 @@ public final class ServeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws CommandFailed {
-        return serve(settings(), _ -> {});
+        return serve(settings(), Service::start);
     }
 
-    /**
-     * Serves until the process is told to end; then drains.
-     *
-     * @param started is called once the listeners are open
-     */
-    static int serve(ConfigurationKeys settings, Consumer<Service> started) throws CommandFailed {
+    /** Starts a service, and returns once its listeners are open. */
+    interface Starter {
+        Service start(Configuration configuration) throws CommandFailed;
+    }
+
+    /** Serves until the process is told to end; then drains. */
+    static int serve(ConfigurationKeys settings, Starter starter) throws CommandFailed {
         Configuration configuration;
         try {
             configuration = settings.configuration();
@@ -122,8 +122,7 @@ public final class ServeCommand implements Callable<Integer> {
                     "only %d files and connections may be open, and %d are needed; raise ulimit -n"
                             .formatted(system.getMaxFileDescriptorCount(), LEAST_FILES));
         }
-        Service service = Service.start(configuration);
-        started.accept(service);
+        Service service = starter.start(configuration);
         CountDownLatch ended = new CountDownLatch(1);
         Runtime.getRuntime()
                 .addShutdownHook(

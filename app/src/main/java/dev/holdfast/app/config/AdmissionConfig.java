@@ -32,7 +32,7 @@ public record AdmissionConfig(
         ListenConfig listen,
         LimitsConfig limits,
         @Schema.Default("\"Fail\"") FailurePolicy failurePolicy,
-        @Schema.Default("\"holdfast-scheduler\"") String schedulerName,
+        @Schema.Default('"' + SCHEDULER_NAME + '"') String schedulerName,
         @Schema.Size(max = Configuration.UNBOUNDED) Optional<List<String>> replaceSchedulers,
         Optional<String> schedulerLease,
         Service service,
@@ -41,6 +41,9 @@ public record AdmissionConfig(
         @Schema.Size(max = Configuration.UNBOUNDED) List<Operator> operators) {
     /** The default name of the Service. Certificates have it also where no webhooks are served. */
     public static final String SERVICE_NAME = "holdfast";
+
+    /** The default name of Holdfast's own kube-scheduler. */
+    public static final String SCHEDULER_NAME = "holdfast-scheduler";
 
     /** Two objects of 3 MiB, and what is around them. */
     private static final int BODY_BYTES = 7 * 1024 * 1024;

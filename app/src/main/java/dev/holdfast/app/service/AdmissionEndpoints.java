@@ -5,6 +5,7 @@ import dev.holdfast.admission.PodWebhook;
 import dev.holdfast.admission.PolicyWebhook;
 import dev.holdfast.admission.ProbeWebhook;
 import dev.holdfast.admission.WebhookAnswer;
+import dev.holdfast.app.config.AdmissionConfig;
 import dev.holdfast.cluster.object.ObjectReader;
 import dev.holdfast.cluster.object.ObservedObject;
 import dev.holdfast.cluster.storage.StorageReader;
@@ -70,13 +71,24 @@ final class AdmissionEndpoints {
         return new AdmissionEndpoints(true).all(views, scheduler, guarding);
     }
 
+    /** The webhook for pods, as the default installation has it. */
+    static Endpoint podsOnly(Supplier<ViewState> views) {
+        return new AdmissionEndpoints(true)
+                .pods(views, () -> Schedulers.of(AdmissionConfig.SCHEDULER_NAME));
+    }
+
+    private Endpoint pods(Supplier<ViewState> views, Supplier<Schedulers> scheduler) {
+        PodWebhook pods = new PodWebhook(views, AdmissionEndpoints::pod, scheduler);
+        return endpoint("pods", Runs.ON_EVENT_LOOP, pods::review);
+    }
+
     private List<Endpoint> all(
             Supplier<ViewState> views,
             Supplier<Schedulers> scheduler,
             Optional<GuardService> guarding) {
-        PodWebhook pods = new PodWebhook(views, AdmissionEndpoints::pod, scheduler);
+
         List<Endpoint> all = new ArrayList<>();
-        all.add(endpoint("pods", Runs.ON_EVENT_LOOP, pods::review));
+        all.add(pods(views, scheduler));
         FirstPodWebhook firstPods =
                 new FirstPodWebhook(
                         views,

@@ -6,6 +6,7 @@ import dev.holdfast.controller.metrics.PolicyCensus;
 import dev.holdfast.exit.CommandFailed;
 import dev.holdfast.exit.ExitCode;
 import dev.holdfast.extender.Extender;
+import dev.holdfast.serving.Endpoint;
 import dev.holdfast.serving.ListenerLimits;
 import dev.holdfast.serving.OldGeneration;
 import dev.holdfast.serving.ServerShell;
@@ -63,13 +64,19 @@ public final class Service implements AutoCloseable {
      * @throws CommandFailed when an address is taken, or a file cannot be read
      */
     public static Service start(Configuration configuration) throws CommandFailed {
+        return start(configuration, _ -> List.of());
+    }
+
+    private static Service start(
+            Configuration configuration, Function<ClusterSource, List<Endpoint>> besideExtender)
+            throws CommandFailed {
         configuration.extender().deadlineWarning().ifPresent(LOG::warn);
         ServerShell shell = new ServerShell();
         // Chores end before the last requests are answered, watches after.
         OpenResources chores = new OpenResources();
         OpenResources watches = new OpenResources();
         try {
-            return start(configuration, shell, chores, watches);
+            return start(configuration, besideExtender, shell, chores, watches);
         } catch (ServerShell.OpenFailed e) {
             close(chores, shell, watches);
             throw CommandFailed.because(ExitCode.UNAVAILABLE, e);
@@ -81,6 +88,7 @@ public final class Service implements AutoCloseable {
 
     private static Service start(
             Configuration configuration,
+            Function<ClusterSource, List<Endpoint>> besideExtender,
             ServerShell shell,
             OpenResources chores,
             OpenResources watches)
@@ -108,17 +116,16 @@ public final class Service implements AutoCloseable {
         Snapshot.Source clusters = new ServedClusters(source);
 
         Listeners listeners = new Listeners(configuration, shell, source);
+        Backpressure backpressure =
+                new Backpressure(() -> guarding.filter(GuardService::isCrowded).isPresent());
+        List<Endpoint> endpoints =
+                new ArrayList<>(
+                        ExtenderEndpoints.of(extender, sampling::saw, backpressure, registry));
+        endpoints.addAll(besideExtender.apply(source));
         Ports ports =
                 new Ports(
                         probesPort,
-                        listeners.openExtender(
-                                ExtenderEndpoints.of(
-                                        extender,
-                                        sampling::saw,
-                                        new Backpressure(() ->
-                                                guarding.filter(GuardService::isCrowded)
-                                                        .isPresent()),
-                                        registry)),
+                        listeners.openExtender(endpoints),
                         listeners.openAdmission(guarding),
                         listeners.openPage(configuration.dryRun(), clusters));
 
@@ -135,6 +142,14 @@ public final class Service implements AutoCloseable {
                 .addKeyValue("probes", ports.probes())
                 .log("listening");
         return new Service(configuration, shell, source, clusters, ports, chores, watches);
+    }
+
+    /**
+     * Starts a service that also has the webhook for pods on the extender's port, where curl needs
+     * no certificate.
+     */
+    public static Service startDemo(Configuration configuration) throws CommandFailed {
+        return start(configuration, source -> List.of(AdmissionEndpoints.podsOnly(source::state)));
     }
 
     /** Asks about the cluster's own members, as soon as there is a view. */

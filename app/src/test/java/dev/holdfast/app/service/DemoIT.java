@@ -64,6 +64,13 @@ final class DemoIT {
     }
 
     @Test
+    void onlyTheDemoHasAWebhookWithoutTls() throws IOException {
+        String review = Files.readString(DEMO.resolve("requests/postgres-new.json"));
+
+        assertThat(running.post("/admission/pods", review).statusCode()).isEqualTo(404);
+    }
+
+    @Test
     void aPodWithoutPolicyMayRunAnywhere() throws IOException {
         assertThat(names(ask("filter", "unrelated.json"))).hasSize(9);
     }

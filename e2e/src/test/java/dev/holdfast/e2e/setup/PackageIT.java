@@ -50,9 +50,26 @@ final class PackageIT {
     }
 
     @Test
-    void theArchiveNeedsNoJavaAndNoRightToWrite() throws IOException, InterruptedException {
+    void theArchiveNeedsNoJavaAndNoRightToWrite() {
         archive.answersSurvive(bare, asStranger(), archive.launcher());
-        archive.servesFilter(bare, asStranger(), archive.launcher());
+    }
+
+    @Test
+    void theLinesThatTheDemoPrintsWorkInAnotherFolder() throws IOException {
+        Terminal user = Terminal.bare(folder, "sh", "curl");
+
+        try (Terminal.Started demo =
+                bare.start(asStranger(), archive.launcher(), "demo", Unpacked.freePorts())) {
+            assertThat(demo.await("(?s)(.*)Ctrl-C").lines())
+                    .filteredOn(line -> line.startsWith("  curl ") || line.contains(" why "))
+                    .map(line -> user.succeed("sh", "-c", line))
+                    .satisfiesExactly(
+                            filter -> assertThat(filter).contains("\"NodeNames\":[\"c2\"]"),
+                            scores -> assertThat(scores).contains("{\"Host\":\"c2\",\"Score\":10}"),
+                            webhook -> assertThat(webhook).contains("\"patchType\":\"JSONPatch\""),
+                            dryRun -> assertThat(dryRun).contains("db/pay-3", "\"node\" : \"c2\""),
+                            why -> assertThat(why).startsWith("db/pay-3 may run on: c2"));
+        }
     }
 
     @Test

@@ -37,6 +37,10 @@ record Unpacked(Path home) {
                 : new String[0];
     }
 
+    static String[] freePorts() {
+        return new String[] {"--extender-port=0", "--probes-port=0", "--page-port=0"};
+    }
+
     Path launcher() {
         return home.resolve("bin/holdfast");
     }
@@ -58,9 +62,10 @@ record Unpacked(Path home) {
     /** The command, with {@code serve}, answers kube-scheduler. */
     void servesFilter(Terminal terminal, Object[] before, Object... command)
             throws IOException, InterruptedException {
-        String[] ports = {"--extender-port=0", "--probes-port=0", "--page-port=0"};
+
         try (Terminal.Started service =
-                        terminal.start(before, command, "serve", "--state", cluster(), ports);
+                        terminal.start(
+                                before, command, "serve", "--state", cluster(), freePorts());
                 HttpClient client = HttpClient.newHttpClient()) {
             String port = service.await("\"extender\":(\\d+)");
             Path pod = cluster().resolveSibling("requests/postgres-pending.json");
