@@ -33,7 +33,9 @@ record Story(
             BiConsumer<SharedState, ClusterView> holds,
             Actor... actors) {
         explore(
-                actors.length > 2 ? Integer.getInteger("holdfast.switches", 2) : 20,
+                actors.length > 2
+                        ? Integer.getInteger("holdfast.switches", 2)
+                        : Integer.getInteger("holdfast.switches-of-two", 20),
                 states,
                 old,
                 holds,

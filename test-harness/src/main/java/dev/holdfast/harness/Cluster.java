@@ -94,7 +94,15 @@ public final class Cluster {
         command.addAll(Arrays.asList(arguments));
         return Commands.run(
                 Await.PATIENCE,
-                Map.of("NO_PROXY", "*", "KUBERC", "off", "KUBECACHEDIR", kubeconfig + ".cache"),
+                Map.of(
+                        "NO_PROXY",
+                        "*",
+                        "GOGC",
+                        "400",
+                        "KUBERC",
+                        "off",
+                        "KUBECACHEDIR",
+                        kubeconfig + ".cache"),
                 command);
     }
 

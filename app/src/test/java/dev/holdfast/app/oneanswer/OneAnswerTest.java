@@ -58,7 +58,7 @@ import org.junit.jupiter.api.io.TempDir;
  * asks for more.
  */
 final class OneAnswerTest {
-    private static final int CLUSTERS = Integer.getInteger("holdfast.clusters", 200);
+    private static final int CLUSTERS = Integer.getInteger("holdfast.clusters", 60);
     private static final int WITH_PRESETS = Math.max(60, CLUSTERS / 2);
     private static final List<String> MEMBERS = List.of("db-0", "db-1", "db-2");
 

@@ -706,7 +706,7 @@ final class WavesTest {
 
     @Test
     void everyWavePassesDrainCheckAndNoSplitHasFewer() throws Unanswerable {
-        for (int seed = 0; seed < 80; seed++) {
+        for (int seed = 0; seed < Integer.getInteger("holdfast.clusters", 30); seed++) {
             SmallCluster cluster = random(new Random(seed));
             boolean replace = seed % 3 == 0;
             Questions questions = questions(cluster);

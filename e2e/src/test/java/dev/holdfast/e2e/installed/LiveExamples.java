@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 
 import dev.holdfast.app.HelpExamples;
+import dev.holdfast.app.Run;
 import dev.holdfast.e2e.fixture.Holdfast;
 import dev.holdfast.harness.Cluster;
 import java.io.File;
@@ -12,13 +13,17 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
- * Runs examples of the help as processes, in a cluster with Holdfast and the database db/store.
+ * Runs examples of the help in a cluster with Holdfast and the database db/store.
  *
  * @param node where a member runs
  */
 record LiveExamples(Cluster cluster, Path kubeconfig, URI server, String node) {
+    /** Only a process can be stopped. The other examples save the start of a JVM. */
+    private static final Pattern ENDLESS = Pattern.compile("^(serve|demo|page)|--watch");
+
     /** Runs one until it has answered. */
     void run(String call) throws IOException, InterruptedException {
         String command = HelpExamples.words(call)[0];
@@ -26,10 +31,20 @@ record LiveExamples(Cluster cluster, Path kubeconfig, URI server, String node) {
                 call.replace("~/.kube/config", kubeconfig.toString())
                         .replace("https://holdfast.example", server.toString())
                         .replace(" a1", " " + node);
+        if (ENDLESS.matcher(call).find()) {
+            runAsProcess(command, here);
+        } else {
+            Run run = Run.of(HelpExamples.words(here + " --kubeconfig=" + kubeconfig));
+            assertThat(run.out() + run.err()).contains(answer(command));
+        }
+    }
+
+    private void runAsProcess(String command, String call)
+            throws IOException, InterruptedException {
         File log = kubeconfig.resolveSibling("example.log").toFile();
         ProcessBuilder builder = new ProcessBuilder(new ArrayList<>(Holdfast.program()));
         builder.command().add(1, "-Dholdfast.home=..");
-        builder.command().addAll(List.of(HelpExamples.words(here + freePorts(command))));
+        builder.command().addAll(List.of(HelpExamples.words(call + freePorts(command))));
         builder.command().add(1, "-Dlog.level=INFO");
         builder.environment().put("KUBECONFIG", kubeconfig.toString());
         Process process = builder.redirectErrorStream(true).redirectOutput(log).start();
