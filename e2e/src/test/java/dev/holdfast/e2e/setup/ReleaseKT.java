@@ -61,11 +61,13 @@ final class ReleaseKT {
     }
 
     @Test
-    void theFirstCommandOfTheReadmeWorksInAFreshClone() throws IOException {
+    void theFirstQuestionOfTheReadmeWorksInAFreshClone() throws IOException {
         Path fresh = cloned("for the readme");
         Terminal user = new Terminal(fresh, developer.environment());
         Matcher first =
-                Pattern.compile("```console\n\\$ ([^\n]+)\n(.*?)(\\.\\.\\.\n)?```", Pattern.DOTALL)
+                Pattern.compile(
+                                "```console\n\\$ (\\./holdfast [^\n]+)\n(.*?)(\\.\\.\\.\n)?```",
+                                Pattern.DOTALL)
                         .matcher(Files.readString(fresh.resolve("README.md")));
         assertThat(first.find()).isTrue();
 
