@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A connection may die without a word: a firewall forgot it, or its other end lost power. */
-@ControlPlane(scheduler = Scheduler.MANUAL)
+@ControlPlane(scheduler = Scheduler.MANUAL, shared = true)
 @Timeout(300)
 class DeadWatchKT {
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Pods that a selector leaves out stay at the API server: what it sends is counted. */
-@ControlPlane(scheduler = Scheduler.MANUAL)
+@ControlPlane(scheduler = Scheduler.MANUAL, shared = true)
 class PodSelectorKT {
     private static final Path CRD =
             Path.of("../manifests/crd/dataplacementpolicies.holdfast.dev.yaml");

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a real API server refuses, or does not say in time, is believed less and less. */
-@ControlPlane(scheduler = Scheduler.MANUAL)
+@ControlPlane(scheduler = Scheduler.MANUAL, shared = true)
 @Timeout(300)
 class SourceTrustKT {
     private static final String USER = "watcher";

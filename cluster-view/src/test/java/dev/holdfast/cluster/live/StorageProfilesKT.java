@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * default and prune what the storage systems' own do in the fields that matter here, and objects in
  * every state. What is status is written as a storage system must write it.
  */
-@ControlPlane(scheduler = Scheduler.MANUAL)
+@ControlPlane(scheduler = Scheduler.MANUAL, shared = true)
 class StorageProfilesKT {
     private static final Path POLICY =
             Path.of("../manifests/crd/dataplacementpolicies.holdfast.dev.yaml");

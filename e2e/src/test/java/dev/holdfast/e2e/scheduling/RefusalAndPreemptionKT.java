@@ -142,7 +142,7 @@ class RefusalAndPreemptionKT {
     @Test
     void planLeavesTheSameNodesAsKubeSchedulerInRandomClusters(@TempDir Path folder)
             throws IOException {
-        int count = Integer.getInteger("holdfast.clusters", AT_ONCE);
+        int count = Integer.getInteger("holdfast.scheduled-clusters", AT_ONCE);
         int placed = 0;
         for (int first = 0; first < count; first += AT_ONCE) {
             List<RandomCluster> some =

@@ -27,7 +27,7 @@ import tools.jackson.databind.json.JsonMapper;
  * objects are read from a real API server with the account's own permissions, and answers follow
  * them.
  */
-@ControlPlane(scheduler = Scheduler.MANUAL)
+@ControlPlane(scheduler = Scheduler.MANUAL, shared = true)
 class OwnProfileKT {
     private static final Path CRD =
             Path.of("../manifests/crd/dataplacementpolicies.holdfast.dev.yaml");

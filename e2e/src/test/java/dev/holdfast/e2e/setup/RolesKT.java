@@ -26,7 +26,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 /** The service with the permissions that manifests/ give, on a real API server. */
-@ControlPlane(scheduler = Scheduler.MANUAL)
+@ControlPlane(scheduler = Scheduler.MANUAL, shared = true)
 class RolesKT {
 
     private final Cluster cluster;

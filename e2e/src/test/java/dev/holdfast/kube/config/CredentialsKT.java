@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 /** Credential plugins, and credentials that change while Holdfast runs. */
-@ControlPlane(scheduler = Scheduler.MANUAL)
+@ControlPlane(scheduler = Scheduler.MANUAL, shared = true)
 final class CredentialsKT extends BesideKubectl {
     CredentialsKT(Cluster cluster) {
         super(cluster);
