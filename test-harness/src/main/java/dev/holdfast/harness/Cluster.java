@@ -94,15 +94,7 @@ public final class Cluster {
         command.addAll(Arrays.asList(arguments));
         return Commands.run(
                 Await.PATIENCE,
-                Map.of(
-                        "NO_PROXY",
-                        "*",
-                        "GOGC",
-                        "400",
-                        "KUBERC",
-                        "off",
-                        "KUBECACHEDIR",
-                        kubeconfig + ".cache"),
+                Map.of("NO_PROXY", "*", "KUBERC", "off", "KUBECACHEDIR", kubeconfig + ".cache"),
                 command);
     }
 
@@ -392,6 +384,11 @@ public final class Cluster {
     public void restartEnded() {
         runner.schedulers().restartEnded();
         runner.simulated().pods().restartEnded();
+    }
+
+    /** Closes the API server's connections to Services. Each new one goes to a random ready pod. */
+    public void cutServiceConnections() {
+        runner.simulated().services().cutConnections();
     }
 
     /** Stops a component; returns when it is gone. */

@@ -12,6 +12,8 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
@@ -25,6 +27,7 @@ final class ServiceNetwork implements AutoCloseable {
     private final Path socket;
     private final Function<String, Optional<InetSocketAddress>> routes;
     private final ServerSocketChannel server;
+    private final Set<SocketChannel> callers = ConcurrentHashMap.newKeySet();
 
     /**
      * @param socket where it listens
@@ -70,7 +73,18 @@ final class ServiceNetwork implements AutoCloseable {
         }
     }
 
+    void cutConnections() {
+        for (SocketChannel caller : callers) {
+            try {
+                caller.close();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+    }
+
     private void serve(SocketChannel caller) {
+        callers.add(caller);
         try (caller) {
             Optional<InetSocketAddress> pod = routes.apply(target(Channels.newInputStream(caller)));
             if (pod.isEmpty()) {
@@ -87,6 +101,8 @@ final class ServiceNetwork implements AutoCloseable {
             // The API server sees a closed connection, as from a pod that has just died.
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
+        } finally {
+            callers.remove(caller);
         }
     }
 

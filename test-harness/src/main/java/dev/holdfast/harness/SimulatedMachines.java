@@ -75,6 +75,10 @@ final class SimulatedMachines implements Machines {
                 "--node-lease-duration-seconds=" + leaseSeconds);
     }
 
+    ServiceNetwork services() {
+        return services;
+    }
+
     LocalPods pods() {
         return pods;
     }

@@ -179,6 +179,8 @@ class UpgradeKT {
         while (round++ < ROUNDS
                 || old.calls("bindings") == ofOld
                 || upgraded.calls("bindings") == ofNew) {
+            // The API server would keep its connections to the old instance.
+            cluster.cutServiceConnections();
             List<String> before = members.pods().stream().map(UpgradeKT::uid).toList();
             cluster.client().pods().inNamespace(running).delete();
             members.await(
