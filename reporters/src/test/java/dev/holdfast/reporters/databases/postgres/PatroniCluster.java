@@ -22,17 +22,27 @@ import java.util.Optional;
 /** Three real members of Patroni and one etcd. {@code pay-0} starts as the primary. */
 final class PatroniCluster implements AutoCloseable {
     private static final int ROWS = 100;
+    private static final String SOURCE = "source";
 
     private final Path home = Installed.server("postgres");
     private final Processes processes = new Processes("patroni");
     private final TlsFiles tls = new TlsFiles(processes);
     private final String etcd;
+    private final String source;
+    private boolean standby;
     private Layout layout;
     private DatabaseAccess access = DatabaseAccess.PLAIN;
 
     PatroniCluster(String network) {
         layout = Layout.of(network, "pay-0@a1", "pay-1@b1", "pay-2@c1");
         etcd = network + ".9";
+        source = network + ".8";
+    }
+
+    /** All members will follow the primary of another cluster. */
+    PatroniCluster asStandby() {
+        standby = true;
+        return this;
     }
 
     /** The REST API will need TLS and a client certificate. */
@@ -57,10 +67,16 @@ final class PatroniCluster implements AutoCloseable {
                         "--listen-client-urls=" + client,
                         "--advertise-client-urls=" + client,
                         "--listen-peer-urls=http://%s:2380".formatted(etcd)));
+        if (standby) {
+            start(SOURCE, "", "");
+            Wait.until("the source runs", () -> sql(SOURCE, "select 1").equals("1"));
+            adopt(SOURCE);
+            config = "standby_cluster: {host: %s}, %s".formatted(source, config);
+        }
         start("pay-0", config, "");
         Wait.until("pay-0 leads", () -> ask().member("pay-0").leader().orElse(false));
         sql(
-                "pay-0",
+                standby ? SOURCE : "pay-0",
                 "set synchronous_commit = local;"
                         + "create table keys as select generate_series(1, %d) id".formatted(ROWS));
         start("pay-1", config, tags);
@@ -69,9 +85,17 @@ final class PatroniCluster implements AutoCloseable {
                 "all are current",
                 () -> ask().report().members().stream().allMatch(it -> it.current()));
         for (String pod : layout.pods()) {
-            Path file = processes.directory().resolve(pod + "/postmaster.pid");
-            processes.adopt(pod, Long.parseLong(Files.readAllLines(file).getFirst()));
+            adopt(pod);
         }
+    }
+
+    private void adopt(String pod) throws IOException {
+        Path file = processes.directory().resolve(pod + "/postmaster.pid");
+        processes.adopt(pod, Long.parseLong(Files.readAllLines(file).getFirst()));
+    }
+
+    private String address(String pod) {
+        return pod.equals(SOURCE) ? source : layout.address(pod);
     }
 
     private void start(String pod, String config, String tags) {
@@ -83,7 +107,7 @@ final class PatroniCluster implements AutoCloseable {
         }
         String yaml =
                 """
-                scope: pay
+                scope: %9$s
                 name: %1$s
                 restapi: {listen: '%2$s:8008', connect_address: '%2$s:8008'%3$s}
                 etcd3: {host: '%4$s:2379'}
@@ -104,13 +128,14 @@ final class PatroniCluster implements AutoCloseable {
                 """
                         .formatted(
                                 pod,
-                                layout.address(pod),
+                                address(pod),
                                 secure,
                                 etcd,
                                 config,
                                 processes.directory(),
                                 home,
-                                tags);
+                                tags,
+                                pod.equals(SOURCE) ? SOURCE : "pay");
         List<String> command = new ArrayList<>();
         if (System.getProperty("user.name").equals("root")) {
             // PostgreSQL does not run as root.
@@ -218,16 +243,35 @@ final class PatroniCluster implements AutoCloseable {
                 expected,
                 Duration.ofSeconds(8),
                 () -> onPrimary(all).equals(Integer.toString(ROWS)),
-                () -> onPrimary("insert into keys values (0)").startsWith("INSERT"));
+                () ->
+                        standby
+                                ? getsWriteOfSource()
+                                : onPrimary("insert into keys values (0)").startsWith("INSERT"));
+    }
+
+    private boolean getsWriteOfSource() throws IOException {
+        String count = "select count(*) from keys";
+        String before = onPrimary(count);
+        sql(SOURCE, "insert into keys values (0)");
+        return !onPrimary(count).equals(before);
     }
 
     private String onPrimary(String statement) throws IOException {
+        if (standby) {
+            String leader =
+                    etcd("get", "/service/pay/leader")
+                            .lines()
+                            .skip(1)
+                            .findFirst()
+                            .orElseThrow(() -> new IOException("nobody leads"));
+            return psql("4", "host=" + address(leader), statement);
+        }
         String hosts = String.join(",", layout.pods().stream().map(layout::address).toList());
         return psql("4", "host=" + hosts + " target_session_attrs=primary", statement);
     }
 
     String sql(String pod, String statement) throws IOException {
-        return psql("120", "host=" + layout.address(pod), statement);
+        return psql("120", "host=" + address(pod), statement);
     }
 
     private String psql(String seconds, String to, String statement) throws IOException {

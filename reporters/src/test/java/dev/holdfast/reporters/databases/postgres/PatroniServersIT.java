@@ -180,4 +180,13 @@ final class PatroniServersIT {
         Wait.until("both standbys vote", () -> electable().size() == 2);
         lose("quorum", "pay-0", WORKS);
     }
+
+    @Test
+    void aStandbyClusterElectsALeaderThatFollowsTheSource() throws IOException {
+        // Patroni ignores both settings in a standby cluster.
+        cluster.asStandby().start(SYNCHRONOUS + ", synchronous_mode_strict: true", "");
+        assertThat(cluster.ask().toString()).contains("This is a standby cluster");
+        lose("a standby cluster", "pay-2", WORKS);
+        lose("a standby cluster, one down", "pay-0", WORKS);
+    }
 }

@@ -1,0 +1,58 @@
+package dev.holdfast.fit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.testkit.SmallCluster;
+import dev.holdfast.view.Change;
+import dev.holdfast.view.NodeState;
+import dev.holdfast.view.PodNeeds;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class VictimsTest {
+    private static PodNeeds wholeNode(int priority) {
+        return new PodNeeds(
+                Map.of("cpu", 1000L),
+                List.of(),
+                List.of(),
+                true,
+                List.of(),
+                false,
+                false,
+                false,
+                new PodNeeds.Priority(priority, true));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Warn, 4, 0", "Warn, 5, 0", "Warn, 6, 1", "Enforce, 4, 1"})
+    void noPreemptionIsCountedOnThatMayHitAnUnguardedMember(
+            String enforcement, int ofMember, int victims) {
+        NodeState full =
+                new NodeState(
+                        "a2",
+                        SmallCluster.labels("a2"),
+                        true,
+                        0,
+                        true,
+                        List.of(),
+                        Map.of("cpu", 1000L),
+                        List.of());
+        SmallCluster cluster =
+                new SmallCluster()
+                        .nodes("a1", "b1")
+                        .put(new Change.NodePut(full))
+                        .policy(
+                                "p",
+                                "{enforcement: %s, selector: {matchLabels: {app: db}}, roles: [{name: db, replication: {factor: 2}}]}"
+                                        .formatted(enforcement))
+                        .db("db-0@a1", "db-1@b1")
+                        .pod("filler", "a2", Map.of())
+                        .change("db-0", pod -> pod.needs = wholeNode(9))
+                        .change("db-1", pod -> pod.needs = wholeNode(ofMember))
+                        .change("filler", pod -> pod.needs = wholeNode(5));
+
+        assertThat(new NodeFit(cluster.view()).victims(cluster.pod("db-0"), full)).hasSize(victims);
+    }
+}
