@@ -244,6 +244,9 @@ public record NodeState(
         /** Somebody declared the node dead (non-graceful node shutdown). */
         public static final String OUT_OF_SERVICE = "node.kubernetes.io/out-of-service";
 
+        /** Kubernetes keeps it on a node that is cordoned. */
+        public static final String UNSCHEDULABLE = "node.kubernetes.io/unschedulable";
+
         /** Kubernetes has had no sign of life of the node for a while. */
         static final String UNREACHABLE = "node.kubernetes.io/unreachable";
 

@@ -28,9 +28,6 @@ import org.jspecify.annotations.Nullable;
 /** What may happen to a cluster. Each change gives a new view and leaves the old one as it is. */
 public final class WhatIf {
 
-    /** The taint that Kubernetes keeps on a node while it is cordoned. */
-    private static final String UNSCHEDULABLE = "node.kubernetes.io/unschedulable";
-
     private WhatIf() {}
 
     /** The nodes that pass a test, sorted by name. */
@@ -152,7 +149,7 @@ public final class WhatIf {
                         node.notReadySince(),
                         true,
                         node.taints().stream()
-                                .filter(taint -> !taint.key().equals(UNSCHEDULABLE))
+                                .filter(taint -> !taint.key().equals(NodeState.Taint.UNSCHEDULABLE))
                                 .toList(),
                         node.allocatable(),
                         node.storageDown())

@@ -8,8 +8,9 @@ import java.util.List;
  * @param nodes the names of those that are to go
  * @param max the most nodes in one wave
  * @param replace whether they never come back, so that the data on their disks is lost
+ * @param advises whether to find {@link Waves#slower}, which takes a second search
  */
-public record WaveOptions(List<String> nodes, int max, boolean replace) {
+public record WaveOptions(List<String> nodes, int max, boolean replace, boolean advises) {
 
     /** The {@link #max} that limits nothing. */
     public static final int UNLIMITED = Integer.MAX_VALUE;
@@ -19,5 +20,10 @@ public record WaveOptions(List<String> nodes, int max, boolean replace) {
         if (max < 1) {
             throw new IllegalArgumentException("a wave has at least 1 node, not " + max);
         }
+    }
+
+    /** For an answer that people read. */
+    public WaveOptions(List<String> nodes, int max, boolean replace) {
+        this(nodes, max, replace, true);
     }
 }

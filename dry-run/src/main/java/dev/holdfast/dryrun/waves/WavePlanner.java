@@ -283,7 +283,7 @@ final class WavePlanner {
     private Optional<Waves.Slower> slower(List<CandidateNode> nodes, int waves) {
         Map<String, Integer> needs = WaveSearch.wavesOfBudgets(nodes);
         int most = needs.values().stream().reduce(0, Math::max);
-        if (most < 2) {
+        if (most < 2 || !options.advises()) {
             return Optional.empty();
         }
         int without = new WaveSearch(rules.withoutBudgets(), this::isBlocked).fewest(nodes).size();

@@ -11,6 +11,8 @@ import dev.holdfast.harness.Component;
 import dev.holdfast.harness.StatefulSetSpec;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.Watcher;
+import io.fabric8.kubernetes.client.WatcherException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.IOException;
@@ -21,7 +23,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -71,6 +75,24 @@ final class DrainKT {
                 metadata: {labels: {app: ingress}, annotations: {holdfast.dev/ready-after: 3s}}
                 spec: {containers: [{name: main, image: ingress, ports: [{containerPort: 80, hostPort: 80}]}]}
             """;
+
+    /** A drain may not change the taints of one node. */
+    private static final String FIXED_TAINTS =
+"""
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata: {name: fixed-taints}
+spec:
+  matchConstraints:
+    resourceRules: [{apiGroups: [""], apiVersions: [v1], operations: [UPDATE], resources: [nodes]}]
+  validations:
+  - expression: object.metadata.uid != '%s' || object.spec.?taints == oldObject.spec.?taints || request.options.?fieldManager.orValue('') != 'holdfast-drain'
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata: {name: fixed-taints}
+spec: {policyName: fixed-taints, validationActions: [Deny]}
+""";
 
     private final List<Process> started = new ArrayList<>();
     private final Cluster cluster;
@@ -295,6 +317,69 @@ final class DrainKT {
                 .contains("Still cordoned by somebody else: " + before + ", " + during);
         second.endsWith(0);
         assertThat(cordoned()).containsExactly(before, during);
+    }
+
+    private static boolean hasTaintOfCordon(Node node) {
+        return node.getSpec().getTaints().stream()
+                .anyMatch(taint -> taint.getKey().endsWith("/unschedulable"));
+    }
+
+    @Test
+    void theCordonsTaintGoesWithTheUncordonUnlessAPolicyForbidsThat() throws Exception {
+        String free = names().get(0);
+        String fixed = names().get(1);
+        cluster.kubectl("taint", "node", free, "dedicated=db:NoSchedule").orThrow();
+        cluster.apply(FIXED_TAINTS.formatted(nodes().get(1).getMetadata().getUid()));
+        cluster.await(
+                () ->
+                        cluster.kubectl(
+                                        "taint",
+                                        "node",
+                                        fixed,
+                                        "a=b:NoSchedule",
+                                        "--dry-run=server",
+                                        "--field-manager=holdfast-drain")
+                                .errors()
+                                .contains("fixed-taints"),
+                Duration.ofSeconds(30),
+                "the policy applies");
+        Set<String> lagging = ConcurrentHashMap.newKeySet();
+
+        Watcher<Node> watcher =
+                new Watcher<>() {
+                    @Override
+                    public void eventReceived(Action action, Node node) {
+                        if (node.getSpec().getUnschedulable() == null && hasTaintOfCordon(node)) {
+                            lagging.add(node.getMetadata().getName());
+                        }
+                    }
+
+                    @Override
+                    public void onClose(WatcherException cause) {}
+                };
+
+        try (var _ = cluster.client().nodes().watch(watcher)) {
+            Files.createFile(work.resolve("block-" + free));
+            Draining run = drain(free, fixed);
+            cluster.await(
+                    () -> nodes().stream().limit(2).allMatch(DrainKT::hasTaintOfCordon),
+                    "both nodes have the taint");
+            Files.delete(work.resolve("block-" + free));
+            run.endsWith(0);
+            cluster.await(() -> lagging.contains(fixed), "the watch shows the plain uncordon");
+        } finally {
+            cluster.kubectl(
+                            "delete",
+                            "validatingadmissionpolicybinding,validatingadmissionpolicy",
+                            "fixed-taints")
+                    .orThrow();
+        }
+
+        assertThat(lagging).doesNotContain(free);
+        assertThat(nodes().getFirst().getSpec().getTaints())
+                .extracting(taint -> taint.getKey())
+                .containsExactly("dedicated");
+        assertNothingIsLeft();
     }
 
     @Test

@@ -200,11 +200,7 @@ final class ApiDrainCluster implements DrainCluster {
             if (to.equals(from)) {
                 return Optional.of(from);
             }
-            PatientApi.Answer answer =
-                    api.send(
-                            "PATCH",
-                            "/api/v1/nodes/" + name + "?fieldManager=" + DrainObjects.MANAGER,
-                            DrainObjects.patch(object.get(), from, to, keepsNodes));
+            PatientApi.Answer answer = write(object.get(), from, to);
             if (answer.code() != HTTP_CONFLICT && answer.code() != HTTP_NOT_FOUND) {
                 DrainNode after = node(answer.required());
                 written.put(
@@ -216,6 +212,24 @@ final class ApiDrainCluster implements DrainCluster {
                 api.away(start, answer.message());
             }
         }
+    }
+
+    private PatientApi.Answer write(Field object, DrainNode from, DrainNode to)
+            throws CommandFailed {
+        String path = "/api/v1/nodes/" + from.name() + "?fieldManager=" + DrainObjects.MANAGER;
+        Map<String, Object> patch = DrainObjects.patch(object, from, to, keepsNodes);
+        Optional<Map<String, Object>> untainting =
+                from.unschedulable() && !to.unschedulable()
+                        ? DrainObjects.untainting(object, patch)
+                        : Optional.empty();
+        if (untainting.isPresent()) {
+            PatientApi.Answer answer = api.send("PATCH", path, untainting.get());
+            // An admission policy may let this user uncordon, and change no taint.
+            if (answer.isOk() || answer.code() == HTTP_CONFLICT) {
+                return answer;
+            }
+        }
+        return api.send("PATCH", path, patch);
     }
 
     @Override

@@ -39,7 +39,12 @@ record DrainDryRun(DrainOptions options, OutputFormat format, PrintWriter out, P
         int code = ExitCode.OK;
         if (!nodes.isEmpty()) {
             Printout waves =
-                    Printout.of(NextWave.plan(state.accepting(options.consent()), nodes, options))
+                    Printout.of(
+                                    NextWave.plan(
+                                            state.accepting(options.consent()),
+                                            nodes,
+                                            options,
+                                            true))
                             .verbose();
             out.print(waves.in(format, false));
             out.flush();

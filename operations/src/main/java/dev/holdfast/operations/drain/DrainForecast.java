@@ -35,7 +35,7 @@ final class DrainForecast {
         }
         DrainOptions options = context.options();
         List<Waves.Blocked> blocked =
-                new ArrayList<>(NextWave.plan(state, nodes, options).blocked());
+                new ArrayList<>(NextWave.plan(state, nodes, options, false).blocked());
         if (!blocked.isEmpty()) {
             // A node shows only its worst obstacle. Whoever accepts that one must not be surprised
             // by the next.
@@ -44,7 +44,8 @@ final class DrainForecast {
                     NextWave.plan(
                                     accepted,
                                     blocked.stream().map(Waves.Blocked::node).toList(),
-                                    options)
+                                    options,
+                                    false)
                             .blocked();
             behind.stream()
                     .filter(next ->

@@ -2,6 +2,7 @@ package dev.holdfast.operations.drain;
 
 import dev.holdfast.cluster.object.Field;
 import dev.holdfast.policy.WellKnown;
+import dev.holdfast.view.NodeState;
 import dev.holdfast.view.NodeState.Drained;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -9,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
@@ -120,6 +122,32 @@ final class DrainObjects {
             patch.put("spec", spec);
         }
         return patch;
+    }
+
+    /**
+     * The patch of an uncordon that also removes the cordon's taint; empty if there is none to
+     * remove. Kubernetes removes it a moment later. kube-scheduler would try the waiting pods in
+     * between, fail, and back off for seconds.
+     */
+    static Optional<Map<String, Object>> untainting(Field object, Map<String, Object> patch) {
+        List<Field> taints = object.at("spec").at("taints").items();
+        List<Field> others =
+                taints.stream()
+                        .filter(taint ->
+                                !taint.at("key").text().equals(NodeState.Taint.UNSCHEDULABLE)
+                                        || !taint.at("effect").text().equals("NoSchedule"))
+                        .toList();
+        if (others.size() == taints.size()) {
+            return Optional.empty();
+        }
+        Map<String, @Nullable Object> spec = new HashMap<>();
+        spec.put("unschedulable", null);
+        spec.put(
+                "taints",
+                others.stream().flatMap(taint -> Stream.ofNullable(taint.value())).toList());
+        Map<String, Object> whole = new HashMap<>(patch);
+        whole.put("spec", spec);
+        return Optional.of(whole);
     }
 
     /**

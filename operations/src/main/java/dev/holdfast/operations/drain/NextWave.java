@@ -58,7 +58,7 @@ record NextWave(
             free.forEach(node -> blocked.put(node, String.join(", ", Unread.causes(unread))));
             return new NextWave(List.of(), List.of(), blocked, free, List.of(), Optional.empty());
         }
-        Waves waves = asItIs(state, free, context.options());
+        Waves waves = asItIs(state, free, context.options(), false);
         if (!waves.unknown().isEmpty()) {
             throw new CommandFailed(
                     ExitCode.CANNOT_TELL,
@@ -99,8 +99,8 @@ record NextWave(
     }
 
     /** All waves of nodes that are there. Those that a cordon must prepare go last, and alone. */
-    static Waves plan(Questions state, List<String> nodes, DrainOptions options) {
-        Waves now = asItIs(state, nodes, options);
+    static Waves plan(Questions state, List<String> nodes, DrainOptions options, boolean advises) {
+        Waves now = asItIs(state, nodes, options, advises);
         List<Waves.Wave> all = new ArrayList<>(now.found());
         List<Waves.Blocked> blocked = new ArrayList<>();
         List<String> notes = new ArrayList<>(now.notes());
@@ -129,9 +129,10 @@ record NextWave(
                 evidence.stream().reduce(Evidence::and));
     }
 
-    private static Waves asItIs(Questions state, List<String> nodes, DrainOptions options) {
+    private static Waves asItIs(
+            Questions state, List<String> nodes, DrainOptions options, boolean advises) {
         try {
-            return state.waves(new WaveOptions(nodes, options.max(), options.replaces()));
+            return state.waves(new WaveOptions(nodes, options.max(), options.replaces(), advises));
         } catch (Unanswerable e) {
             throw new IllegalStateException(e);
         }

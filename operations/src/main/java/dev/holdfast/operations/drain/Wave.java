@@ -17,7 +17,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Takes the nodes of one wave from their cordon to their uncordon. Each node goes on as soon as it
@@ -29,6 +31,9 @@ final class Wave {
 
     /** A command that runs for longer is told of. */
     private static final Duration SLOW = Duration.ofMinutes(1);
+
+    private static final Set<String> TAINTS_OF_OUTAGE =
+            Set.of("node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable");
 
     private final DrainContext context;
     private final DrainCluster cluster;
@@ -234,6 +239,7 @@ final class Wave {
         List<NodeStep> others =
                 steps.in(Stage.EVICTING, Stage.EMPTY, Stage.RUNNING, Stage.RETURNING);
         if (back.isEmpty()
+                || back.stream().anyMatch(this::isAboutToLoseTaint)
                 || (others.stream().anyMatch(step -> step.obstacle.isEmpty())
                         && back.stream()
                                 .noneMatch(step -> context.isOver(step.since, context.grace())))) {
@@ -254,6 +260,19 @@ final class Wave {
                 Event.note,
                 after.stream().filter(DrainNode::unschedulable).map(DrainNode::name).toList(),
                 "Left cordoned, because somebody else did that: %s");
+    }
+
+    /**
+     * Kubernetes removes these taints a moment after the node turns Ready. An earlier uncordon
+     * would make kube-scheduler try the waiting pods, fail, and back off.
+     */
+    private boolean isAboutToLoseTaint(NodeStep step) {
+        return !context.isOver(step.since, QUIET)
+                && Stream.ofNullable(cluster.view().node(step.name))
+                        .flatMap(node -> node.taints().stream())
+                        .anyMatch(taint ->
+                                taint.effect().equals("NoSchedule")
+                                        && TAINTS_OF_OUTAGE.contains(taint.key()));
     }
 
     /** After a failure no command starts. A node that never had one can serve again. */

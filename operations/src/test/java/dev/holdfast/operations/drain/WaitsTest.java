@@ -8,6 +8,7 @@ import dev.holdfast.operations.drain.DrainOptions.Flag;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.PodState;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,6 +47,28 @@ final class WaitsTest extends Drains {
         assertThatThrownBy(() -> drain(List.of("a1", "a2")))
                 .hasMessageContainingAll("ns/db-0 cannot be evicted", "No node is still cordoned");
         assertThat(cluster.reboots).containsExactly("a2");
+    }
+
+    @Test
+    void theTaintOfAnOutageDelaysTheUncordonOnlyForAMoment() throws CommandFailed {
+        List<String> meanwhile = new ArrayList<>();
+        cluster.command =
+                node -> {
+                    cluster.after(
+                            5,
+                            () -> {
+                                cluster.power(node, true);
+                                cluster.state.taint(
+                                        "node.kubernetes.io/not-ready", "NoSchedule", node);
+                            });
+                    cluster.after(6, () -> meanwhile.addAll(cluster.cordoned()));
+                    return FakeCluster.ends(0);
+                };
+
+        drain(List.of("a2"));
+
+        assertThat(meanwhile).containsExactly("a2");
+        assertThat(cluster.elapsed()).isLessThan(Duration.ofSeconds(15));
     }
 
     @Test
