@@ -57,6 +57,9 @@ final class EvictionDecisions implements GuardTurn.Judge {
     /** By node and policy, when the storage there came back, or {@link StoppedCopies#NOT_BACK}. */
     private final Map<String, Map<String, Long>> drained = new TreeMap<>();
 
+    /** By namespace. No eviction of a turn changes them before the turn has ended. */
+    private final Map<String, List<DisruptionBudget>> budgets = new HashMap<>();
+
     private NodeLeases.Found silent = NodeLeases.Found.NONE;
 
     private EvictionDecisions(CurrentState current, LatestView latest) {
@@ -357,7 +360,12 @@ final class EvictionDecisions implements GuardTurn.Judge {
      * count as down for {@link Ledger#PENDING}, again and again, and no other member could go.
      */
     private Optional<Verdict> budgetAgainst(PodState pod) throws IOException {
-        return DisruptionBudget.against(pod, current.budgets(pod.namespace()))
+        @Nullable List<DisruptionBudget> there = budgets.get(pod.namespace());
+        if (there == null) {
+            there = current.budgets(pod.namespace());
+            budgets.put(pod.namespace(), there);
+        }
+        return DisruptionBudget.against(pod, there)
                 .map(reason -> new Verdict.Refused(List.of(reason)));
     }
 }

@@ -40,12 +40,12 @@ final class GuardTurn {
     private static final Duration LONGEST = Duration.ofMillis(300);
 
     /**
-     * A write costs the API server as much as the ledger is long. So a long ledger is written less
-     * often: a pause of one millisecond for so many entries. A database of usual size has none.
+     * A write costs the API server as much as the ledger is long. So from so many entries on, it is
+     * followed by a pause as long as itself. A database of usual size has none.
      */
-    private static final int ENTRIES_PER_MILLISECOND = 8;
+    private static final int LONG_LEDGER = 32;
 
-    private static final long LONGEST_PAUSE_MILLIS = 500;
+    private static final Duration LONGEST_PAUSE = Duration.ofMillis(500);
 
     private final CurrentState current;
     private final NodeLeases leases;
@@ -144,13 +144,15 @@ final class GuardTurn {
                 calls.stream().allMatch(GuardTurn::isDryRun)
                         ? List.of()
                         : ledgers.stream().filter(LedgerDraft::isChanged).toList();
+        Instant writing = time.instant();
         if ((guess.isPresent() && changed.isEmpty())
                 || isOvertaken(guess, newest)
                 || !write(changed)) {
             return Optional.empty();
         }
+        Duration pause = pause(changed, Duration.between(writing, time.instant()));
         answers.forEach(Runnable::run);
-        return Optional.of(new Rest(calls.subList(done, calls.size()), later, pause(changed)));
+        return Optional.of(new Rest(calls.subList(done, calls.size()), later, pause));
     }
 
     /** The ledger from memory, for a placement under one policy. */
@@ -209,12 +211,11 @@ final class GuardTurn {
         return true;
     }
 
-    private static Duration pause(List<LedgerDraft> written) {
-        int entries =
-                written.stream()
-                        .mapToInt(ledger -> ledger.members().size() + ledger.claims().size())
-                        .max()
-                        .orElse(0);
-        return Duration.ofMillis(Math.min(LONGEST_PAUSE_MILLIS, entries / ENTRIES_PER_MILLISECOND));
+    private static Duration pause(List<LedgerDraft> written, Duration took) {
+        return written.stream()
+                        .anyMatch(ledger ->
+                                ledger.members().size() + ledger.claims().size() >= LONG_LEDGER)
+                ? Duration.ofMillis(Math.clamp(took.toMillis(), 0, LONGEST_PAUSE.toMillis()))
+                : Duration.ZERO;
     }
 }

@@ -37,13 +37,20 @@ final class PolicyQueues {
     static final Duration CROWD_WAIT = Duration.ofSeconds(1);
 
     /**
-     * The API server keeps 25 connections to a webhook, for all instances. Each further call at a
-     * time costs a TLS handshake.
+     * The API server keeps 25 connections to a webhook. Each further call at a time costs a TLS
+     * handshake. With a lower limit, fewer calls share each write of a long ledger.
      */
-    static final int CROWD = 10;
+    static final int CROWD = 25;
 
     /** So many policies have their turn at a time. Turns mostly wait for the API server. */
     static final int WORKERS = 16;
+
+    /**
+     * Placements wait for so many of a turn's pauses. Else an instance with few calls would
+     * overtake one with many again and again. Departures wait for one, because a restart has only
+     * seconds.
+     */
+    private static final int PAUSES = 3;
 
     /** A turn reads the pods of its calls before it answers any. */
     private static final int MOST_IN_A_TURN = 256;
@@ -184,14 +191,27 @@ final class PolicyQueues {
             if (rest.pause().isZero()) {
                 rejoin(waiting, rest.next());
             } else {
-                after(
-                        rest.pause(),
-                        () -> {
-                            rejoin(waiting, rest.next());
-                            startWorker();
-                        });
+                pause(waiting, rest, PAUSES);
             }
         }
+    }
+
+    private synchronized void pause(Waiting waiting, GuardTurn.Rest rest, int times) {
+        waiting.inLineSince = time.instant();
+        after(
+                rest.pause(),
+                () -> {
+                    if (times > 1 && !hasDepartures(waiting, rest)) {
+                        pause(waiting, rest, times - 1);
+                    } else {
+                        rejoin(waiting, rest.next());
+                        startWorker();
+                    }
+                });
+    }
+
+    private synchronized boolean hasDepartures(Waiting waiting, GuardTurn.Rest rest) {
+        return !waiting.leaving.isEmpty() || !rest.next().stream().allMatch(GuardCall::isPlacing);
     }
 
     private synchronized void rejoin(Waiting waiting, List<GuardCall> first) {

@@ -15,10 +15,14 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Many calls at once. Turns run when the test says so. */
 class PolicyQueuesTest {
@@ -110,6 +114,59 @@ class PolicyQueuesTest {
         runUntil(bind(guard.get(), view, 1));
 
         assertThat(late.getFirst()).isCompletedWithValue(new Verdict.Busy());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"31, false, 0", "32, false, 3", "32, true, 1"})
+    void afterTheWriteOfALongLedgerPlacementsPauseForLongerThanEvictions(
+            int members, boolean evicts, int pauses) throws IOException {
+        ClusterView view = shards(11, false).view();
+        var now = new AtomicReference<>(SharedState.NOW);
+        SharedState slow =
+                new SharedState(view) {
+                    @Override
+                    public boolean write(Ledger ledger) throws IOException {
+                        now.set(SharedState.NOW.plusMillis(5));
+                        return super.write(ledger);
+                    }
+                };
+        AtomicInteger tasks = new AtomicInteger();
+        Guard guard =
+                new Guard(
+                        slow,
+                        UnaryOperator.identity(),
+                        now::get,
+                        task -> {
+                            tasks.incrementAndGet();
+                            turns.add(task);
+                        });
+        var _ = bind(guard, view, members);
+        int workers = tasks.getAndSet(0);
+        IntStream.range(0, workers).forEach(_ -> turns.removeFirst().run());
+
+        runUntil(
+                List.of(
+                        evicts
+                                ? guard.evict(view, "ns", "db-0", "", true)
+                                : guard.bind(view, "ns", "db-32", "db-32", node(32))));
+
+        assertThat(tasks).as("the pauses, and the next turn").hasValue(pauses + 1);
+    }
+
+    @Test
+    void theEvictionsOfATurnShareOneListOfBudgets() throws IOException {
+        ClusterView view = shards(2, true).view();
+        SharedState state = new SharedState(view);
+        Guard guard = state.guard(0, turns::add);
+        List<CompletableFuture<Verdict>> verdicts =
+                List.of(
+                        guard.evict(view, "ns", "db-0", "", false),
+                        guard.evict(view, "ns", "db-3", "", false));
+
+        runUntil(verdicts);
+
+        assertThat(verdicts).allMatch(verdict -> verdict.join() instanceof Verdict.Allowed);
+        assertThat(state.calls).containsOnlyOnce("budgets");
     }
 
     @Test
