@@ -1,8 +1,10 @@
 package dev.holdfast.kube;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Status;
+import io.fabric8.kubernetes.api.model.WatchEvent;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
@@ -18,14 +20,16 @@ import io.vertx.ext.web.client.WebClientOptions;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import tools.jackson.core.JsonParser;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.annotation.JsonDeserialize;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * A client that is cheap for watches. fabric8 reads the object of a watch event as the type that
- * its kind is registered for, and turns it into what was asked for only then: with all types
- * registered, as by default, each Pod would be read into a Pod, written to tokens and read again
- * into the plain tree. So nothing is registered here but what ends a watch; calls that name their
- * type (get, list, patch) are not concerned.
+ * A client that is cheap for watches. The object of each event is read once, as a plain tree. With
+ * fabric8's defaults, each Pod would be read into a Pod, written to tokens and read again. Calls
+ * that name their type (get, list, patch) are not concerned.
  *
  * <p>And a watch whose connection is dead, but was never closed, is given up: the API server sends
  * each watch a bookmark about once a minute, so one that says nothing for much longer is not alive
@@ -111,14 +115,36 @@ public final class ClusterClient {
     @JsonIgnoreProperties("managedFields")
     private interface WithoutManagedFields {}
 
+    interface WithPlainObject {
+        @JsonDeserialize(using = PlainObject.class)
+        void setObject(Object object);
+    }
+
+    /**
+     * fabric8 would first build a tree of each event, with its managedFields, only to find the
+     * kind.
+     */
+    static final class PlainObject extends ValueDeserializer<Object> {
+        @Override
+        public Object deserialize(JsonParser parser, DeserializationContext context) {
+            GenericKubernetesResource object =
+                    context.readValue(parser, GenericKubernetesResource.class);
+            // A watch must know its end (410 Gone) from an object.
+            return "Status".equals(object.getKind()) && "v1".equals(object.getApiVersion())
+                    ? JsonMapper.shared().convertValue(object, Status.class)
+                    : object;
+        }
+    }
+
     private static KubernetesSerialization serialization() {
         JsonMapper mapper =
                 JsonMapper.builderWithJackson2Defaults()
                         .addModule(new Jackson2JdkTypesModule())
                         .addMixIn(ObjectMeta.class, WithoutManagedFields.class)
+                        .addMixIn(WatchEvent.class, WithPlainObject.class)
                         .build();
         KubernetesSerialization plain = new KubernetesSerialization(mapper, false);
-        // Without it a watch would not know its end (410 Gone) from an object.
+        // The answer to a deletion may be one.
         plain.registerKubernetesResource("v1", "Status", Status.class);
         return plain;
     }

@@ -268,7 +268,10 @@ final class ViewUpdater implements Runnable {
     }
 
     private void apply(ViewEvent event) {
-        sourcesSpoke |= !(event instanceof ViewEvent.Put || event instanceof ViewEvent.Gone);
+        sourcesSpoke |=
+                !(event instanceof ViewEvent.Put
+                        || event instanceof ViewEvent.Gone
+                        || event instanceof ViewEvent.Tick);
         switch (event) {
             case ViewEvent.Put(ResourceWatch source, ObjectId id, ObservedObject fact)
                     when namespaces.reads(source) -> {
