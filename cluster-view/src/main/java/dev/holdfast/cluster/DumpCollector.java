@@ -175,14 +175,16 @@ final class DumpCollector implements ObjectSink {
         Map<ObjectId, Map<?, ?>> wanted = new TreeMap<>();
         for (ObjectVersions.Seen each :
                 new ObjectVersions(files::isOfBundle, errors::add, warnings::add).newest(seen)) {
-            assembly.put(each.id(), each.fact());
+            if (each.fact() instanceof ObservedObject.OfPolicy(var policy)) {
+                policies.add(policy);
+            } else {
+                assembly.put(each.id(), each.fact());
+            }
             gaps.see(each.id(), each.fact());
             if (!each.copy().isEmpty()) {
                 copied.put(each.id(), each.copy());
             }
-            if (each.fact() instanceof ObservedObject.OfPolicy(var policy)) {
-                policies.add(policy);
-            } else if (each.fact() instanceof ObservedObject.OfReport(var report)) {
+            if (each.fact() instanceof ObservedObject.OfReport(var report)) {
                 newest.seeReport(report.observed());
             } else if (each.fact() instanceof ObservedObject.OfOther(var object)) {
                 wanted.put(each.id(), object);
@@ -190,7 +192,7 @@ final class DumpCollector implements ObjectSink {
         }
         answers.putInto(assembly);
         copied.putAll(answers.copies());
-        ClusterView view = assembly.view();
+        ClusterView view = assembly.view().withPolicies(policies);
         if (view.nodeCount() > 0) {
             excuseBundles(files);
         }

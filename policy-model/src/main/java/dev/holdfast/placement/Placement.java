@@ -10,6 +10,8 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** Where a pod may run: the policies' answer for every node. */
 public final class Placement {
@@ -42,7 +44,7 @@ public final class Placement {
                         pod,
                         remembered(view, new MemoKey(pod, now.getEpochSecond(), MOST_WORK))
                                 .policies(),
-                        false));
+                        () -> false));
     }
 
     /** Whether the pod takes the best node that is offered, and waits for no better one. */
@@ -86,7 +88,7 @@ public final class Placement {
     private static PolicyDecisions decided(ClusterView view, MemoKey asked) {
         PodState pod = asked.pod;
         List<PolicyPlacement> policies = new ArrayList<>();
-        boolean waited = false;
+        List<PolicyMembers> covering = new ArrayList<>();
         for (PolicyMembers policy : view.policies(pod.namespace())) {
             InitializedMember as = placedAs(view, policy, pod);
             if (!as.roles().isEmpty()) {
@@ -100,14 +102,37 @@ public final class Placement {
                                 as.member(),
                                 asked.second,
                                 asked.mostWork));
-                long wait = policy.policy().spec().maxWaitSeconds();
-                waited =
-                        waited
-                                || (pod.created() > 0 && asked.second - pod.created() > wait)
-                                || NeededMember.skipsWait(view, policy, pod);
+                covering.add(policy);
             }
         }
-        return new PolicyDecisions(view, pod, List.copyOf(policies), waited);
+        return new PolicyDecisions(
+                view,
+                pod,
+                List.copyOf(policies),
+                once(() -> covering.stream().anyMatch(policy -> waitIsOver(view, policy, asked))));
+    }
+
+    private static boolean waitIsOver(ClusterView view, PolicyMembers policy, MemoKey asked) {
+        long created = asked.pod.created();
+        return (created > 0 && asked.second - created > policy.policy().spec().maxWaitSeconds())
+                || NeededMember.skipsWait(view, policy, asked.pod);
+    }
+
+    /** Two callers at the same moment may both ask. They get the same answer. */
+    private static BooleanSupplier once(BooleanSupplier question) {
+        return new BooleanSupplier() {
+            private @Nullable Boolean answer;
+
+            @Override
+            public boolean getAsBoolean() {
+                @Nullable Boolean known = answer;
+                if (known == null) {
+                    known = question.getAsBoolean();
+                    answer = known;
+                }
+                return known;
+            }
+        };
     }
 
     /** By which rules of a policy a pod is placed; without roles if by none. */

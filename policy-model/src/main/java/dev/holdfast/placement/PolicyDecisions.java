@@ -12,12 +12,22 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** The verdicts of all policies that cover a pod: all rules hold. */
+/**
+ * The verdicts of all policies that cover a pod: all rules hold.
+ *
+ * @param waitIsOver is asked only where no best place is at hand, because it looks at all members
+ *     of a policy
+ */
 record PolicyDecisions(
-        ClusterView view, PodState pod, List<PolicyPlacement> policies, boolean waited)
+        ClusterView view, PodState pod, List<PolicyPlacement> policies, BooleanSupplier waitIsOver)
         implements PlacementDecision {
+    boolean waited() {
+        return waitIsOver.getAsBoolean();
+    }
 
     @Override
     public boolean applies() {
@@ -32,11 +42,14 @@ record PolicyDecisions(
     @Override
     public void verdicts(int[] nodes, byte[] into) {
         Arrays.fill(into, (byte) ALLOWED);
-        if (waited) {
+        policies.forEach(policy -> policy.verdicts(nodes, policy.best(), into));
+        boolean hasBest =
+                policies.size() == 1
+                        && IntStream.range(0, into.length).anyMatch(i -> into[i] == ALLOWED);
+        if (!hasBest && waited()) {
+            Arrays.fill(into, (byte) ALLOWED);
             policies.forEach(policy -> policy.verdicts(nodes, Integer.MIN_VALUE, into));
-        }
-        for (PolicyPlacement policy : policies) {
-            policy.verdicts(nodes, waited ? policy.bestOf(nodes, into) : policy.best(), into);
+            policies.forEach(policy -> policy.verdicts(nodes, policy.bestOf(nodes, into), into));
         }
     }
 
@@ -44,11 +57,15 @@ record PolicyDecisions(
     public Optional<ReasonCode> refusal(int node) {
 
         for (PolicyPlacement policy : policies) {
-            byte verdict = policy.verdict(node, waited ? policy.bestAvailable() : policy.best());
+            int available = policy.bestAvailable();
+            byte verdict =
+                    policy.verdict(
+                            node,
+                            available != policy.best() && waited() ? available : policy.best());
             if (verdict != ALLOWED) {
                 return Optional.of(ReasonCode.of(verdict));
             }
-            if (waited && !policy.isAvailable(node)) {
+            if (!policy.isAvailable(node) && waited()) {
                 return Optional.of(ReasonCode.BETTER_ELSEWHERE);
             }
         }
@@ -69,9 +86,9 @@ record PolicyDecisions(
             return Optional.of(
                     new PlacementHold(pod, PlacementHold.Cause.DRAIN, policy.drainedUntil()));
         }
-        if (!waited
-                && policy.hasLesserPlace()
-                && (pod.refused() || policy.bestAvailable() < policy.best())) {
+        if (policy.hasLesserPlace()
+                && (pod.refused() || policy.bestAvailable() < policy.best())
+                && !waited()) {
             long wait = policy.maxWaitSeconds();
             return Optional.of(
                     new PlacementHold(
@@ -81,7 +98,7 @@ record PolicyDecisions(
                                     ? Optional.empty()
                                     : Optional.of(Instant.ofEpochSecond(pod.created() + wait))));
         }
-        return pod.refused() && (policy.bestAvailable() < 0 || !waited)
+        return pod.refused() && (policy.bestAvailable() < 0 || !waited())
                 ? Optional.of(new PlacementHold(pod, PlacementHold.Cause.RULE, Optional.empty()))
                 : Optional.empty();
     }

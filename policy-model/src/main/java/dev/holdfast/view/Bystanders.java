@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -30,6 +31,23 @@ public final class Bystanders {
 
     private Bystanders() {}
 
+    /** What a pod is compared with in a possible member. */
+    private record Traits(
+            boolean identity,
+            boolean data,
+            boolean owned,
+            List<String> command,
+            Optional<String> image) {
+        static Traits of(PodState pod) {
+            return new Traits(
+                    hasIdentity(pod),
+                    mayHaveData(pod),
+                    pod.owner().isPresent(),
+                    Bystanders.command(pod),
+                    images(pod).findFirst());
+        }
+    }
+
     /**
      * Those of the pods of one role that keep no data, and that differ from the others in their
      * owner.
@@ -41,10 +59,11 @@ public final class Bystanders {
         }
         Map<List<Object>, PodState> kinds = new HashMap<>();
         pods.forEach(pod -> kinds.putIfAbsent(List.of(workload(pod), mayHaveData(pod)), pod));
+        // A policy may have hundreds of StatefulSets that are all alike.
+        Set<Traits> others = kinds.values().stream().map(Traits::of).collect(Collectors.toSet());
         return empty.stream()
                 .filter(pod ->
-                        kinds.values().stream().anyMatch(other -> standsBy(pod, other))
-                                && !mayVote(pod))
+                        others.stream().anyMatch(other -> standsBy(pod, other)) && !mayVote(pod))
                 .sorted(Comparator.comparing(PodState::name))
                 .toList();
     }
@@ -60,23 +79,21 @@ public final class Bystanders {
      * A client often runs the image of its database, so an owner that makes no members says more
      * than the image.
      */
-    private static boolean standsBy(PodState pod, PodState member) {
-        if (hasIdentity(member) && !hasIdentity(pod)) {
+    private static boolean standsBy(PodState pod, Traits member) {
+        if (member.identity && !hasIdentity(pod)) {
             boolean mayBeServer =
                     pod.isOwnedBy("DaemonSet")
-                            || (pod.needs().storesInPod() && command(pod).equals(command(member)));
+                            || (pod.needs().storesInPod() && command(pod).equals(member.command));
             return !mayBeServer || runsOtherSoftware(pod, member);
         }
         // Between equals, the pod with the disk may be the bystander: a backup beside members on
         // emptyDir.
-        return hasIdentity(pod) == hasIdentity(member)
-                && mayHaveData(member)
+        return hasIdentity(pod) == member.identity
+                && member.data
                 && !pod.needs().storesInPod()
                 && !workload(pod).equals(OPERATOR)
                 && (runsOtherSoftware(pod, member)
-                        || (pod.owner().isEmpty()
-                                && !hasIdentity(pod)
-                                && member.owner().isPresent()));
+                        || (pod.owner().isEmpty() && !hasIdentity(pod) && member.owned));
     }
 
     /** Whether a StatefulSet or an operator makes it. */
@@ -93,10 +110,9 @@ public final class Bystanders {
                 .toList();
     }
 
-    private static boolean runsOtherSoftware(PodState pod, PodState member) {
+    private static boolean runsOtherSoftware(PodState pod, Traits member) {
         List<String> own = images(pod).toList();
-        return !own.isEmpty()
-                && images(member).findFirst().filter(main -> !own.contains(main)).isPresent();
+        return !own.isEmpty() && member.image.filter(main -> !own.contains(main)).isPresent();
     }
 
     private static Stream<String> images(PodState pod) {

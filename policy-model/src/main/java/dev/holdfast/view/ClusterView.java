@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -17,6 +18,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -105,6 +107,19 @@ public final class ClusterView {
     public ClusterView withNodes(List<NodeState> more) {
         NextView next = new NextView(parts);
         next.nodes = parts.nodes.withAll(more);
+        return new ClusterView(next);
+    }
+
+    /** The same as a {@link Change.PolicyPut} for each, but quicker for many in one namespace. */
+    public ClusterView withPolicies(List<DataPlacementPolicy> policies) {
+        NextView next = new NextView(parts);
+        policies.stream()
+                .collect(
+                        Collectors.groupingBy(
+                                DataPlacementPolicy::namespace,
+                                LinkedHashMap::new,
+                                Collectors.toList()))
+                .forEach(next::putAll);
         return new ClusterView(next);
     }
 

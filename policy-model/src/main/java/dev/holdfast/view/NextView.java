@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
 
 /** All parts of a view, and how one change makes the next of them. */
 final class NextView {
+    /** An index of the pods costs about as much as so many scans. */
+    private static final int FEW_POLICIES = 16;
+
     NodeIndex nodes = NodeIndex.EMPTY;
     Grouped<PodState> pods = Grouped.empty();
     Grouped<ClaimState> claims = Grouped.empty();
@@ -109,6 +112,18 @@ final class NextView {
                                     pods.valuesOf(namespace),
                                     owners.valuesOf(namespace),
                                     policies.valuesOf(namespace)));
+        }
+    }
+
+    /** Enters policies of one namespace. Many get an index, so that not each scans all pods. */
+    void putAll(String namespace, List<DataPlacementPolicy> all) {
+        boolean kept = searches.containsKey(namespace);
+        if (all.size() > FEW_POLICIES) {
+            search(namespace);
+        }
+        all.forEach(this::put);
+        if (!kept) {
+            searches = searches.without(namespace);
         }
     }
 

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -76,7 +77,7 @@ class IndexedViewTest {
         return labels;
     }
 
-    private static Change policy(SplittableRandom random) {
+    private static Change.PolicyPut policy(SplittableRandom random) {
         Map<String, Object> selector =
                 Map.of(
                         "matchLabels", labels(random),
@@ -108,5 +109,24 @@ class IndexedViewTest {
                                 Map.of("selector", selector, "roles", List.of(role))));
         assertThat(decoded).isInstanceOf(DecodedPolicy.Ok.class);
         return new Change.PolicyPut(((DecodedPolicy.Ok) decoded).policy());
+    }
+
+    @ParameterizedTest(name = "{0} policies")
+    @ValueSource(ints = {3, 40})
+    void policiesThatComeTogetherHaveTheSameMembers(int count) {
+        SplittableRandom random = new SplittableRandom(count);
+        ClusterView view = ClusterView.EMPTY;
+        for (int i = 0; i < PODS; i++) {
+            view = view.apply(pod("p" + i, random));
+        }
+        List<DataPlacementPolicy> policies =
+                Stream.generate(() -> policy(random).policy()).limit(count).toList();
+
+        ClusterView with = view.withPolicies(policies);
+
+        assertThat(with.policies(NAMESPACE))
+                .extracting(PolicyMembers::policy)
+                .contains(policies.getLast());
+        check(with, "p0");
     }
 }

@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Puts what the cluster says about a database into one role of its preset. */
 final class RoleReader {
@@ -124,8 +125,18 @@ final class RoleReader {
 
     /** The factor is filled in first, because other fields may name it. */
     private static Map<String, Object> role(List<Layer> layers) {
+        List<Layer> ofReplication =
+                layers.stream()
+                        .flatMap(layer ->
+                                Stream.ofNullable(layer.fields.get("replication"))
+                                        .map(fields ->
+                                                new Layer(
+                                                        Map.of("replication", fields),
+                                                        layer.names)))
+                        .toList();
         Optional<Long> factor =
-                filled(layers, Optional.empty()).get("replication") instanceof Map<?, ?> replication
+                filled(ofReplication, Optional.empty()).get("replication")
+                                        instanceof Map<?, ?> replication
                                 && replication.get("factor") instanceof Integer number
                         ? Optional.of(number.longValue())
                         : Optional.empty();
