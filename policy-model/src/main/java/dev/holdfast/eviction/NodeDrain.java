@@ -41,7 +41,7 @@ public final class NodeDrain {
      */
     public static EvictionAnswer of(
             ClusterView view, StorageDrain copies, String node, List<PodState> going, Instant now) {
-        EvictionAnswer answer = Eviction.together(view, going, now, Back.AFTER_DRAIN);
+        EvictionAnswer answer = ofMembers(view, going, now);
         if (answer.result() != EvictionResult.REFUSED) {
             // Both may find the same cause, in other words.
             EvictionAnswer stored = copies.ofNode(node, going, now);
@@ -54,8 +54,13 @@ public final class NodeDrain {
         return answer.and(copies.ofOtherVolumes(node));
     }
 
+    /** The part of {@link #of} that leaves out the copies on the node. */
+    public static EvictionAnswer ofMembers(ClusterView view, List<PodState> going, Instant now) {
+        return Eviction.together(view, going, now, Back.AFTER_DRAIN);
+    }
+
     /**
-     * The same for nodes that are drained together. No member can start on one of them.
+     * As {@link #of}, for nodes that are drained together. No member can start on one of them.
      *
      * @param asked says which copies of a view matter
      * @param replace whether they never come back, so that the data on their disks is lost

@@ -10,6 +10,7 @@ import dev.holdfast.fit.Obstacle;
 import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.DatabaseNeed;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
@@ -17,6 +18,7 @@ import dev.holdfast.whatif.PodPlaces;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,6 +53,10 @@ public record MembersInTurn(List<PodState> moved, List<EvictionAnswer> refusals)
                         .view()
                         .apply(new Change.NodePut(node.cordoned().with(NodeState.Drained.NOBODY)));
         List<PodState> left = new ArrayList<>(new NodePods(databases).members(name));
+        Optional<MembersInTurn> stuck = stuck(view, left, now);
+        if (stuck.isPresent()) {
+            return stuck.get();
+        }
         List<PodState> moved = new ArrayList<>();
         while (!NodeDrain.together(
                         view, StorageDrain::ofEverything, List.of(name), left, now, replace)
@@ -67,11 +73,38 @@ public record MembersInTurn(List<PodState> moved, List<EvictionAnswer> refusals)
         return new MembersInTurn(moved, List.of());
     }
 
+    /**
+     * Finds a database that holds the node whatever the others do. That spares the search, in which
+     * each step looks at all volumes.
+     */
+    private static Optional<MembersInTurn> stuck(
+            ClusterView view, List<PodState> members, Instant now) {
+        for (List<PodState> pods : byDatabase(view, members).values()) {
+            List<EvictionAnswer> refusals = new ArrayList<>();
+            // The members of a needed database may make way.
+            if (view.policiesOf(pods.getFirst()).stream()
+                            .allMatch(policy ->
+                                    DatabaseNeed.allOf(view, policy.policy().key()).isEmpty())
+                    && !NodeDrain.ofMembers(view, pods, now).allowed()
+                    && next(view, pods, now, refusals).isEmpty()) {
+                return Optional.of(new MembersInTurn(List.of(), refusals));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static Map<List<PolicyMembers>, List<PodState>> byDatabase(
+            ClusterView view, List<PodState> members) {
+        return members.stream()
+                .collect(
+                        Collectors.groupingBy(
+                                view::policiesOf, LinkedHashMap::new, Collectors.toList()));
+    }
+
     /** The first member that may go alone and serves again elsewhere, as it would run there. */
     private static Optional<PodState> next(
             ClusterView view, List<PodState> members, Instant now, List<EvictionAnswer> refusals) {
-        Map<List<PolicyMembers>, List<PodState>> databases =
-                members.stream().collect(Collectors.groupingBy(view::policiesOf));
+        Map<List<PolicyMembers>, List<PodState>> databases = byDatabase(view, members);
         // Those that are in the way come first, so that no other takes their room.
         Comparator<PodState> order =
                 Comparator.comparing(pod ->
