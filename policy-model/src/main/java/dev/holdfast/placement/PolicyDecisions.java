@@ -57,11 +57,10 @@ record PolicyDecisions(
     public Optional<ReasonCode> refusal(int node) {
 
         for (PolicyPlacement policy : policies) {
-            int available = policy.bestAvailable();
-            byte verdict =
-                    policy.verdict(
-                            node,
-                            available != policy.best() && waited() ? available : policy.best());
+            byte verdict = policy.verdict(node, policy.best());
+            if (verdict != ALLOWED && waited()) {
+                verdict = policy.verdict(node, policy.bestAvailable());
+            }
             if (verdict != ALLOWED) {
                 return Optional.of(ReasonCode.of(verdict));
             }
