@@ -2,9 +2,6 @@ package dev.holdfast.e2e.installed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.app.Run;
-import dev.holdfast.e2e.fixture.Holdfast;
-import dev.holdfast.e2e.fixture.Installed;
 import dev.holdfast.e2e.fixture.SharedInstallation;
 import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.Component;
@@ -13,54 +10,21 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.Watcher;
 import io.fabric8.kubernetes.client.WatcherException;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code holdfast drain} as a process, with Holdfast as it is installed. */
 @SharedInstallation
-final class DrainKT {
+final class DrainKT extends DrainFixture {
     private static final String ZONE = "topology.kubernetes.io/zone";
-
-    /**
-     * Notes the node, and gives it a new bootID as a reboot does. Files make it fail, block or
-     * delete the node.
-     */
-    private static final String REBOOT =
-            """
-            cd "$1"
-            test "$2" = "$HOLDFAST_NODE" || exit 9
-            test -e "fail-$2" && echo "no such host" && exit 3
-            while test -e "block-$2"; do touch "blocked-$2"; sleep 0.1; test -e abort && exit 1; done
-            echo "$2" >>rebooted
-            test -e "replace-$2" && exec "$KUBECTL" delete node "$2"
-            "$KUBECTL" patch node "$2" --subresource=status -p '{"status":{"nodeInfo":{"bootID":"'$$'"}}}'
-            """;
-
-    /** Prints the token of a file, which expires at once. */
-    private static final String PLUGIN =
-            """
-            token=$(cat "$1") || exit 1
-            echo '{"apiVersion": "client.authentication.k8s.io/v1", "kind": "ExecCredential", "status": {"token": "'$token'", "expirationTimestamp": "'$(date -u +%FT%TZ)'"}}'
-            """;
 
     /** Two pods on two nodes, which take a while to start. */
     private static final String INGRESS =
@@ -94,116 +58,8 @@ metadata: {name: fixed-taints}
 spec: {policyName: fixed-taints, validationActions: [Deny]}
 """;
 
-    private final List<Process> started = new ArrayList<>();
-    private final Cluster cluster;
-    private final Installed holdfast;
-    private final List<String> firstOfZones;
-    private final Path work;
-
     DrainKT(Cluster cluster, @TempDir Path work) {
-        this.cluster = cluster;
-        this.holdfast = Installed.shared(cluster);
-        this.work = work;
-        List<String> nodes = cluster.addZones(3);
-        this.firstOfZones = List.of(nodes.get(0), nodes.get(3), nodes.get(6));
-    }
-
-    @BeforeEach
-    void everyNodeHasABootId() throws IOException {
-        Files.writeString(work.resolve("reboot.sh"), REBOOT);
-        Files.createFile(work.resolve("rebooted"));
-        for (Node node : nodes()) {
-            cluster.client()
-                    .nodes()
-                    .withName(node.getMetadata().getName())
-                    .subresource("status")
-                    .patch(
-                            PatchContext.of(PatchType.JSON_MERGE),
-                            "{\"status\":{\"nodeInfo\":{\"bootID\":\"first\"}}}");
-        }
-    }
-
-    @AfterEach
-    void leaveNothing() throws IOException {
-        Files.writeString(work.resolve("abort"), "");
-        started.forEach(Process::destroyForcibly);
-        cluster.client().leases().inNamespace("kube-system").withName("holdfast-drain").delete();
-    }
-
-    private record Draining(Process process, Path log) {
-        String output() {
-            try {
-                return Files.readString(log);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
-
-        String endsWith(int code) throws InterruptedException {
-            assertThat(process.waitFor(200, TimeUnit.SECONDS)).as(output()).isTrue();
-            assertThat(process.exitValue()).as(output()).isEqualTo(code);
-            return output();
-        }
-    }
-
-    private Draining drain(String... arguments) throws IOException {
-        return drain(cluster.kubeconfig(), arguments);
-    }
-
-    private Draining drain(Path kubeconfig, String... arguments) throws IOException {
-        List<String> command = new ArrayList<>(Holdfast.program());
-        command.addAll(List.of("drain", "--timeout=90s", "--kubeconfig=" + kubeconfig));
-        command.addAll(List.of(arguments));
-        command.addAll(
-                List.of("--", "sh", work.resolve("reboot.sh").toString(), work.toString(), "{}"));
-        Path log = Files.createTempFile(work, "drain", ".log");
-        ProcessBuilder builder =
-                new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
-        builder.environment().put("KUBECONFIG", cluster.kubeconfig().toString());
-        builder.environment().put("KUBECTL", cluster.kubectlProgram());
-        started.add(builder.start());
-        return new Draining(started.getLast(), log);
-    }
-
-    private List<Node> nodes() {
-        return cluster.client().nodes().list().getItems();
-    }
-
-    private List<String> names() {
-        return nodes().stream().map(node -> node.getMetadata().getName()).toList();
-    }
-
-    private List<String> cordoned() {
-        return nodes().stream()
-                .filter(node -> Boolean.TRUE.equals(node.getSpec().getUnschedulable()))
-                .map(node -> node.getMetadata().getName())
-                .toList();
-    }
-
-    private List<String> rebooted() throws IOException {
-        return Files.readAllLines(work.resolve("rebooted"));
-    }
-
-    private void assertNothingIsLeft() {
-        assertThat(cordoned()).isEmpty();
-        assertThat(cluster.kubectl("get", "nodes", "-o=json").output())
-                .doesNotContain("holdfast.dev/drain", "do-not-disrupt", "scale-down-disabled");
-        assertThat(cluster.kubectl("get", "leases", "-n", "kube-system").output())
-                .doesNotContain("holdfast-drain");
-    }
-
-    private StatefulSet running(StatefulSetSpec spec, String namespace, int members) {
-        StatefulSet set = cluster.createStatefulSet(spec);
-        cluster.in(namespace).awaitServing(members);
-        return set;
-    }
-
-    private void awaitFile(String name, Draining run) {
-        cluster.await(
-                () -> Files.exists(work.resolve(name)) || !run.process.isAlive(),
-                Duration.ofSeconds(120),
-                name + " is there");
-        assertThat(work.resolve(name)).as(run.output()).exists();
+        super(cluster, work);
     }
 
     @Test
@@ -271,8 +127,8 @@ spec: {policyName: fixed-taints, validationActions: [Deny]}
         String[] arguments = {"--max=1", three.get(0), three.get(1), three.get(2)};
         Draining first = drain(arguments);
         awaitFile("blocked-" + three.get(1), first);
-        List<ProcessHandle> commands = first.process.descendants().toList();
-        first.process.destroyForcibly().waitFor();
+        List<ProcessHandle> commands = first.process().descendants().toList();
+        first.process().destroyForcibly().waitFor();
         commands.forEach(ProcessHandle::destroyForcibly);
         assertThat(cordoned()).containsExactly(three.get(1));
         assertThat(
@@ -427,7 +283,7 @@ spec: {policyName: fixed-taints, validationActions: [Deny]}
         Files.createFile(work.resolve("replace-" + old));
         Draining run = drain("--replace", "-l", ZONE + "=d");
         cluster.await(
-                () -> run.output().contains("for new nodes") || !run.process.isAlive(),
+                () -> run.output().contains("for new nodes") || !run.process().isAlive(),
                 Duration.ofSeconds(120),
                 "the drain waits for a new node");
 
@@ -439,187 +295,5 @@ spec: {policyName: fixed-taints, validationActions: [Deny]}
         } finally {
             cluster.kubectl("delete", "node", fresh).orThrow();
         }
-    }
-
-    /** Gives a new user the ClusterRole of these. */
-    private Path userWith(String user, String roles) {
-        cluster.apply(roles);
-        cluster.kubectl(
-                        "create",
-                        "clusterrolebinding",
-                        user,
-                        "--clusterrole=holdfast-drain",
-                        "--user=" + user)
-                .orThrow();
-        return cluster.kubeconfigFor(user);
-    }
-
-    private void grantLease(String user) {
-        cluster.kubectl(
-                        "create",
-                        "rolebinding",
-                        user,
-                        "-n",
-                        "kube-system",
-                        "--role=holdfast-drain",
-                        "--user=" + user)
-                .orThrow();
-    }
-
-    @Test
-    void theRolesOfAnEarlierReleaseEmptyANodeWithAllMembersOfADatabase() throws Exception {
-        String node = firstOfZones.getFirst();
-        String namespace = cluster.namespace();
-        cluster.kubectl("cordon", "--selector=kubernetes.io/hostname!=" + node).orThrow();
-        running(StatefulSetSpec.of(namespace, "db", 3).parallel(), namespace, 3);
-        cluster.kubectl("uncordon", "--selector=kubernetes.io/hostname").orThrow();
-        cluster.in(namespace)
-                .kubectl("annotate", "statefulset/db", "holdfast.dev/data=majority")
-                .orThrow();
-        Path user =
-                userWith(
-                        "lister",
-                        Files.readString(Path.of("src/test/resources/drain-role-0.3.0.yaml")));
-        assertThat(drain(user, node).endsWith(69))
-                .contains("you may not create leases in namespace kube-system");
-        assertNothingIsLeft();
-        grantLease("lister");
-
-        try (var serving = new FewestServing(cluster, namespace)) {
-            assertThat(drain(user, node).endsWith(0))
-                    .contains("have left it in turn")
-                    .doesNotContain("{\"");
-            assertThat(serving.fewest()).isEqualTo(2);
-        }
-        assertThat(rebooted()).containsExactly(node);
-    }
-
-    @Test
-    void withTheRolesOfTheManualNothingIsListedAgainButThePodsOfEachNode() throws Exception {
-        String namespace = holdfast.namespaceWithRole(Holdfast.ONE_EACH);
-        List<String> three =
-                cluster
-                        .placement(running(holdfast.members(namespace, 3).parallel(), namespace, 3))
-                        .values()
-                        .stream()
-                        .toList();
-        Path user =
-                userWith(
-                        "watcher",
-                        Files.readString(Path.of("../docs/reference/drain.md"))
-                                .split("```yaml\n", 2)[1]
-                                .split("```", 2)[0]);
-        grantLease("watcher");
-        for (String node : three) {
-            Files.createFile(work.resolve("block-" + node));
-        }
-        Draining run = drain(user, three.toArray(String[]::new));
-        cluster.await(
-                () -> run.output().contains("Running the command"), "the first wave is empty");
-        Map<String, Long> before = listsOfAllNamespaces();
-
-        cluster.staysSo(run.process::isAlive, Duration.ofSeconds(5), "each list is old");
-        for (String node : three) {
-            Files.delete(work.resolve("block-" + node));
-        }
-        assertThat(run.endsWith(0)).contains("in 3 waves");
-
-        before.merge("pods", 2L, Long::sum);
-        assertThat(listsOfAllNamespaces()).isEqualTo(before);
-    }
-
-    /** By resource. Nodes are left out: the installation asks for one of them every few seconds. */
-    private Map<String, Long> listsOfAllNamespaces() {
-        return Pattern.compile(
-                        "apiserver_request_total\\{.*,resource=\"(pods|persistent\\w+|statefulsets|deployments|poddisruptionbudgets|storageclasses|csinodes|data\\w+)\",scope=\"cluster\".*verb=\"LIST\".*} (\\d+)")
-                .matcher(cluster.kubectl("get", "--raw=/metrics").output())
-                .results()
-                .collect(
-                        Collectors.groupingBy(
-                                line -> line.group(1),
-                                TreeMap::new,
-                                Collectors.summingLong(line -> Long.parseLong(line.group(2)))));
-    }
-
-    @Test
-    void aCredentialPluginThatFailsIsWaitedFor() throws Exception {
-        String node = firstOfZones.getFirst();
-        String namespace = cluster.namespace();
-        cluster.in(namespace).kubectl("create", "serviceaccount", "admin").orThrow();
-        cluster.kubectl(
-                        "create",
-                        "clusterrolebinding",
-                        namespace,
-                        "--clusterrole=cluster-admin",
-                        "--serviceaccount=" + namespace + ":admin")
-                .orThrow();
-        String valid =
-                cluster.in(namespace)
-                        .kubectl("create", "token", "admin")
-                        .orThrow()
-                        .output()
-                        .strip();
-        Path token = Files.writeString(work.resolve("token"), valid);
-        Path plugin = Files.writeString(work.resolve("plugin.sh"), PLUGIN);
-        Path kubeconfig =
-                Files.writeString(
-                        work.resolve("kubeconfig"),
-                        Files.readString(cluster.kubeconfig())
-                                .replaceAll(
-                                        "\\{client-certificate-data.*",
-                                        "{exec: {apiVersion: client.authentication.k8s.io/v1, interactiveMode: Never, command: sh, args: [%s, %s]}}"
-                                                .formatted(plugin, token)));
-        Files.createFile(work.resolve("block-" + node));
-        Draining run = drain(kubeconfig, node);
-        awaitFile("blocked-" + node, run);
-
-        Files.writeString(token, "expired");
-        cluster.await(() -> run.output().contains("sign in again"), "the drain asks to sign in");
-        Files.delete(token);
-        Files.delete(work.resolve("block-" + node));
-        cluster.await(
-                () -> run.output().contains("holdfast: warning: the credential"),
-                "the drain says that the plugin fails");
-        Files.writeString(token, valid);
-
-        assertThat(run.endsWith(0)).doesNotContain("{\"");
-        assertNothingIsLeft();
-    }
-
-    @Test
-    void thePrepareStepOfTheManualStopsAnUpgradeJobOnlyWhileTheDataNeedsItsNode()
-            throws IOException {
-        String namespace = holdfast.namespaceWithRole(Holdfast.ONE_EACH);
-        running(holdfast.members(namespace, 3).parallel(), namespace, 3);
-        String node = cluster.in(namespace).pod("db-0").getSpec().getNodeName();
-        String manual = Files.readString(Path.of("../docs/how-to/other-upgrade-tools.md"));
-        cluster.apply(manual.split("```yaml\n", -1)[2].split("```", 2)[0]);
-        // The job's own pod is on the node, with all of its disk.
-        cluster.in(namespace)
-                .apply(
-                        """
-                        apiVersion: batch/v1
-                        kind: Job
-                        metadata: {name: apply-plan}
-                        spec:
-                          template:
-                            spec:
-                              nodeName: %s
-                              restartPolicy: Never
-                              containers: [{name: upgrade, image: upgrade, volumeMounts: [{name: host-root, mountPath: /host}]}]
-                              volumes: [{name: host-root, hostPath: {path: /}}]
-                        """
-                                .formatted(node));
-        String[] prepare = {
-            "drain-check",
-            node,
-            "--kubeconfig="
-                    + cluster.kubeconfigFor("system:serviceaccount:system-upgrade:system-upgrade")
-        };
-
-        cluster.await(() -> Run.of(prepare).exitCode() == 0, "the node may go");
-        cluster.setPodReady(namespace, "db-1", false);
-
-        assertThat(Run.of(prepare).exitCode()).isEqualTo(1);
     }
 }
