@@ -9,7 +9,7 @@
   </parent>
   <artifactId>holdfast-packaging</artifactId>
   <name>Holdfast :: packaging</name>
-  <description>Writes the image without a container engine. A tool of the build: no module depends on it.</description>
+  <description>Trains the image, and writes it without a container engine. A tool of the build: no module depends on it.</description>
 
   <properties>
     <!-- Those rules are for the product's class path. Jib brings its own libraries, Jackson 2 among them. -->
@@ -26,6 +26,18 @@
       <groupId>com.google.cloud.tools</groupId>
       <artifactId>jib-build-plan</artifactId>
       <version>0.4.0</version>
+    </dependency>
+    <dependency>
+      <groupId>io.fabric8</groupId>
+      <artifactId>kubernetes-server-mock</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.fabric8</groupId>
+      <artifactId>kubernetes-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>tools.jackson.dataformat</groupId>
+      <artifactId>jackson-dataformat-yaml</artifactId>
     </dependency>
   </dependencies>
 

@@ -1,4 +1,4 @@
-/** Writes the image without a container engine. */
+/** Trains the image, and writes it without a container engine. */
 @NullMarked
 package dev.holdfast.packaging;
 

@@ -122,11 +122,17 @@ final class ImageIT {
     }
 
     @Test
-    void startsWithTheClassesOfTheTrainingRun() throws IOException {
+    void startsWithTheClassesThatABindingNeedsFromTheTrainingRun() throws IOException {
         Start start = run(image, "serve");
 
         assertThat(start.log()).contains(OLD);
-        assertThat(start.ownClassesFromArchive()).isPositive();
+        // The JVM loads all classes of the archive at its start, although a dump needs none of
+        // these.
+        assertThat(start.ownClassesFromArchive())
+                .contains(
+                        "dev.holdfast.serving.TlsRenewal",
+                        "dev.holdfast.guard.BindingDecisions",
+                        "dev.holdfast.controller.ledger.Ledgers$Operation");
     }
 
     @Test
@@ -136,7 +142,7 @@ final class ImageIT {
         Start start = run(image, Map.of("_JAVA_OPTIONS", options + " -Xlog:gc"), "serve");
 
         assertThat(start.log()).contains("Using G1", OLD);
-        assertThat(start.ownClassesFromArchive()).isPositive();
+        assertThat(start.ownClassesFromArchive()).isNotEmpty();
     }
 
     @Test
@@ -153,10 +159,10 @@ final class ImageIT {
         Start after = run(changed, "serve");
 
         assertThat(before.log()).contains(OLD);
-        assertThat(before.ownClassesFromArchive()).isPositive();
+        assertThat(before.ownClassesFromArchive()).isNotEmpty();
         assertThat(jar).hasSize(size);
         assertThat(after.log()).contains(NEW).doesNotContain(OLD);
-        assertThat(after.ownClassesFromArchive()).isZero();
+        assertThat(after.ownClassesFromArchive()).isEmpty();
     }
 
     @Test
@@ -167,7 +173,7 @@ final class ImageIT {
                 changed.resolve("serve.jvm"),
                 Files.readString(changed.resolve("serve.jvm")) + "-XX:MaxHeapFreeRatio=40\n");
 
-        assertThat(run(changed, "serve").ownClassesFromArchive()).isZero();
+        assertThat(run(changed, "serve").ownClassesFromArchive()).isEmpty();
     }
 
     @Test
@@ -183,7 +189,7 @@ final class ImageIT {
         Start start = run(bare, "serve");
 
         assertThat(start.log()).contains(OLD);
-        assertThat(start.ownClassesFromArchive()).isZero();
+        assertThat(start.ownClassesFromArchive()).isEmpty();
     }
 
     /** A copy of the image with jars of its own, of equal times as the image's. */
@@ -221,9 +227,9 @@ final class ImageIT {
      * What a start showed.
      *
      * @param log what it logged until it was warm
-     * @param ownClassesFromArchive how many of our classes came from the archive
+     * @param ownClassesFromArchive the names of our classes that came from the archive
      */
-    private record Start(String log, long ownClassesFromArchive) {}
+    private record Start(String log, List<String> ownClassesFromArchive) {}
 
     /** Starts a command, and ends it once it has said enough: when it listens, or is trained. */
     private static Start run(Path image, String... command) throws IOException {
@@ -264,10 +270,11 @@ final class ImageIT {
                 LockSupport.parkNanos(50_000_000);
             }
             try (Stream<String> lines = Files.lines(classes)) {
-                long shared =
+                List<String> shared =
                         lines.filter(line -> line.contains(" dev.holdfast."))
                                 .filter(line -> line.contains("source: shared objects file"))
-                                .count();
+                                .map(line -> line.replaceFirst(".* (\\S+) source: .*", "$1"))
+                                .toList();
                 return new Start(Files.readString(log), shared);
             }
         } finally {
