@@ -13,7 +13,9 @@ import java.util.concurrent.ExecutionException;
 import javax.net.SocketFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The service and {@code drain-check} at a real API server with a {@link MixedDump}. */
+/**
+ * The service, {@code drain-check} and {@code drain} at a real API server with a {@link MixedDump}.
+ */
 final class LargeCluster {
     private static final int DATABASES_OF_TEAM = 4;
     private static final Duration LONGEST = Duration.ofMinutes(30);
@@ -119,6 +121,20 @@ final class LargeCluster {
             awaitJudged(service, allDatabases());
             print("all judged", service, ofApi);
             steady(service);
+            drain();
+        }
+    }
+
+    /** Only up to the first evictions: without kubelets, no pod ends. */
+    private void drain() throws IOException, InterruptedException {
+        try (ServiceProcess drain =
+                ServiceProcess.drain(launcher, work.resolve("drain.log"), api.kubeconfig())) {
+            drain.awaitOutput("these pods are terminating");
+            System.out.printf(
+                    Locale.ROOT,
+                    "drain\t%.0f s\tpeak memory %d MiB%n",
+                    seconds(drain.age()),
+                    drain.kibibytes("VmHWM") >> 10);
         }
     }
 

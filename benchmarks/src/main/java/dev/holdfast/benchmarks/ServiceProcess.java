@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** A process that is measured from outside: {@code serve}, {@code report}, or an {@link Echo}. */
+/** A process that is measured from outside: a command of Holdfast, or an {@link Echo}. */
 final class ServiceProcess implements AutoCloseable {
     private static final long LONGEST_START = TimeUnit.MINUTES.toNanos(10);
     private static final long LOOK_AGAIN_MILLIS = 5;
@@ -84,6 +84,22 @@ final class ServiceProcess implements AutoCloseable {
                 command, Map.of("JDK_JAVA_OPTIONS", "-XX:MaxRAM=256m"), 0, probes, log);
     }
 
+    /** Starts {@code drain} for all nodes, with a command that does nothing. */
+    static ServiceProcess drain(String launcher, Path log, Path kubeconfig) throws IOException {
+        List<String> command =
+                List.of(
+                        launcher,
+                        "drain",
+                        "--all",
+                        "--max=10",
+                        "--force",
+                        "--delete-emptydir-data",
+                        "--kubeconfig=" + kubeconfig,
+                        "--",
+                        "true");
+        return new ServiceProcess(command, Map.of(), 0, 0, log);
+    }
+
     /** Starts an echo in a JVM as the service's, with what follows its port. */
     static ServiceProcess echo(Path log, List<String> more) throws IOException {
         int port = freePort();
@@ -140,6 +156,16 @@ final class ServiceProcess implements AutoCloseable {
                 }
                 Thread.sleep(LOOK_AGAIN_MILLIS);
             }
+        }
+    }
+
+    /** Waits until its output has this text. */
+    void awaitOutput(String text) throws IOException, InterruptedException {
+        while (!Files.readString(log).contains(text)) {
+            if (!process.isAlive() || System.nanoTime() - begun > LONGEST_START) {
+                throw new IOException("no \"" + text + "\" in " + log);
+            }
+            Thread.sleep(Duration.ofSeconds(1));
         }
     }
 
