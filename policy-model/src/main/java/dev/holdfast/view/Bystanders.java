@@ -148,13 +148,7 @@ public final class Bystanders {
 
     private static String workload(PodState pod) {
         if (pod.owner().isEmpty()) {
-            // A restore, or a deletion with --cascade=orphan, leaves members without their owner.
-            int dash = pod.name().lastIndexOf('-');
-            return dash > 0
-                            && pod.name()
-                                    .equals(pod.labels().get("statefulset.kubernetes.io/pod-name"))
-                    ? "statefulset/" + pod.name().substring(0, dash)
-                    : NO_OWNER;
+            return StatefulSetState.formerOwnerOf(pod).map("statefulset/"::concat).orElse(NO_OWNER);
         }
         PodState.Owner owner = pod.owner().get();
         return switch (owner.kind()) {

@@ -73,6 +73,19 @@ public record StatefulSetState(
                         .isPresent();
     }
 
+    /**
+     * The name of the StatefulSet that a pod without an owner had. A restore, or a deletion with
+     * --cascade=orphan, leaves such pods.
+     */
+    public static Optional<String> formerOwnerOf(PodState pod) {
+        int dash = pod.name().lastIndexOf('-');
+        return pod.owner().isEmpty()
+                        && dash > 0
+                        && pod.name().equals(pod.labels().get("statefulset.kubernetes.io/pod-name"))
+                ? Optional.of(pod.name().substring(0, dash))
+                : Optional.empty();
+    }
+
     /** {@code namespace/name}. */
     public String key() {
         return namespace + "/" + name;

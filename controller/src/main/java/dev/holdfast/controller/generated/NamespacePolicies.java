@@ -328,17 +328,23 @@ final class NamespacePolicies {
             again = time.compareTo(again) < 0 ? time : again;
         }
 
-        /** A pod may be in the view before its StatefulSet is. */
+        /** While one restored member lacks its owner, the policy of the others may still come. */
         private Set<String> uncovered() {
-            return view.pods(namespace).stream()
-                    .filter(pod -> pod.isPending() && !PolicyWait.awaitsOwner(pod))
-                    .filter(pod ->
-                            pod.ordinal().isEmpty()
-                                    || view.owner(namespace, pod.owner().orElseThrow().name())
-                                            != null)
+            List<PodState> pending = view.pendingPods(namespace);
+            boolean restoring =
+                    pending.stream().anyMatch(pod -> PolicyWait.wasMember(pod) && lacksOwner(pod));
+            return pending.stream()
+                    .filter(pod -> !lacksOwner(pod) && !(restoring && PolicyWait.wasMember(pod)))
                     .filter(pod -> coming.stream().noneMatch(policy -> places(policy, pod)))
                     .map(PodState::uid)
                     .collect(Collectors.toUnmodifiableSet());
+        }
+
+        /** A pod may be in the view before its StatefulSet is. */
+        private boolean lacksOwner(PodState pod) {
+            return PolicyWait.awaitsOwner(pod)
+                    || (pod.ordinal().isPresent()
+                            && view.owner(namespace, pod.owner().orElseThrow().name()) == null);
         }
 
         private static boolean places(DataPlacementPolicy policy, PodState pod) {

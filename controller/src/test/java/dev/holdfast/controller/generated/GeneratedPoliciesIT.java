@@ -34,6 +34,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.node.ObjectNode;
 
 /** What the leader writes for protected namespaces, and what it leaves alone. */
@@ -479,5 +481,77 @@ final class GeneratedPoliciesIT {
 
         task.follow(view());
         assertThat(registry.find("holdfast.generated.left.out").gauges()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void restoredMembersGetTheirPolicyWhicheverOfThemAreAdoptedSoFar(boolean annotated) {
+        Map<String, String> labels = annotated ? Map.of("app", "kv") : ETCD;
+        cluster.put(
+                new Change.StatefulSetPut(
+                        SmallCluster.statefulSet("ns", "kv", 3, 0, labels)
+                                .withTemplate(pod ->
+                                        pod.annotations =
+                                                annotated
+                                                        ? Map.of(WellKnown.DATA, "majority")
+                                                        : Map.of())));
+        for (int adopted = 7; adopted >= 0; adopted--) {
+            for (int i = 0; i < 3; i++) {
+                restore("kv-" + i, labels, ((adopted >> i) & 1) == 1);
+            }
+            server.policies.clear();
+            task = leader();
+
+            lead();
+
+            assertThat(view().pods("ns")).as("adopted: %d", adopted).noneMatch(task::leavesOut);
+            assertThat(view().policies("ns"))
+                    .as("adopted: %d", adopted)
+                    .singleElement()
+                    .satisfies(members -> {
+                        assertThat(members.isEnforced()).isTrue();
+                        assertThat(members.roles().getFirst().role().replication().factor())
+                                .isEqualTo(3);
+                        assertThat(view().pods("ns")).hasSize(3).allMatch(members::selects);
+                    });
+        }
+    }
+
+    @Test
+    void restoredMembersWaitForTheLastStatefulSetOfTheirDatabase() {
+        List.of("kv-0", "kv-1", "kv-2").forEach(name -> restore(name, ETCD, true));
+        List.of("far-0", "far-1").forEach(name -> restore(name, ETCD, false));
+        lead();
+        assertThat(policy().spec().enforcement()).isEqualTo(Enforcement.Warn);
+        assertThat(view().pods("ns")).noneMatch(task::leavesOut);
+
+        cluster.owner("far", 2, ETCD);
+        lead();
+
+        assertThat(policy().spec().enforcement()).isEqualTo(Enforcement.Enforce);
+        assertThat(factor()).isEqualTo(5);
+    }
+
+    private void restore(String name, Map<String, String> labels, boolean adopted) {
+        Map<String, String> all = new HashMap<>(labels);
+        all.putAll(
+                Map.of(
+                        "statefulset.kubernetes.io/pod-name",
+                        name,
+                        WellKnown.POLICY,
+                        "kv",
+                        WellKnown.VELERO_RESTORE,
+                        "r"));
+        cluster.pod(name, "a1", all)
+                .change(
+                        name,
+                        pod -> {
+                            pod.node = Optional.empty();
+                            pod.ready = false;
+                            pod.claims = List.of(new PodState.Mount("data", "data-" + name));
+                            pod.owner =
+                                    Optional.of(new PodState.Owner("StatefulSet", "kv"))
+                                            .filter(_ -> adopted);
+                        });
     }
 }

@@ -121,6 +121,11 @@ public final class WantedPods {
             PodState next = set.pod(i);
             @Nullable PodState now = view.pod(namespace, next.name());
             if (now != null && PolicyMembers.counts(now)) {
+                if (StatefulSetState.formerOwnerOf(now).isPresent()) {
+                    // Adoption goes pod by pod, and must not split the workload meanwhile.
+                    Optional<PodState.Owner> adopter = next.owner();
+                    now = now.with(pod -> pod.owner = adopter);
+                }
                 // In a rolling update the pods differ, and the template says where they end.
                 next =
                         set.template().software().containers().isEmpty()
