@@ -426,7 +426,7 @@ class ProtectKT {
     }
 
     @Test
-    @Order(10)
+    @Order(Integer.MAX_VALUE)
     @Tag("full")
     void aNewLeaderLetsAHeldPodGoWhenItsTimeIsOver() {
         // The leader can then put the guard before no further namespace.
