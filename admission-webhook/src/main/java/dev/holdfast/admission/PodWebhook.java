@@ -114,7 +114,8 @@ public final class PodWebhook {
         }
         PreparedPod prepared = new PreparedPod(review.object(), schedulers.get());
         // This call shows that the API server has the entries of the pod's policy.
-        if (!PolicyWait.policies(known, pod).isEmpty()) {
+        List<PolicyMembers> placing = PolicyWait.policies(known, pod);
+        if (!placing.isEmpty() && !PolicyWait.mayGetBetterPolicy(pod, placing)) {
             prepared.endWait();
         }
         if (policies.size() > 1) {

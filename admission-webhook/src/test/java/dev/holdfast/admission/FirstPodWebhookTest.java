@@ -3,6 +3,7 @@ package dev.holdfast.admission;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.guard.MemberOwners;
+import dev.holdfast.policy.GeneratedState;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Change;
@@ -14,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -113,5 +116,37 @@ final class FirstPodWebhookTest extends PodReviews {
 
         assertThat(annotations(Reviewed.pod(enforced(THREE), marked))).isEmpty();
         assertThat(annotations(Reviewed.pod(nodes().view(), marked))).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "true, true, true",
+        "true, false, false",
+        "false, true, false",
+        "false, false, false"
+    })
+    void onlyARestoredMemberKeepsTheMarkAndOnlyWhileItsPolicyIsAGuess(
+            boolean restored, boolean guessed, boolean waits) {
+        ClusterView view = enforced(THREE);
+        Optional<String> guess = guessed ? Optional.of("its pods were counted") : Optional.empty();
+        var state = new GeneratedState("etcd", "", List.of(), guess, List.of(), List.of());
+        view =
+                view.apply(
+                        new Change.PolicyPut(
+                                view.policies("ns").getFirst().policy().keptAs(state)));
+        ObjectNode review =
+                Reviewed.db0(
+                        """
+                        metadata:
+                          ownerReferences: []
+                          labels: {%s}
+                          annotations: {holdfast.dev/awaits-policy-until: '2026-12-17T12:01:00Z'}
+                        """
+                                .formatted(restored ? "holdfast.dev/policy: p" : ""));
+
+        Reviewed pod = Reviewed.pod(view, review);
+
+        assertThat(annotations(pod).has(WellKnown.AWAITS_POLICY)).isEqualTo(waits);
+        assertThat(Reviewed.pod(view, pod.again(review)).patch()).isEmpty();
     }
 }

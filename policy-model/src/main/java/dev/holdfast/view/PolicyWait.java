@@ -23,7 +23,16 @@ public final class PolicyWait {
     private PolicyWait() {}
 
     public static Duration longest(PodState pod) {
-        return pod.labels().containsKey(WellKnown.VELERO_RESTORE) ? LONGEST_IN_A_RESTORE : LONGEST;
+        return isFromVelero(pod) ? LONGEST_IN_A_RESTORE : LONGEST;
+    }
+
+    private static boolean isFromVelero(PodState pod) {
+        return pod.labels().containsKey(WellKnown.VELERO_RESTORE);
+    }
+
+    /** Of a pod that waits: whether a restore may still bring its policy, even after its owner. */
+    public static boolean awaitsRestore(PodState pod) {
+        return awaitsOwner(pod) || (wasMember(pod) && isFromVelero(pod));
     }
 
     /**
@@ -34,9 +43,31 @@ public final class PolicyWait {
         return wasMember(pod) && pod.owner().isEmpty();
     }
 
-    /** Of a pod that waits: only a copy has the label of a policy already. */
+    /** Of a pod that waits: only a copy has the label before it has both a policy and an owner. */
     public static boolean wasMember(PodState pod) {
         return pod.labels().containsKey(WellKnown.POLICY);
+    }
+
+    /**
+     * Of a pod that waits: whether it is the copy of a member, and one of its policies is a guess.
+     * The owners may still tell the size, so only the leader may end this wait.
+     */
+    public static boolean mayGetBetterPolicy(PodState pod, List<PolicyMembers> policies) {
+        return isOpen(pod) && wasMember(pod) && hasGuess(policies);
+    }
+
+    /**
+     * Whether a pod with {@link WellKnown#PLACED_BY} may be placed by these policies. In a restore
+     * a guess comes first, so an instance that has one may be behind the leader.
+     */
+    public static boolean areExpected(PodState pod, List<PolicyMembers> policies) {
+        return !policies.isEmpty() && !(isFromVelero(pod) && hasGuess(policies));
+    }
+
+    private static boolean hasGuess(List<PolicyMembers> policies) {
+        return policies.stream()
+                .flatMap(members -> members.policy().kept().stream())
+                .anyMatch(generated -> generated.guess().isPresent());
     }
 
     /** Whether the webhook marked the pod, and the leader has not ended its wait. */
@@ -55,7 +86,7 @@ public final class PolicyWait {
      * had a newer view.
      */
     public static boolean lacksPolicy(ClusterView view, PodState pod, Instant now) {
-        return end(pod, now).isPresent() && policies(view, pod).isEmpty();
+        return end(pod, now).isPresent() && !areExpected(pod, policies(view, pod));
     }
 
     /** The policies that place a pod, as a member or as an initializer, by name. */

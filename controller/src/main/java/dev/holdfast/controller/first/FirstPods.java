@@ -2,7 +2,6 @@ package dev.holdfast.controller.first;
 
 import dev.holdfast.controller.Reconciler;
 import dev.holdfast.controller.WaitingPods.Outcome;
-import dev.holdfast.policy.GeneratedState;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
@@ -198,7 +197,7 @@ public final class FirstPods extends Reconciler {
             return false;
         }
         Optional<String> policy =
-                end == End.POLICY
+                end == End.POLICY && PolicyWait.areExpected(pod, policies)
                         ? Optional.of(policies.getFirst().policy().name())
                         : Optional.empty();
         Outcome outcome = writes.letGo(pod, policy);
@@ -227,15 +226,7 @@ public final class FirstPods extends Reconciler {
             return End.TIMEOUT;
         }
         if (!policies.isEmpty()) {
-            // Without the owner of a restored member, the size of its database is a guess.
-            if (PolicyWait.wasMember(pod)
-                    && !leftOut.test(pod)
-                    && policies.stream()
-                            .anyMatch(members ->
-                                    members.policy()
-                                            .kept()
-                                            .flatMap(GeneratedState::guess)
-                                            .isPresent())) {
+            if (PolicyWait.mayGetBetterPolicy(pod, policies) && !leftOut.test(pod)) {
                 return null;
             }
             boolean hurry = PolicyWait.heldUntil(pod, now.plus(HURRY)).isEmpty();
@@ -245,7 +236,9 @@ public final class FirstPods extends Reconciler {
         }
         String namespace = pod.namespace();
         boolean unsettled =
-                view.isHalfRead(namespace) || view.awaitsPolicy(pod) || PolicyWait.awaitsOwner(pod);
+                view.isHalfRead(namespace)
+                        || view.awaitsPolicy(pod)
+                        || PolicyWait.awaitsRestore(pod);
         return !unsettled && (view.protection(namespace).isEmpty() || leftOut.test(pod))
                 ? End.NO_POLICY
                 : null;

@@ -8,6 +8,7 @@ import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.DomainLabels;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
+import dev.holdfast.view.PolicyWait;
 import dev.holdfast.view.StatefulSetState;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
@@ -115,7 +116,8 @@ public final class MemberReconciler extends Reconciler {
                 change.before()
                         .pods(namespace)
                         .forEach(pod -> {
-                            if (pod.labels().containsKey(WellKnown.POLICY)) {
+                            if (pod.labels().containsKey(WellKnown.POLICY)
+                                    && !waitsIn(change.now(), pod)) {
                                 pending.computeIfAbsent(namespace, _ -> new ArrayDeque<>())
                                         .add(() -> pods.forget(pod));
                             }
@@ -123,6 +125,10 @@ public final class MemberReconciler extends Reconciler {
             }
         }
         return change.namespaces();
+    }
+
+    private static boolean waitsIn(ClusterView view, PodState pod) {
+        return PolicyWait.isOpen(pod) && view.pod(pod.namespace(), pod.name()) != null;
     }
 
     @Override
@@ -237,7 +243,9 @@ public final class MemberReconciler extends Reconciler {
                                 .anyMatch(policy ->
                                         DataPlacementPolicy.labelOf(policy.name())
                                                 .equals(has.get()));
-        if (policies.size() > 1 || pending) {
+        // On a pod that waits without a policy or an owner, the label tells that it was restored.
+        boolean waits = PolicyWait.isOpen(pod) && (policies.isEmpty() || pod.owner().isEmpty());
+        if (policies.size() > 1 || pending || waits) {
             return has;
         }
         return policies.stream().findFirst();

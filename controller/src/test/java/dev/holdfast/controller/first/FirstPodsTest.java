@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.controller.LeaderTask;
 import dev.holdfast.controller.WaitingPods.Outcome;
 import dev.holdfast.controller.first.FirstPods.End;
+import dev.holdfast.policy.GeneratedState;
 import dev.holdfast.policy.PolicySpec.Enforcement;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyWait;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -168,5 +170,83 @@ final class FirstPodsTest {
         }
 
         assertThat(written).hasSize(1000).doesNotHaveDuplicates();
+    }
+
+    /** Its StatefulSet has adopted it already. */
+    private static SmallCluster restored() {
+        return held(1).change(
+                        "db-0",
+                        pod -> {
+                            pod.labels =
+                                    Map.of(
+                                            "app",
+                                            "db",
+                                            WellKnown.POLICY,
+                                            "p",
+                                            WellKnown.VELERO_RESTORE,
+                                            "r");
+                            pod.owner = Optional.of(new PodState.Owner("StatefulSet", "db"));
+                        });
+    }
+
+    private static SmallCluster withGuess(SmallCluster cluster) {
+        cluster.policy("p", "{selector: {matchLabels: {app: db}}, roles: [{%s}]}".formatted(THREE));
+        var guess =
+                new GeneratedState(
+                        "etcd",
+                        "",
+                        List.of(),
+                        Optional.of("its pods were counted"),
+                        List.of(),
+                        List.of());
+        return cluster.put(
+                new Change.PolicyPut(
+                        cluster.view().policies("ns").getFirst().policy().keptAs(guess)));
+    }
+
+    @Test
+    void aRestoredMemberWaitsForAPolicyThatComesAfterItsOwner() {
+        leftOut.add("db-0");
+        guarded.add("ns/p");
+        lead(restored());
+        assertThat(written).isEmpty();
+
+        lead(restored().enforce(THREE));
+
+        assertThat(written).containsExactly("db-0:p");
+    }
+
+    @Test
+    void aRestoredMemberExpectsMoreThanAGuessUntilTheLeaderKnowsThatTheGuessStays() {
+        SmallCluster cluster = withGuess(restored());
+        lead(cluster);
+        assertThat(written).isEmpty();
+
+        leftOut.add("db-0");
+        lead(cluster);
+
+        assertThat(written).containsExactly("db-0:");
+        assertThat(task.ended(End.POLICY)).isOne();
+    }
+
+    @Test
+    void anInstanceThatStillHasTheGuessLacksThePolicyOfARestoredMember() {
+        Map<String, String> letGo =
+                Map.of(
+                        WellKnown.AWAITS_POLICY,
+                        START.plusSeconds(1).toString(),
+                        WellKnown.PLACED_BY,
+                        "p");
+        PodState member =
+                restored().view().pendingPods("ns").getFirst().with(pod -> pod.annotations = letGo);
+        PodState first =
+                member.with(pod -> pod.labels = Map.of("app", "db", WellKnown.POLICY, "p"));
+        ClusterView behind = withGuess(restored()).view();
+
+        assertThat(PolicyWait.lacksPolicy(behind, member, START)).isTrue();
+        assertThat(PolicyWait.lacksPolicy(behind, member, START.plusSeconds(1))).isFalse();
+        assertThat(PolicyWait.lacksPolicy(behind, first, START)).isFalse();
+        assertThat(PolicyWait.lacksPolicy(restored().enforce(THREE).view(), member, START))
+                .isFalse();
     }
 }

@@ -115,6 +115,45 @@ final class MemberReconcilerTest {
         assertThat(written).containsExactly("forgotten member");
     }
 
+    private static ClusterView waiting(ClusterView view, String name, Map<String, String> labels) {
+        return view.apply(
+                new Change.PodPut(
+                        Scene.member(name, Optional.empty())
+                                .with(pod -> {
+                                    pod.labels = labels;
+                                    pod.owner = Optional.empty();
+                                    pod.annotations =
+                                            Map.of(WellKnown.AWAITS_POLICY, "1970-01-01T00:17:00Z");
+                                })));
+    }
+
+    @Test
+    void aPodWithoutAnOwnerNeitherLosesNorGetsTheLabelWhileItWaitsForItsPolicy() {
+        Map<String, String> restored = Map.of("app", "kv", WellKnown.POLICY, "kv");
+        Map<String, String> first = Map.of("app", "db");
+        ClusterView view = waiting(Scene.empty("Warn", "Off"), "restored", restored);
+        view = waiting(view, "first", first);
+        lead(ClusterView.EMPTY, view);
+        assertThat(written).isEmpty();
+
+        seconds.addAndGet(MemberReconciler.GAP.toSeconds());
+        lead(view, with(with(view, "restored", restored), "first", first));
+
+        assertThat(written).containsExactlyInAnyOrder("restored=", "first=db");
+    }
+
+    @Test
+    void aWaitingPodLosesTheLabelWithTheLastPolicyOnlyIfItLeavesTheView() {
+        ClusterView view = waiting(Scene.empty("Warn", "Off"), "restored", MEMBER);
+        lead(view, waiting(ClusterView.EMPTY, "restored", MEMBER));
+        assertThat(written).isEmpty();
+
+        seconds.addAndGet(MemberReconciler.GAP.toSeconds());
+        lead(view, ClusterView.EMPTY);
+
+        assertThat(written).containsExactly("forgotten restored");
+    }
+
     @Test
     void writesEndWithTheLeadAndNoneIsMadeTwice() {
         ClusterView view = Scene.empty("Warn", "Off");

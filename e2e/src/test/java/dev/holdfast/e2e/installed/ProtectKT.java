@@ -1,22 +1,23 @@
 package dev.holdfast.e2e.installed;
 
+import static dev.holdfast.e2e.installed.ProtectedDatabases.ETCD;
+import static dev.holdfast.e2e.installed.ProtectedDatabases.IN_ZONE_A;
+import static dev.holdfast.e2e.installed.ProtectedDatabases.NAMESPACE;
+import static dev.holdfast.e2e.installed.ProtectedDatabases.STATEFUL_SET;
+import static dev.holdfast.e2e.installed.ProtectedDatabases.statefulSet;
+import static dev.holdfast.e2e.installed.ProtectedDatabases.zones;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.e2e.fixture.Holdfast;
 import dev.holdfast.e2e.fixture.Installed;
 import dev.holdfast.e2e.fixture.SharedInstallation;
 import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.LocalPod;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.reason.ReasonCode;
-import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -35,43 +36,6 @@ import tools.jackson.databind.JsonNode;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ProtectKT {
-
-    private static final String ETCD =
-            "app.kubernetes.io/name: etcd, app.kubernetes.io/instance: db";
-
-    private static final String NAMESPACE =
-            """
-            apiVersion: v1
-            kind: Namespace
-            metadata: {name: %s, labels: {holdfast.dev/protect: %s}}
-            ---
-            """;
-
-    private static final String IN_ZONE_A =
-            "affinity: {nodeAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [{weight:"
-                    + " 100, preference: {matchExpressions: [{key: topology.kubernetes.io/zone,"
-                    + " operator: In, values: [a]}]}}]}}";
-
-    private static final String STATEFUL_SET =
-            """
-            apiVersion: apps/v1
-            kind: StatefulSet
-            metadata: {name: %1$s, annotations: {%3$s}}
-            spec:
-              replicas: 3
-              podManagementPolicy: Parallel
-              serviceName: %1$s
-              selector: {matchLabels: {%2$s}}
-              template:
-                metadata: {labels: {%2$s}}
-                spec:
-                  containers: [{name: db, image: registry.example/db, volumeMounts: [{name: data, mountPath: /data}]}]
-                  %4$s
-              volumeClaimTemplates:
-              - metadata: {name: data}
-                spec: {accessModes: [ReadWriteOnce], storageClassName: disk, resources: {requests: {storage: 1Gi}}}
-            ---
-            """;
 
     /** They share the labels of a database, and keep no data. */
     private static final String BYSTANDERS =
@@ -187,10 +151,6 @@ class ProtectKT {
                 "the first mark");
     }
 
-    private static String statefulSet(String name, String labels, String annotations) {
-        return STATEFUL_SET.formatted(name, labels, annotations, IN_ZONE_A);
-    }
-
     /** One kubectl apply makes the namespace and all that is in it. */
     private void create(String namespace, String enforcement, String objects) {
         apply(namespace, NAMESPACE.formatted(namespace, enforcement) + objects);
@@ -210,15 +170,6 @@ class ProtectKT {
                 cluster.in(namespace)
                         .awaitPods(
                                 pods -> zones(pods).size() == count, count + " pods are placed"));
-    }
-
-    private static List<String> zones(List<Pod> pods) {
-        return pods.stream()
-                .map(pod -> pod.getSpec().getNodeName())
-                .filter(Objects::nonNull)
-                .map(Holdfast::zone)
-                .sorted()
-                .toList();
     }
 
     /** Of each policy: the label of a generated one, the enforcement and the factor. */
@@ -516,84 +467,5 @@ class ProtectKT {
                 "an event that names Holdfast's reason");
         kubectl("delete", "pod", "greedy", "-n=full");
         kubectl("delete", "priorityclass", "high", "higher");
-    }
-
-    @Test
-    @Order(21)
-    void aMemberThatIsRestoredWithoutAPolicyForgetsItsZone() {
-        assertThat(
-                        kubectl(
-                                "run",
-                                "db-0",
-                                "-n=default",
-                                "--image=db",
-                                "--dry-run=server",
-                                "-o=jsonpath={.metadata.labels}",
-                                "--labels=app=db,holdfast.dev/policy=db,topology.holdfast.dev/zone=a"))
-                .contains("app")
-                .doesNotContain(WellKnown.DOMAIN);
-    }
-
-    /**
-     * As Velero restores a member: with the labels and the scheduler that it had, and without its
-     * owner.
-     */
-    private static String restored(String labels) {
-        return IntStream.range(0, 3)
-                .mapToObj(i ->
-                        """
-                        apiVersion: v1
-                        kind: PersistentVolumeClaim
-                        metadata: {name: data-db-%1$d, labels: {%2$s}}
-                        spec: {accessModes: [ReadWriteOnce], storageClassName: disk, resources: {requests: {storage: 1Gi}}}
-                        ---
-                        apiVersion: v1
-                        kind: Pod
-                        metadata:
-                          name: db-%1$d
-                          labels: {%2$s, statefulset.kubernetes.io/pod-name: db-%1$d, holdfast.dev/policy: db, velero.io/restore-name: r}
-                        spec:
-                          schedulerName: holdfast-scheduler
-                          containers: [{name: db, image: registry.example/db}]
-                          volumes: [{name: data, persistentVolumeClaim: {claimName: data-db-%1$d}}]
-                          %3$s
-                        ---
-                        """
-                                .formatted(i, labels, IN_ZONE_A))
-                .collect(Collectors.joining());
-    }
-
-    private List<String> zonesOfBoundPods(String namespace) {
-        return cluster.client().pods().inNamespace(namespace).list().getItems().stream()
-                .flatMap(pod -> Stream.ofNullable(pod.getSpec().getNodeName()))
-                .map(Holdfast::zone)
-                .sorted()
-                .toList();
-    }
-
-    @Test
-    @Order(22)
-    void membersThatVeleroRestoresBeforeTheirOwnersAndPoliciesGetThreeZones() {
-        create("by-preset", "Enforce", restored(ETCD));
-        create("by-annotation", "Enforce", restored("app: db"));
-        create("by-person", "'Off'", restored("app: db"));
-        List<String> namespaces = List.of("by-preset", "by-annotation", "by-person");
-        cluster.staysSo(
-                () -> namespaces.stream().allMatch(each -> zonesOfBoundPods(each).isEmpty()),
-                Duration.ofSeconds(5),
-                "the members wait");
-
-        holdfast.enforce("by-person", List.of("db"));
-        String noRollout = "updateStrategy: {type: OnDelete}\n  replicas:";
-        apply("by-preset", statefulSet("db", ETCD, "").replace("replicas:", noRollout));
-        apply(
-                "by-annotation",
-                statefulSet("db", "app: db", "holdfast.dev/data: majority")
-                        .replace("replicas:", noRollout));
-
-        for (String namespace : namespaces) {
-            cluster.in(namespace).awaitServing(3);
-            assertThat(zonesOfBoundPods(namespace)).as(namespace).containsExactly("a", "b", "c");
-        }
     }
 }
