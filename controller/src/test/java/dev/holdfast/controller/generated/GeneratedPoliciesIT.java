@@ -3,126 +3,25 @@ package dev.holdfast.controller.generated;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdfast.controller.LeaderTask;
-import dev.holdfast.controller.event.GenerationEvents;
-import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.MoveBack;
 import dev.holdfast.policy.PolicySpec.Enforcement;
 import dev.holdfast.policy.WellKnown;
-import dev.holdfast.policy.document.DecodedPolicy;
-import dev.holdfast.policy.document.PolicyDecoder;
-import dev.holdfast.presets.Presets;
 import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
-import io.fabric8.kubernetes.client.Config;
-import io.fabric8.kubernetes.client.ConfigBuilder;
-import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientBuilder;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
-import java.time.Clock;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Consumer;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-import tools.jackson.databind.node.ObjectNode;
 
 /** What the leader writes for protected namespaces, and what it leaves alone. */
-final class GeneratedPoliciesIT {
-    private static final Map<String, String> ETCD =
-            Map.of("app.kubernetes.io/name", "etcd", "app.kubernetes.io/instance", "kv");
+final class GeneratedPoliciesIT extends GeneratingLeader {
     private static final String POLICIES = "/apis/holdfast.dev/v1alpha1/namespaces/ns/";
 
-    private final PolicyServer server = new PolicyServer();
-    private final KubernetesClient client =
-            new KubernetesClientBuilder()
-                    .withConfig(
-                            new ConfigBuilder(Config.empty()).withMasterUrl(server.url()).build())
-                    .build();
-    private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
-    private final SmallCluster cluster = new SmallCluster().nodes("a1", "b1", "c1", "a2", "b2");
-    private PresetResources watched = (_, _) -> Optional.empty();
-    private long nanos;
-    private boolean mayWrite = true;
-    private GeneratedPolicies task = leader();
-
-    GeneratedPoliciesIT() throws IOException {
-        protect("ns", Enforcement.Enforce).owner("kv", 3, ETCD);
-    }
-
-    @AfterEach
-    void close() {
-        client.close();
-        server.close();
-    }
-
-    private GeneratedPolicies leader() {
-        return new GeneratedPolicies(
-                client,
-                Presets::builtIn,
-                (kind, namespace) -> watched.in(kind, namespace),
-                new GenerationEvents(client, "test", Clock.systemUTC()),
-                () -> mayWrite,
-                registry,
-                () -> nanos);
-    }
-
-    private SmallCluster protect(String namespace, Enforcement enforcement) {
-        return cluster.put(new Change.ProtectionPut(namespace, Optional.of(enforcement)));
-    }
-
-    /** The cluster with the policies that the server has. */
-    private ClusterView view() {
-        ClusterView view = cluster.view();
-        for (ObjectNode object : server.policies.values()) {
-            Map<?, ?> tree = PolicyServer.JSON.convertValue(object, Map.class);
-            view =
-                    view.apply(
-                            new Change.PolicyPut(
-                                    ((DecodedPolicy.Ok) PolicyDecoder.decode(tree)).policy()));
-        }
-        return view;
-    }
-
-    private void lead(ClusterView view, Duration later) {
-        nanos += later.toNanos();
-        task.changed(new LeaderTask.Changed(view, view, Set.of(), Set.of("ns", "other"), Set.of()));
-        task.lead(view);
-    }
-
-    /** Twice, because the leader sees its own writes. */
-    private void lead() {
-        lead(view(), GeneratedPolicies.GAP);
-        lead(view(), GeneratedPolicies.GAP);
-    }
-
-    private ObjectNode object() {
-        return requireNonNull(server.policies.get("ns/etcd-kv"));
-    }
-
-    private DataPlacementPolicy policy() {
-        return requireNonNull(view().policy("ns", "etcd-kv")).policy();
-    }
-
-    private int factor() {
-        return policy().spec().roles().getFirst().replication().factor();
-    }
-
-    private void edit(Consumer<ObjectNode> change) {
-        change.accept(object());
-        server.store(object());
-    }
+    GeneratedPoliciesIT() throws IOException {}
 
     private List<String> reasons() {
         return server.events.stream().map(event -> event.path("reason").asString()).toList();
@@ -396,30 +295,6 @@ final class GeneratedPoliciesIT {
     }
 
     @Test
-    void aRestoredPolicyWaitsForItsDatabaseAndStaysEnforcedForPodsWithoutAnOwner() {
-        lead();
-        edit(it ->
-                it.withObject("/metadata")
-                        .put("creationTimestamp", Instant.now().toString())
-                        .withObject("/labels")
-                        .put(WellKnown.VELERO_RESTORE, "r"));
-        cluster.put(new Change.StatefulSetGone("ns", "kv"));
-        lead();
-        Map<String, String> restored = new HashMap<>(ETCD);
-        restored.put(WellKnown.VELERO_RESTORE, "r");
-        cluster.pod("kv-0", "a1", restored).change("kv-0", pod -> pod.owner = Optional.empty());
-        lead();
-        lead(view(), NamespacePolicies.LASTING.multipliedBy(2));
-        assertThat(factor()).isEqualTo(3);
-        assertThat(policy().spec().enforcement()).isEqualTo(Enforcement.Enforce);
-
-        edit(it -> it.withObject("/metadata").put("creationTimestamp", Instant.EPOCH.toString()));
-        cluster.put(new Change.PodGone("ns", "kv-0"));
-        lead();
-        assertThat(server.policies).isEmpty();
-    }
-
-    @Test
     void aListThatFailsChangesNothing() {
         lead();
         server.failures.put("GET /apis/apps/", 500);
@@ -481,77 +356,5 @@ final class GeneratedPoliciesIT {
 
         task.follow(view());
         assertThat(registry.find("holdfast.generated.left.out").gauges()).isEmpty();
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void restoredMembersGetTheirPolicyWhicheverOfThemAreAdoptedSoFar(boolean annotated) {
-        Map<String, String> labels = annotated ? Map.of("app", "kv") : ETCD;
-        cluster.put(
-                new Change.StatefulSetPut(
-                        SmallCluster.statefulSet("ns", "kv", 3, 0, labels)
-                                .withTemplate(pod ->
-                                        pod.annotations =
-                                                annotated
-                                                        ? Map.of(WellKnown.DATA, "majority")
-                                                        : Map.of())));
-        for (int adopted = 7; adopted >= 0; adopted--) {
-            for (int i = 0; i < 3; i++) {
-                restore("kv-" + i, labels, ((adopted >> i) & 1) == 1);
-            }
-            server.policies.clear();
-            task = leader();
-
-            lead();
-
-            assertThat(view().pods("ns")).as("adopted: %d", adopted).noneMatch(task::leavesOut);
-            assertThat(view().policies("ns"))
-                    .as("adopted: %d", adopted)
-                    .singleElement()
-                    .satisfies(members -> {
-                        assertThat(members.isEnforced()).isTrue();
-                        assertThat(members.roles().getFirst().role().replication().factor())
-                                .isEqualTo(3);
-                        assertThat(view().pods("ns")).hasSize(3).allMatch(members::selects);
-                    });
-        }
-    }
-
-    @Test
-    void restoredMembersWaitForTheLastStatefulSetOfTheirDatabase() {
-        List.of("kv-0", "kv-1", "kv-2").forEach(name -> restore(name, ETCD, true));
-        List.of("far-0", "far-1").forEach(name -> restore(name, ETCD, false));
-        lead();
-        assertThat(policy().spec().enforcement()).isEqualTo(Enforcement.Warn);
-        assertThat(view().pods("ns")).noneMatch(task::leavesOut);
-
-        cluster.owner("far", 2, ETCD);
-        lead();
-
-        assertThat(policy().spec().enforcement()).isEqualTo(Enforcement.Enforce);
-        assertThat(factor()).isEqualTo(5);
-    }
-
-    private void restore(String name, Map<String, String> labels, boolean adopted) {
-        Map<String, String> all = new HashMap<>(labels);
-        all.putAll(
-                Map.of(
-                        "statefulset.kubernetes.io/pod-name",
-                        name,
-                        WellKnown.POLICY,
-                        "kv",
-                        WellKnown.VELERO_RESTORE,
-                        "r"));
-        cluster.pod(name, "a1", all)
-                .change(
-                        name,
-                        pod -> {
-                            pod.node = Optional.empty();
-                            pod.ready = false;
-                            pod.claims = List.of(new PodState.Mount("data", "data-" + name));
-                            pod.owner =
-                                    Optional.of(new PodState.Owner("StatefulSet", "kv"))
-                                            .filter(_ -> adopted);
-                        });
     }
 }
