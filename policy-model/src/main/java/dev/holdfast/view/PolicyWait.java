@@ -10,8 +10,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The wait of a new database's pod for its policy. A webhook writes {@link WellKnown#AWAITS_POLICY}
- * on the pod. The leader ends the wait: it adds {@link WellKnown#PLACED_BY} once a policy is in
- * force, and else removes the first annotation. Without a leader the wait ends by the clock.
+ * on the pod. The leader ends the wait: it adds {@link WellKnown#PLACED_BY} once an {@linkplain
+ * #areExpected expected} policy is in force, and else removes the first annotation. Without a
+ * leader the wait ends by the clock.
  */
 public final class PolicyWait {
     /** No pod of a new database waits longer. */

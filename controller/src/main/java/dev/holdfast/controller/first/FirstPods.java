@@ -196,6 +196,7 @@ public final class FirstPods extends Reconciler {
         if (end == null) {
             return false;
         }
+        // The guard would refuse a pod that still expects a better policy than the one that stays.
         Optional<String> policy =
                 end == End.POLICY && PolicyWait.areExpected(pod, policies)
                         ? Optional.of(policies.getFirst().policy().name())
