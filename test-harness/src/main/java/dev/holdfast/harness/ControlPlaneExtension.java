@@ -34,7 +34,7 @@ final class ControlPlaneExtension
     @Override
     public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
         return switch (annotation(context).nodes()) {
-            case SIMULATED ->
+            case SIMULATED, STRICT ->
                     Binaries.search() instanceof Binaries.Search.Missing(String remedy)
                             ? skipped(remedy)
                             : ENABLED;
@@ -128,6 +128,7 @@ final class ControlPlaneExtension
         LocalRunner runner =
                 switch (annotation.nodes()) {
                     case SIMULATED -> LocalRunner.start(Binaries.search().orThrow(), settings);
+                    case STRICT -> LocalRunner.startStrict(Binaries.search().orThrow(), settings);
                     case REAL -> LocalRunner.start(NodeKit.search().orThrow(), settings);
                 };
         return new Shared(new Cluster(runner), annotation);

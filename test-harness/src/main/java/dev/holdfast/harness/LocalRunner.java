@@ -40,7 +40,8 @@ final class LocalRunner implements AutoCloseable {
     /**
      * @param kit null for simulated nodes
      */
-    private LocalRunner(Binaries binaries, @Nullable NodeKit kit, Settings settings) {
+    private LocalRunner(
+            Binaries binaries, @Nullable NodeKit kit, boolean strict, Settings settings) {
         Path logs = Workspace.emptyLogs(settings.logs());
         Path directory = Workspace.newDirectory();
         Watchdog watchdog =
@@ -58,7 +59,7 @@ final class LocalRunner implements AutoCloseable {
         this.schedulers = new Schedulers(binaries, workspace, logs, watchdog, probe);
         this.machines =
                 kit == null
-                        ? new SimulatedMachines(site)
+                        ? new SimulatedMachines(site, strict)
                         : new RealMachines(kit, site, apiServerPort);
         define(new LocalCommandLines(binaries, workspace, settings));
     }
@@ -88,12 +89,17 @@ final class LocalRunner implements AutoCloseable {
 
     /** Starts all of it for simulated nodes; on failure nothing is left running. */
     static LocalRunner start(Binaries binaries, Settings settings) {
-        return new LocalRunner(binaries, null, settings).started();
+        return new LocalRunner(binaries, null, false, settings).started();
+    }
+
+    /** The same for {@link Nodes#STRICT}. */
+    static LocalRunner startStrict(Binaries binaries, Settings settings) {
+        return new LocalRunner(binaries, null, true, settings).started();
     }
 
     /** The same for real nodes. */
     static LocalRunner start(NodeKit kit, Settings settings) {
-        return new LocalRunner(kit.binaries(), kit, settings).started();
+        return new LocalRunner(kit.binaries(), kit, false, settings).started();
     }
 
     private LocalRunner started() {

@@ -55,7 +55,7 @@ public final class Playground {
     }
 
     private static LocalRunner start(Path folder) {
-        return LocalRunner.start(
+        return LocalRunner.startStrict(
                 Binaries.search().orThrow(),
                 new Settings(
                         Scheduler.DEFAULT,

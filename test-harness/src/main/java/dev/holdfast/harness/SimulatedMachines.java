@@ -35,10 +35,13 @@ final class SimulatedMachines implements Machines {
     private final Site site;
     private final ComponentProcess kwok;
     private final LocalPods pods;
+    private final Optional<KubeletAdmission> admission;
     private final ServiceNetwork services;
     private final AtomicInteger nodesMade = new AtomicInteger();
 
-    SimulatedMachines(Site site) {
+    SimulatedMachines(Site site, boolean strict) {
+        this.admission =
+                strict ? Optional.of(new KubeletAdmission(site.client())) : Optional.empty();
         this.site = site;
         int port = Ports.free();
         this.kwok = site.process("kwok", kwok(site, port), "http://127.0.0.1:" + port + "/healthz");
@@ -86,7 +89,10 @@ final class SimulatedMachines implements Machines {
     @Override
     public void prepare() {
         site.workspace().write("egress-selector.yaml", services.egressSelector());
-        site.workspace().write("stages.yaml", stages());
+        site.workspace()
+                .write(
+                        "stages.yaml",
+                        admission.isPresent() ? stages().replace("#strict ", "") : stages());
     }
 
     /** What the machines behind the nodes do. */
@@ -122,6 +128,7 @@ final class SimulatedMachines implements Machines {
 
     @Override
     public List<String> provide(NodeSpec spec) {
+        admission.ifPresent(KubeletAdmission::start);
         List<String> names =
                 IntStream.range(0, spec.count())
                         .mapToObj(_ -> spec.name(nodesMade.getAndIncrement()))
@@ -199,6 +206,7 @@ final class SimulatedMachines implements Machines {
     @Override
     public void close() {
         try (services) {
+            admission.ifPresent(KubeletAdmission::close);
             pods.close();
             kwok.kill();
         }

@@ -199,6 +199,8 @@ public final class SimulatedLonghorn {
                 .stream()
                 .filter(pod ->
                         pod.getSpec().getNodeName() != null
+                                && !List.of("Succeeded", "Failed")
+                                        .contains(pod.getStatus().getPhase())
                                 && mounts(pod, claim.getMetadata().getName()))
                 .min(Comparator.comparing(pod -> pod.getMetadata().getCreationTimestamp()))
                 .map(pod -> pod.getSpec().getNodeName());
