@@ -327,6 +327,105 @@
     service:
       name: "holdfast"
       namespace: "holdfast"
+      path: "/key/admission/room"
+      port: 443
+  failurePolicy: "Ignore"
+  matchConditions:
+  - expression: "request.userInfo.username == 'system:serviceaccount:holdfast:holdfast'"
+    name: "by-holdfast"
+  matchPolicy: "Equivalent"
+  name: "room.holdfast.dev"
+  namespaceSelector:
+    matchExpressions:
+    - key: "kubernetes.io/metadata.name"
+      operator: "NotIn"
+      values:
+      - "holdfast"
+      - "kube-system"
+      - "shop"
+  objectSelector: {}
+  rules:
+  - apiGroups:
+    - ""
+    apiVersions:
+    - "v1"
+    operations:
+    - "CREATE"
+    resources:
+    - "pods/binding"
+    scope: "*"
+  sideEffects: "None"
+  timeoutSeconds: 5
+- admissionReviewVersions:
+  - "v1"
+  clientConfig:
+    caBundle: "UEVN"
+    service:
+      name: "holdfast"
+      namespace: "holdfast"
+      path: "/key/admission/room-victims"
+      port: 443
+  failurePolicy: "Ignore"
+  matchConditions:
+  - expression: "request.userInfo.username == 'system:serviceaccount:holdfast:holdfast'"
+    name: "by-holdfast"
+  - expression: "!has(oldObject.metadata.deletionTimestamp) && has(oldObject.status.conditions)\
+      \ && oldObject.status.conditions.exists(c, has(c.reason) && c.reason == 'PreemptionByScheduler')"
+    name: "preempted"
+  matchPolicy: "Equivalent"
+  name: "room-victims.holdfast.dev"
+  namespaceSelector: {}
+  objectSelector: {}
+  rules:
+  - apiGroups:
+    - ""
+    apiVersions:
+    - "v1"
+    operations:
+    - "DELETE"
+    resources:
+    - "pods"
+    scope: "*"
+  sideEffects: "None"
+  timeoutSeconds: 2
+- admissionReviewVersions:
+  - "v1"
+  clientConfig:
+    caBundle: "UEVN"
+    service:
+      name: "holdfast"
+      namespace: "holdfast"
+      path: "/key/admission/room-cleared"
+      port: 443
+  failurePolicy: "Ignore"
+  matchConditions:
+  - expression: "request.userInfo.username != 'system:serviceaccount:holdfast:holdfast'"
+    name: "by-others"
+  - expression: "object.target.name in ['a1']"
+    name: "to-a-cleared-node"
+  matchPolicy: "Equivalent"
+  name: "room-cleared.holdfast.dev"
+  namespaceSelector: {}
+  objectSelector: {}
+  rules:
+  - apiGroups:
+    - ""
+    apiVersions:
+    - "v1"
+    operations:
+    - "CREATE"
+    resources:
+    - "pods/binding"
+    scope: "*"
+  sideEffects: "None"
+  timeoutSeconds: 2
+- admissionReviewVersions:
+  - "v1"
+  clientConfig:
+    caBundle: "UEVN"
+    service:
+      name: "holdfast"
+      namespace: "holdfast"
       path: "/key/admission/bindings"
       port: 443
   failurePolicy: "Fail"

@@ -27,7 +27,7 @@ import tools.jackson.databind.node.ObjectNode;
  * never be changed again: so only valid ones are written.
  */
 public final class GuardWebhooks {
-    private static final AdmissionReview.Rule BINDING =
+    static final AdmissionReview.Rule BINDING =
             new AdmissionReview.Rule("Binding", "binding", Set.of("CREATE"));
     private static final AdmissionReview.Rule CLAIM =
             new AdmissionReview.Rule("PersistentVolumeClaim", Set.of("UPDATE"));

@@ -1,6 +1,7 @@
 package dev.holdfast.admission;
 
 import dev.holdfast.placement.LocalityDecision;
+import dev.holdfast.replica.VolumeInUse;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
@@ -21,7 +22,7 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * The mutating webhook for new pods without a policy: has the extender asked about those with a
- * replicated volume. It refuses nothing.
+ * replicated volume, or one in use. It refuses nothing.
  *
  * <p>The entry's selector says where locality is on: the view may not have seen a namespace that
  * was made with the pod. A call may block for a few reads.
@@ -76,7 +77,8 @@ public final class LocalityWebhook {
                 || !pod.isPending()
                 || !LocalityDecision.mayCover(pod)
                 || view.policiesOf(pod).stream().anyMatch(policy -> !policy.rolesOf(pod).isEmpty())
-                || !hasReplicatedVolume(view, pod.namespace(), review.object())) {
+                || (VolumeInUse.of(view, pod).isEmpty()
+                        && !hasReplicatedVolume(view, pod.namespace(), review.object()))) {
             return WebhookAnswer.untouched(review);
         }
         PreparedPod prepared = new PreparedPod(review.object(), now);

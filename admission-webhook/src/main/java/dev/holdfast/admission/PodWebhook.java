@@ -130,7 +130,7 @@ public final class PodWebhook {
             prepared.forgetFormerRoutes();
             prepared.join(
                     policies.getFirst(),
-                    view.topology(policies.getFirst().policy()),
+                    view,
                     pod,
                     member -> dataNodes(view, member),
                     DomainLabels.siblingHasLabelsOnly(view, pod));

@@ -6,6 +6,7 @@ import dev.holdfast.policy.Domain;
 import dev.holdfast.policy.Overrides;
 import dev.holdfast.policy.Role;
 import dev.holdfast.policy.WellKnown;
+import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.Schedulers;
@@ -63,7 +64,7 @@ final class PreparedPod {
      */
     void join(
             PolicyMembers policy,
-            Topology topology,
+            ClusterView view,
             PodState pod,
             Function<PodState, List<String>> dataNodes,
             boolean byLabels) {
@@ -73,7 +74,7 @@ final class PreparedPod {
                 .withObjectProperty("labels")
                 .put(WellKnown.POLICY, policy.policy().label());
         if (touch.allows(PodEdits.COMMON)) {
-            spread(SpreadConstraints.of(topology, policy, member));
+            spread(SpreadConstraints.of(view, policy, member));
         }
         if (touch.allows(PodEdits.CONTAINERS) && policy.policy().spec().expose()) {
             expose(policy.policy().spec().domains(), byLabels ? "labels" : "annotations");

@@ -6,6 +6,8 @@ import dev.holdfast.policy.Replication;
 import dev.holdfast.policy.Role;
 import dev.holdfast.policy.Spread;
 import dev.holdfast.policy.WellKnown;
+import dev.holdfast.replica.VolumeInUse;
+import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.RoleMembers;
@@ -35,12 +37,14 @@ final class SpreadConstraints {
     private static final int MOST_ORDINALS = 100;
 
     private static final String WHEN_UNSATISFIABLE = "whenUnsatisfiable";
+    private static final String TEMPLATE_HASH = "pod-template-hash";
     private static final String HARD = "DoNotSchedule";
 
     private final Topology topology;
     private final PolicyMembers policy;
     private final PodState pod;
     private final Map<String, ObjectNode> byKey = new LinkedHashMap<>();
+    private final List<LabelSelector.Requirement> leftOut = new ArrayList<>();
 
     private SpreadConstraints(Topology topology, PolicyMembers policy, PodState pod) {
         this.topology = topology;
@@ -53,8 +57,18 @@ final class SpreadConstraints {
      *
      * @param pod a member, with the labels that it will have
      */
-    static Map<String, ObjectNode> of(Topology topology, PolicyMembers policy, PodState pod) {
-        SpreadConstraints constraints = new SpreadConstraints(topology, policy, pod);
+    static Map<String, ObjectNode> of(ClusterView view, PolicyMembers policy, PodState pod) {
+        // Its node is decided, and a constraint could only keep it away.
+        if (!VolumeInUse.of(view, pod).isEmpty()
+                || VolumeInUse.sharers(view, pod).stream()
+                        .anyMatch(other -> view.policiesOf(other).contains(policy))) {
+            return new LinkedHashMap<>();
+        }
+        SpreadConstraints constraints =
+                new SpreadConstraints(view.topology(policy.policy()), policy, pod);
+        if (VolumeInUse.tiesReplicas(view, pod)) {
+            constraints.leaveOutReplicas();
+        }
         for (int index : policy.rolesOf(pod)) {
             Role role = policy.roles().get(index).role();
             Optional<ObjectNode> counted = constraints.counted(role);
@@ -89,6 +103,16 @@ final class SpreadConstraints {
                                                 .forEach(spread ->
                                                         constraints.add(spread, counted, false))));
         return constraints.byKey;
+    }
+
+    /** The pods of a ReplicaSet are created together, so the view may have none of the others. */
+    private void leaveOutReplicas() {
+        @Nullable String hash = pod.labels().get(TEMPLATE_HASH);
+        if (hash != null) {
+            leftOut.add(
+                    new LabelSelector.Requirement(
+                            TEMPLATE_HASH, LabelSelector.Operator.NotIn, List.of(hash)));
+        }
     }
 
     private void add(Spread spread, ObjectNode counted, boolean enforced) {
@@ -135,7 +159,7 @@ final class SpreadConstraints {
     /** Selects the members that count together with the pod; empty when labels cannot. */
     private Optional<ObjectNode> counted(Role role) {
         Map<String, String> labels = new TreeMap<>();
-        List<LabelSelector.Requirement> expressions = new ArrayList<>();
+        List<LabelSelector.Requirement> expressions = new ArrayList<>(leftOut);
         role.selector()
                 .ifPresent(selector -> {
                     labels.putAll(selector.matchLabels());

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.policy.Amount;
 import dev.holdfast.testkit.SmallCluster;
+import dev.holdfast.view.AccessModes;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
@@ -11,6 +12,7 @@ import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.Schedulers;
 import dev.holdfast.view.StorageClassState;
 import dev.holdfast.view.ViewState;
+import dev.holdfast.view.VolumeState;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -156,5 +158,39 @@ final class LocalityWebhookTest extends PodReviews {
 
         assertThat(pod.patch().toString()).contains(name);
         assertThat(pod.patch().toString().contains("member")).isEqualTo(marked);
+    }
+
+    @Test
+    void aPodWhoseVolumeIsInUseGetsTheSchedulerOnAnyStorage() {
+        ClusterView view =
+                nodes().db("old@a1")
+                        .mount("old", "disk")
+                        .put(
+                                new Change.ClaimPut(
+                                        new ClaimState(
+                                                "ns",
+                                                "disk",
+                                                Map.of(),
+                                                Optional.of("pv"),
+                                                Optional.empty(),
+                                                false)))
+                        .put(
+                                new Change.VolumePut(
+                                        new VolumeState(
+                                                "pv",
+                                                NodeAffinity.ANYWHERE,
+                                                new VolumeState.Copies.FromAffinity(),
+                                                "disk.example",
+                                                Map.of(),
+                                                "",
+                                                AccessModes.ONE_NODE)))
+                        .view();
+        Reviewed pod =
+                review(
+                        view,
+                        OWN,
+                        replicated(
+                                "spec: {volumes: [{name: data, persistentVolumeClaim: {claimName: disk}}]}"));
+        assertThat(pod.at("/spec/schedulerName").asString()).isEqualTo(Reviewed.SCHEDULER);
     }
 }

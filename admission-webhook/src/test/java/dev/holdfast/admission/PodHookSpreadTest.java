@@ -2,9 +2,12 @@ package dev.holdfast.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.policy.Amount;
+import dev.holdfast.testkit.SmallCluster;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The spread constraints that members get. */
 final class PodHookSpreadTest extends PodReviews {
@@ -72,5 +75,35 @@ final class PodHookSpreadTest extends PodReviews {
 
         assertThat(constraints.findValuesAsString("topologyKey"))
                 .containsExactly("kubernetes.io/hostname");
+    }
+
+    @Test
+    void podsThatShareAVolumeAreNotSpreadAgainstEachOther() {
+        SmallCluster cluster =
+                nodes().enforce(THREE).db("db-old@a1").replicated("db-old", Amount.Word.One, "a1");
+        ObjectNode review =
+                Reviewed.db0(
+                        """
+                        spec:
+                          containers: [{name: c, image: x}]
+                          volumes: [{name: data, persistentVolumeClaim: {claimName: data-db-old}}]
+                        """);
+        ((ObjectNode) review.at("/request/object/metadata/labels")).put("pod-template-hash", "h");
+        ((ObjectNode) review.at("/request/object/metadata/ownerReferences/0"))
+                .put("kind", "ReplicaSet");
+
+        assertThat(
+                        Reviewed.pod(cluster.view(), review)
+                                .at("/spec")
+                                .has("topologySpreadConstraints"))
+                .isFalse();
+
+        cluster.change("db-old", pod -> pod.terminating = true);
+        assertThat(
+                        Reviewed.pod(cluster.view(), review)
+                                .at("/spec/topologySpreadConstraints")
+                                .findValues("matchExpressions"))
+                .hasSize(2)
+                .containsOnly(yaml("[{key: pod-template-hash, operator: NotIn, values: [h]}]"));
     }
 }

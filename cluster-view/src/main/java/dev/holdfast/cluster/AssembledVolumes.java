@@ -154,7 +154,8 @@ final class AssembledVolumes {
                         copies,
                         volume.driver(),
                         volume.attributes(),
-                        volume.stored());
+                        volume.stored(),
+                        volume.access());
         if (!state.equals(published.apply(volume.name()))) {
             changes.accept(new Change.VolumePut(state));
         }

@@ -78,6 +78,11 @@ public final class LeaderWork implements ViewListener, AutoCloseable {
         news.release();
     }
 
+    /** Has the tasks done soon, for a cause that no view shows. */
+    public void wake() {
+        news.release();
+    }
+
     private void run() {
         try {
             while (!Thread.currentThread().isInterrupted()) {

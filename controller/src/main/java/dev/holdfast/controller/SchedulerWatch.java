@@ -1,5 +1,6 @@
 package dev.holdfast.controller;
 
+import dev.holdfast.policy.WellKnown;
 import dev.holdfast.view.Schedulers.State;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseSpec;
@@ -7,7 +8,9 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.ZonedDateTime;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -70,6 +73,37 @@ public final class SchedulerWatch implements AutoCloseable {
                 watch.executor.scheduleWithFixedDelay(
                         watch::look, 0, PERIOD.toMillis(), TimeUnit.MILLISECONDS);
         return watch;
+    }
+
+    /**
+     * What one look at the usual Lease tells, for a command. It goes by the caller's clock. No
+     * Lease tells nothing, because a kube-scheduler may run without one.
+     */
+    public static State lookOnce(KubernetesClient client, Instant now) {
+        try {
+            return client
+                    .leases()
+                    .inAnyNamespace()
+                    .withField("metadata.name", WellKnown.SCHEDULER)
+                    .list()
+                    .getItems()
+                    .stream()
+                    .map(Lease::getSpec)
+                    .filter(spec -> spec != null && spec.getRenewTime() != null)
+                    .max(Comparator.comparing(LeaseSpec::getRenewTime))
+                    .map(spec ->
+                            state(spec, Duration.between(spec.getRenewTime().toInstant(), now)))
+                    .orElse(State.UNWATCHED);
+        } catch (KubernetesClientException _) {
+            return State.UNWATCHED;
+        }
+    }
+
+    private static State state(LeaseSpec spec, Duration silence) {
+        if (silence.dividedBy(PERIOD) >= patience(Optional.of(spec))) {
+            return State.MISSING;
+        }
+        return isHeld(spec) && silence.dividedBy(PERIOD) <= 2 ? State.LEADING : State.UNDECIDED;
     }
 
     /** What is known now. */

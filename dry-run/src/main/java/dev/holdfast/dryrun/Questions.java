@@ -33,6 +33,7 @@ import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
+import dev.holdfast.view.Schedulers;
 import dev.holdfast.view.Unread;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -164,8 +165,13 @@ public final class Questions {
 
     /** On which nodes a pod may run, and why not on the others. */
     public Why why(PodName pod) throws Unanswerable {
+        return why(pod, Schedulers.State.UNWATCHED);
+    }
+
+    /** The same for whoever knows whether Holdfast's kube-scheduler runs. */
+    public Why why(PodName pod, Schedulers.State scheduler) throws Unanswerable {
         requireComplete(Unread.about(pod.toString(), situation.unread()));
-        return Why.of(databases(), pod(pod), situation.now());
+        return Why.of(databases(), pod(pod), scheduler, situation.now());
     }
 
     /** What would make failing goals hold, and which members the data can do without. */

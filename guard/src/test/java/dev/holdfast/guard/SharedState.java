@@ -7,6 +7,7 @@ import dev.holdfast.guard.CurrentState.CurrentClaim;
 import dev.holdfast.guard.CurrentState.CurrentPod;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.testkit.SmallCluster;
+import dev.holdfast.view.AccessModes;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
@@ -331,7 +332,8 @@ class SharedState implements CurrentState {
                             Optional.empty(),
                             Optional.empty(),
                             false,
-                            0));
+                            0,
+                            AccessModes.ONE_NODE));
         }
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.guard.Story.Actor;
 import dev.holdfast.testkit.SmallCluster;
+import dev.holdfast.view.AccessModes;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
@@ -71,7 +72,8 @@ class VolumeChoiceTest {
                 Optional.empty(),
                 Optional.empty(),
                 false,
-                0);
+                0,
+                AccessModes.ONE_NODE);
     }
 
     private static Verdict ask(

@@ -1,5 +1,6 @@
 package dev.holdfast.fit;
 
+import dev.holdfast.replica.VolumeInUse;
 import dev.holdfast.view.NodeAffinity;
 import java.util.Optional;
 
@@ -34,10 +35,13 @@ public record Obstacle(
         /** The pod's nodeSelector or required node affinity. */
         NodeAffinity,
         /** The node affinity of a volume, or the topology of its StorageClass. */
-        Volume
+        Volume,
+        /** Another pod uses a volume of the pod on another node, or one that is for one pod. */
+        VolumeInUse
     }
 
-    static Obstacle of(Kind kind, String subject) {
+    /** One that is no matter of numbers. */
+    public static Obstacle of(Kind kind, String subject) {
         return new Obstacle(kind, subject, Optional.empty(), Optional.empty());
     }
 
@@ -58,6 +62,7 @@ public record Obstacle(
             case Taint -> "the pod does not tolerate a taint of the node";
             case NodeAffinity -> "the pod's nodeSelector or node affinity excludes the node";
             case Volume -> "a volume of the pod cannot be attached or made there";
+            case VolumeInUse -> "pod " + subject + " has its volume in use";
         };
     }
 
@@ -85,6 +90,8 @@ public record Obstacle(
             case NodeAffinity ->
                     "let the nodeSelector or node affinity of the pod template allow " + node;
             case Volume -> "add a node where its volumes are";
+            case VolumeInUse ->
+                    "stop " + subject + " first; a Deployment does that with strategy: Recreate";
         };
     }
 }

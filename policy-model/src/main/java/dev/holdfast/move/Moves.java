@@ -10,6 +10,7 @@ import dev.holdfast.policy.WellKnown;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.replica.RoleHealth;
 import dev.holdfast.replica.UsableNodes;
+import dev.holdfast.replica.VolumeInUse;
 import dev.holdfast.report.Member;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClaimState;
@@ -176,6 +177,9 @@ public final class Moves {
 
     /** Asks where the next pod may run, as the extender will. */
     private MoveAnswer placed(PodState pod, NodeState from, List<NodeState> better) {
+        if (!VolumeInUse.of(view, pod).isEmpty()) {
+            return stay(pod, Cause.VOLUME_IN_USE, better);
+        }
         PodState next = pod.madeAnew();
         PlacementDecision decision =
                 Placement.decide(view.apply(new Change.PodPut(next)), next, now);

@@ -37,6 +37,8 @@ public record StayReason(PodState pod, Cause cause, List<String> better, List<Re
         NOT_ENFORCED,
         /** It asks something of a node that Holdfast does not follow. */
         NOT_MODELLED,
+        /** Another pod keeps its volume on its node. */
+        VOLUME_IN_USE,
         /** The policy also allows a node that gains nothing, or none that gains. */
         MAY_NOT_GAIN,
         /** The database would stop until it is back. */
@@ -64,6 +66,7 @@ public record StayReason(PodState pod, Cause cause, List<String> better, List<Re
                             " may not start on %s; not checked: %s"
                                     .formatted(there, String.join(", ", pod.needs().notModelled()));
                     case MAY_NOT_GAIN -> " may get a node that is no better, and not " + there;
+                    case VOLUME_IN_USE -> " has a volume that another pod uses on its node";
                     case OUTAGE -> " cannot move without an outage";
                     case NO_ROOM ->
                             " cannot start on %s: full, cordoned or tainted".formatted(there);

@@ -120,8 +120,15 @@ final class Exclusions {
 
     /** What excludes a node and all that are alike; members that wait may keep their room. */
     byte ofAlike(int node, boolean keepRoom) {
+        return volumes.isOutside(node)
+                ? number(ReasonCode.COPIES_OUTSIDE)
+                : ofRequired(node, keepRoom);
+    }
+
+    /** What a Required dataLocality or spread has against a node. */
+    byte ofRequired(int node, boolean keepRoom) {
         @Nullable NodeState state = view.node(node);
-        @Nullable ReasonCode reason = state == null ? null : volumes.refusal(node, state);
+        @Nullable ReasonCode reason = state == null ? null : volumes.refusal(state);
         if (reason != null) {
             return number(reason);
         }

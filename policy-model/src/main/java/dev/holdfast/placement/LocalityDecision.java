@@ -5,12 +5,12 @@ import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.replica.UsableNodes;
+import dev.holdfast.replica.VolumeInUse;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.Schedulers;
 import dev.holdfast.view.StatefulSetState;
-import dev.holdfast.view.VolumeState;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -30,11 +30,7 @@ public final class LocalityDecision implements PlacementDecision {
         UNKNOWN,
         /** Its volumes are new, or a file server is between them and the pod. */
         NO_GAIN,
-        /**
-         * Another pod keeps a volume attached away from its copies, and this one may need that
-         * node.
-         */
-        IN_USE,
+
         /** A sibling may be on its way to a node, which only kube-scheduler knows. */
         SIBLING_PENDING
     }
@@ -46,20 +42,27 @@ public final class LocalityDecision implements PlacementDecision {
     private final CurrentCopies copies;
     private final NodeRanking ranking;
     private final boolean hasScores;
+    private final Optional<VolumeInUse> inUse;
 
     /** For a pod that it {@link #covers}, whatever policy the view has for it. */
     public LocalityDecision(ClusterView view, PodState pod) {
         this.view = view;
         this.pod = pod;
         this.sites = NodeSites.of(view, List.of());
+        this.inUse = VolumeInUse.of(view, pod).stream().findFirst();
         CurrentCopies found = copiesOf(pod);
+        List<PodState> sharers = VolumeInUse.sharers(view, pod);
         List<PodState> siblings =
                 found.isEmpty()
                         ? List.of()
                         : view.siblings(pod).stream()
                                 .filter(other -> !other.terminating() && !other.finished())
+                                .filter(other -> !sharers.contains(other))
                                 .toList();
-        this.abstention = found.isEmpty() ? Optional.of(withoutCopies()) : despiteCopies(siblings);
+        this.abstention =
+                found.isEmpty() && inUse.isEmpty()
+                        ? Optional.of(withoutCopies())
+                        : despiteCopies(siblings);
         this.copies = abstention.isEmpty() ? found : CurrentCopies.NONE;
         this.ranking =
                 abstention.isEmpty()
@@ -93,7 +96,7 @@ public final class LocalityDecision implements PlacementDecision {
                 && pod.owner().filter(owner -> owner.kind().equals("DaemonSet")).isEmpty();
     }
 
-    /** Empty if the pod is drawn to its copies. */
+    /** Empty if the pod is drawn to its copies, or to where its volume is in use. */
     public Optional<Abstention> abstention() {
         return abstention;
     }
@@ -113,26 +116,9 @@ public final class LocalityDecision implements PlacementDecision {
     }
 
     private Optional<Abstention> despiteCopies(List<PodState> siblings) {
-        if (DataVolume.allOf(view, pod).stream().anyMatch(this::isHeldAway)) {
-            return Optional.of(Abstention.IN_USE);
-        }
-        return mayMiss(siblings) ? Optional.of(Abstention.SIBLING_PENDING) : Optional.empty();
-    }
-
-    /** As in a rolling update, or for a backup Job. Siblings stay apart in any case. */
-    private boolean isHeldAway(DataVolume data) {
-        @Nullable VolumeState volume = data.volume();
-        return data.attracts()
-                && volume != null
-                && view.usersOf(volume.name()).stream()
-                        .filter(other ->
-                                !other.terminating()
-                                        && !other.name().equals(pod.name())
-                                        && (pod.owner().isEmpty()
-                                                || !other.owner().equals(pod.owner())))
-                        .flatMap(other -> other.node().stream())
-                        .anyMatch(node ->
-                                data.listedOn(view).noneMatch(id -> id == view.nodeId(node)));
+        return inUse.isEmpty() && !VolumeInUse.tiesReplicas(view, pod) && mayMiss(siblings)
+                ? Optional.of(Abstention.SIBLING_PENDING)
+                : Optional.empty();
     }
 
     /**
@@ -194,7 +180,11 @@ public final class LocalityDecision implements PlacementDecision {
     }
 
     private NodeScore score(int node) {
-        return isScored(node) ? ranking.addTo(NodeScore.PLAIN, node) : NodeScore.EXCLUDED;
+        if (!isScored(node)) {
+            return NodeScore.EXCLUDED;
+        }
+        NodeScore usual = ranking.addTo(NodeScore.PLAIN, node);
+        return inUse.map(used -> usual.given(used, view, node)).orElse(usual);
     }
 
     @Override
@@ -218,7 +208,7 @@ public final class LocalityDecision implements PlacementDecision {
                 int zone = sites.zone(nodes[i]) - NodeSites.NONE;
                 int last = lastOfZone[zone];
                 scores[i] =
-                        last >= 0 && ranking.areAlike(nodes[i], nodes[last])
+                        last >= 0 && inUse.isEmpty() && ranking.areAlike(nodes[i], nodes[last])
                                 ? scores[last]
                                 : score(nodes[i]);
                 lastOfZone[zone] = i;

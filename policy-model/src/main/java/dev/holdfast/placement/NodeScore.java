@@ -1,6 +1,8 @@
 package dev.holdfast.placement;
 
 import dev.holdfast.policy.DataLocality;
+import dev.holdfast.replica.VolumeInUse;
+import dev.holdfast.view.ClusterView;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.IdentityHashMap;
@@ -23,6 +25,9 @@ record NodeScore(double rank, int margin, Crowd crowd, Nearness near, int weight
     /** Of a node of which nothing is to be said. */
     static final NodeScore PLAIN =
             new NodeScore(1, 0, Crowd.NONE, Nearness.NONE, DataLocality.DEFAULT.weight());
+
+    /** Of the node where a volume of the pod is in use. Beside it, no node gets a point. */
+    private static final NodeScore IN_USE = new NodeScore(2, 0, Crowd.NONE, Nearness.NONE, 0);
 
     private static final int BEST = 10;
 
@@ -69,6 +74,18 @@ record NodeScore(double rank, int margin, Crowd crowd, Nearness near, int weight
         return ORDER.compare(this, other);
     }
 
+    /**
+     * This score of a node, for a pod whose volume is in use. A cordoned node is likely to be
+     * drained. The pods that share the volume then leave it together, and must rank the other nodes
+     * alike.
+     */
+    NodeScore given(VolumeInUse used, ClusterView view, int node) {
+        if (node == view.nodeId(used.node().name())) {
+            return IN_USE;
+        }
+        return used.node().schedulable() ? EXCLUDED : this;
+    }
+
     private double weighed() {
         return weight <= DataLocality.DEFAULT.weight()
                 ? 0
@@ -88,7 +105,8 @@ record NodeScore(double rank, int margin, Crowd crowd, Nearness near, int weight
         }
         List<NodeScore> sorted =
                 points.keySet().stream()
-                        .filter(score -> score.rank > 0)
+                        .filter(score ->
+                                points.containsKey(IN_USE) ? score.equals(IN_USE) : score.rank > 0)
                         .sorted(Comparator.reverseOrder())
                         .toList();
         int given = BEST;
@@ -115,6 +133,9 @@ record NodeScore(double rank, int margin, Crowd crowd, Nearness near, int weight
         Set<Preference> better = EnumSet.noneOf(Preference.class);
         if (compareTo(other) <= 0) {
             return better;
+        }
+        if (equals(IN_USE)) {
+            return EnumSet.of(Preference.VOLUME_IN_USE);
         }
         if (near.onNode > other.near.onNode) {
             better.add(Preference.BESIDE_DATA);

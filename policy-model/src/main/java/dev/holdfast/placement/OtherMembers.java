@@ -4,6 +4,7 @@ import dev.holdfast.policy.Replication;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.replica.RoleContext;
 import dev.holdfast.replica.UsableNodes;
+import dev.holdfast.replica.VolumeInUse;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.RoleMembers;
@@ -57,6 +58,11 @@ record OtherMembers(String group, List<Placed> placed, List<PodState> waiting) {
         List<PodState> others = role.members().membersOf(group);
         others.removeIf(other -> other.name().equals(pod.name()));
         others.sort(Comparator.comparing(PodState::name));
+        List<PodState> sameData =
+                VolumeInUse.sharers(role.view(), pod).stream()
+                        .filter(other -> haveSameData(pod, other))
+                        .toList();
+        others.removeAll(sameData);
         Set<Integer> taken = new HashSet<>();
         others.forEach(other -> taken.add(nodeOf(role, other)));
         OtherMembers found = new OtherMembers(group, new ArrayList<>(), new ArrayList<>());
@@ -77,6 +83,15 @@ record OtherMembers(String group, List<Placed> placed, List<PodState> waiting) {
             }
         }
         return found;
+    }
+
+    /** Members that each have a volume of their own besides are still two copies. */
+    private static boolean haveSameData(PodState pod, PodState other) {
+        List<String> own = pod.claims().stream().map(PodState.Mount::claim).toList();
+        List<String> others = other.claims().stream().map(PodState.Mount::claim).toList();
+        return own.containsAll(others)
+                || others.containsAll(own)
+                || (pod.deployment().isPresent() && pod.deployment().equals(other.deployment()));
     }
 
     /** The node that a member is on, or that is held for it; -1 for none and for a lost one. */

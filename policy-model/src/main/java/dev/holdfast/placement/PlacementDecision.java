@@ -2,6 +2,7 @@ package dev.holdfast.placement;
 
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ReasonCode;
+import dev.holdfast.replica.VolumeInUse;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -40,6 +41,11 @@ public interface PlacementDecision {
      * when it is allowed.
      */
     Optional<ReasonCode> refusal(int node);
+
+    /** A volume of the pod that is in use on a node which an enforced policy refuses. */
+    default Optional<VolumeInUse> refusedVolume() {
+        return Optional.empty();
+    }
 
     /** Whether an enforced policy is what keeps the pod from starting now, and until when. */
     Optional<PlacementHold> hold();

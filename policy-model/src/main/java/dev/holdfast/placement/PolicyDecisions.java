@@ -3,6 +3,7 @@ package dev.holdfast.placement;
 import dev.holdfast.placement.PlaceValue.GoalValue;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ReasonCode;
+import dev.holdfast.replica.VolumeInUse;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import java.time.Instant;
@@ -69,6 +70,11 @@ record PolicyDecisions(
             }
         }
         return Optional.empty();
+    }
+
+    @Override
+    public Optional<VolumeInUse> refusedVolume() {
+        return policies.stream().flatMap(policy -> policy.refusedVolume().stream()).findFirst();
     }
 
     @Override

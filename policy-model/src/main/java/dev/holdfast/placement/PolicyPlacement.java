@@ -4,6 +4,7 @@ import dev.holdfast.placement.PlaceValue.GoalValue;
 import dev.holdfast.policy.Goal;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.replica.RoleContext;
+import dev.holdfast.replica.VolumeInUse;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeClasses;
 import dev.holdfast.view.NodeState;
@@ -49,6 +50,11 @@ final class PolicyPlacement {
     private final Kind[] kinds;
     private final Optional<NodeRanking> ranking;
     private final Optional<Instant> drainedUntil;
+    private final Optional<VolumeInUse> inUse;
+
+    /** The id of the node of {@link #inUse}; -1 for none. */
+    private final int volumeNode;
+
     private boolean tooMuchWork;
 
     /** The nodes that may get another answer than the rest of their class. */
@@ -113,6 +119,9 @@ final class PolicyPlacement {
         this.alike = new InterchangeableNodes(classes, roles, pod);
         this.exceptions = exclusions.exceptions();
         alike.occupied().forEach(exceptions::set);
+        this.inUse = VolumeInUse.of(view, pod).stream().findFirst();
+        this.volumeNode = inUse.map(used -> view.nodeId(used.node().name())).orElse(-1);
+        inUse.ifPresent(_ -> exceptions.set(volumeNode));
         this.kinds = new Kind[alike.count()];
         findExamples(true);
         // Members that are tied to the same room of a Required spread must not keep each other out.
@@ -311,6 +320,9 @@ final class PolicyPlacement {
      * @param least the least rank that is allowed
      */
     byte verdict(int node, int least) {
+        if (inUse.isPresent() && node == volumeNode) {
+            return exclusions.ofRequired(node, false);
+        }
         Kind kind = kind(node);
         if (kind.excluded != PLACE) {
             return kind == EXCLUDED ? exclusions.of(node, classes.of(node)) : kind.excluded;
@@ -356,7 +368,13 @@ final class PolicyPlacement {
     /** How good a node is. */
     NodeScore score(int node) {
         NodeScore ofKind = kind(node).score;
-        return ranking.isPresent() ? ranking.get().addTo(ofKind, node) : ofKind;
+        NodeScore usual = ranking.isPresent() ? ranking.get().addTo(ofKind, node) : ofKind;
+        return inUse.isPresent() ? usual.given(inUse.get(), view, node) : usual;
+    }
+
+    /** The volume in use, if this policy keeps the pod from its node. */
+    Optional<VolumeInUse> refusedVolume() {
+        return inUse.filter(_ -> enforced() && verdict(volumeNode, best()) != PLACE);
     }
 
     /** The scores of the first of many nodes. */

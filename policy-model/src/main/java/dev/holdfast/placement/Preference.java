@@ -2,6 +2,8 @@ package dev.holdfast.placement;
 
 /** What gives one allowed node a higher score than another. */
 public enum Preference {
+    /** Another pod uses a volume of the pod there. */
+    VOLUME_IN_USE,
     /** More of the pod's volumes have a current copy there. */
     BESIDE_DATA,
     /** More of them have one in its rack. */

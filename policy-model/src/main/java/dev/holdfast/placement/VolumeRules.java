@@ -75,11 +75,13 @@ final class VolumeRules {
         return UsableNodes.missingDriver(view, pod, node);
     }
 
-    /** Why the policy refuses the node for good; null when it does not. */
-    @Nullable ReasonCode refusal(int id, NodeState node) {
-        if (!withinValues.isEmpty() && !withinValues.contains(topology.value(within, id))) {
-            return ReasonCode.COPIES_OUTSIDE;
-        }
+    /** Whether {@code volume.within} wants the pod in another domain. */
+    boolean isOutside(int node) {
+        return !withinValues.isEmpty() && !withinValues.contains(topology.value(within, node));
+    }
+
+    /** Why a Required dataLocality refuses the node; null when it does not. */
+    @Nullable ReasonCode refusal(NodeState node) {
         if (role.dataLocality().mode() != DataLocality.Mode.Required) {
             return null;
         }

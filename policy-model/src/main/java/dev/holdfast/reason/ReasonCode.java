@@ -71,6 +71,10 @@ public enum ReasonCode {
     POLICY_FULL("HF3001", "the policy has as many members as Holdfast can guard"),
     /** The node for a volume cannot be chosen now. */
     CHOICE_WAITS("HF3002", "the node for the volume cannot be chosen now"),
+    /** Another scheduler has preempted pods there. */
+    ROOM_CLEARED("HF3003", "the node's room was cleared for a pod of another scheduler"),
+    /** Two schedulers have given away the same room. */
+    ROOM_TAKEN("HF3004", "another scheduler has just given the node's room away"),
     /** An eviction would lose reads or writes. */
     QUORUM_LOST("HF4001", "the data could not be read or written without the pod"),
     /** An eviction would break a goal, and the policy says {@code keep: Survive}. */

@@ -21,7 +21,8 @@ public record ClaimState(
         Optional<String> selectedNode,
         Optional<String> storageClass,
         boolean deleted,
-        long created) {
+        long created,
+        AccessModes access) {
     /** The annotation by which kube-scheduler tells a provisioner where to make the volume. */
     public static final String SELECTED_NODE = "volume.kubernetes.io/selected-node";
 
@@ -38,7 +39,17 @@ public record ClaimState(
             Optional<String> volume,
             Optional<String> storageClass,
             boolean deleted) {
-        this(namespace, name, "", labels, volume, Optional.empty(), storageClass, deleted, 0);
+        this(
+                namespace,
+                name,
+                "",
+                labels,
+                volume,
+                Optional.empty(),
+                storageClass,
+                deleted,
+                0,
+                AccessModes.UNKNOWN);
     }
 
     /** {@code namespace/name}. */
@@ -62,7 +73,8 @@ public record ClaimState(
                 Optional.of(node),
                 storageClass,
                 deleted,
-                created);
+                created,
+                access);
     }
 
     /** The claim that is made in its place, which waits for a volume. */
@@ -81,6 +93,7 @@ public record ClaimState(
                 Optional.empty(),
                 storageClass,
                 deleted,
-                created);
+                created,
+                access);
     }
 }

@@ -29,6 +29,7 @@ import java.util.regex.Pattern;
  * @param constraints where it may run by its own spec
  * @param refused kube-scheduler said that it found no node, and that we refused some
  * @param unschedulable why kube-scheduler found no node, in its words; empty if it has not said so
+ * @param attempted it has no node, and the condition PodScheduled says why
  * @param scheduler its schedulerName
  * @param marked it requests {@link WellKnown#MEMBER}
  * @param located it has an annotation that says where it runs, see {@link DomainLabels}
@@ -56,6 +57,7 @@ public record PodState(
         SchedulingConstraints constraints,
         boolean refused,
         String unschedulable,
+        boolean attempted,
         String scheduler,
         boolean marked,
         boolean located,
@@ -70,6 +72,7 @@ public record PodState(
         past = ready ? Past.WAS_READY : past;
         starting = starting && !ready;
         unschedulable = node.isEmpty() ? unschedulable : "";
+        attempted = attempted && node.isEmpty();
         supposed = supposed && ready;
         unreadySince = ready ? 0 : unreadySince;
     }
@@ -221,6 +224,7 @@ public record PodState(
         public SchedulingConstraints constraints = SchedulingConstraints.NONE;
         public boolean refused;
         public String unschedulable = "";
+        public boolean attempted;
         public String scheduler = Schedulers.DEFAULT;
         public boolean marked;
         public boolean located;
@@ -253,6 +257,7 @@ public record PodState(
             constraints = pod.constraints;
             refused = pod.refused;
             unschedulable = pod.unschedulable;
+            attempted = pod.attempted;
             scheduler = pod.scheduler;
             marked = pod.marked;
             located = pod.located;
@@ -283,6 +288,7 @@ public record PodState(
                     constraints,
                     refused,
                     unschedulable,
+                    attempted,
                     scheduler,
                     marked,
                     located,

@@ -25,7 +25,8 @@ public record VolumeState(
         Copies copies,
         String driver,
         Map<String, String> attributes,
-        String stored) {
+        String stored,
+        AccessModes access) {
     private static final Set<String> CLOUD_SERVICES =
             Set.of(
                     "efs.csi.aws.com",
@@ -49,9 +50,9 @@ public record VolumeState(
         attributes = Map.copyOf(attributes);
     }
 
-    /** Without attributes and annotation. */
+    /** Without attributes, annotation and access modes. */
     public VolumeState(String name, NodeAffinity affinity, Copies copies, String driver) {
-        this(name, affinity, copies, driver, Map.of(), "");
+        this(name, affinity, copies, driver, Map.of(), "", AccessModes.UNKNOWN);
     }
 
     /** Whether a plug-in keeps its data on one node, however many the affinity matches. */
@@ -74,7 +75,7 @@ public record VolumeState(
 
     /** The same volume with other copies. */
     public VolumeState withCopies(Copies others) {
-        return new VolumeState(name, affinity, others, driver, attributes, stored);
+        return new VolumeState(name, affinity, others, driver, attributes, stored, access);
     }
 
     /** Where the copies of a volume lie. */

@@ -11,6 +11,7 @@ import dev.holdfast.reason.Kubectl;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ToDo;
 import dev.holdfast.replica.UsableNodes;
+import dev.holdfast.replica.VolumeInUse;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
@@ -43,6 +44,7 @@ public final class PodPlaces {
     private final PlacementDecision decision;
 
     private final List<OfNode> nodes;
+    private final List<VolumeInUse> inUse;
 
     /** The nodes that the policies allow because the pod has waited. */
     private final Set<String> afterItsWait;
@@ -69,7 +71,7 @@ public final class PodPlaces {
 
         /** What Kubernetes has against it. */
         public Optional<Obstacle> obstacle() {
-            return room.obstacle(pod, node);
+            return PodPlaces.this.obstacle(node);
         }
 
         /** Whether the policies allow it, enforced or not. */
@@ -84,15 +86,33 @@ public final class PodPlaces {
     }
 
     private PodPlaces(
-            ClusterView view, NodeFit room, PodState pod, Instant now, PlacementDecision decision) {
+            ClusterView view,
+            NodeFit room,
+            PodState pod,
+            Instant now,
+            PlacementDecision decision,
+            List<VolumeInUse> inUse) {
         this.view = view;
         this.room = room;
         this.pod = pod;
         this.now = now;
         this.decision = decision;
+        this.inUse = inUse;
         this.nodes = view.nodes().stream().map(OfNode::new).toList();
         this.afterItsWait =
                 Placement.hasWaited(view, pod, now) ? Set.copyOf(allowedOfOffered(pod)) : Set.of();
+    }
+
+    /**
+     * kube-scheduler would bind the pod away from a volume in use, but it would not start there.
+     */
+    private Optional<Obstacle> obstacle(NodeState node) {
+        for (VolumeInUse used : inUse) {
+            if ((used.alone() || !used.node().name().equals(node.name())) && !pod.isParked()) {
+                return Optional.of(Obstacle.of(Kind.VolumeInUse, used.user().name()));
+            }
+        }
+        return room.obstacle(pod, node);
     }
 
     /** The answer in a view as it is. */
@@ -105,12 +125,18 @@ public final class PodPlaces {
         PodState waiting = pod.isPending() ? pod.reservedOn(Optional.empty()) : WhatIf.waiting(pod);
         boolean known = waiting.equals(view.pod(pod.namespace(), pod.name()));
         ClusterView with = known ? view : view.apply(new Change.PodPut(waiting));
-        return new PodPlaces(with, room, waiting, now, Placement.beforeWait(with, waiting, now));
+        return new PodPlaces(
+                with,
+                room,
+                waiting,
+                now,
+                Placement.beforeWait(with, waiting, now),
+                VolumeInUse.of(view, pod));
     }
 
     /** The answer of the extender where the pod's policies are only assumed, and locality is on. */
     public PodPlaces byLocality() {
-        return new PodPlaces(view, room, pod, now, new LocalityDecision(view, pod));
+        return new PodPlaces(view, room, pod, now, new LocalityDecision(view, pod), inUse);
     }
 
     /** Orders nodes from the worst to the best. */
@@ -282,7 +308,7 @@ public final class PodPlaces {
     private Obstacle hardest(OfNode one) {
         Obstacle first = one.obstacle().orElseThrow();
         return first.kind() == Kind.Cordoned
-                ? room.obstacle(pod, WhatIf.uncordoned(one.node)).orElse(first)
+                ? obstacle(WhatIf.uncordoned(one.node)).orElse(first)
                 : first;
     }
 

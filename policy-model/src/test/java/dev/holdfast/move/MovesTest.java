@@ -378,4 +378,17 @@ class MovesTest {
 
         assertThat(moves().next()).isEmpty();
     }
+
+    @Test
+    void aMemberStaysWhileAnotherPodUsesItsVolume() {
+        bare("c1", "b1", "b2");
+        cluster.replicated("db-1", Amount.Word.One, "a1", "b1", "c1");
+        policy(THREE);
+        assertThat(moves().of(cluster.pod("db-1"))).isInstanceOf(Move.class);
+
+        cluster.pod("backup", Optional.of("b1"), Map.of(), List.of("data-db-1"));
+
+        assertThat(((StayReason) moves().of(cluster.pod("db-1"))).cause())
+                .isEqualTo(Cause.VOLUME_IN_USE);
+    }
 }

@@ -190,16 +190,6 @@ final class LocalityTest {
     }
 
     @Test
-    void aPodIsNotDrawnAwayFromTheNodeWhereItsVolumeStaysAttached() {
-        SmallCluster cluster =
-                single(false).pod("old", Optional.of("c1"), Map.of(), List.of("data-db-0"));
-        assertThat(order(cluster, "db-0")).isEqualTo("none");
-
-        assertThat(order(cluster.change("old", pod -> pod.terminating = true), "db-0"))
-                .startsWith("a1 b1 >");
-    }
-
-    @Test
     void membersUnderWarnThatCanTakeNoCopyAreNotDrawnToOneZone() {
         SmallCluster cluster =
                 cluster("db-0", "db-1")

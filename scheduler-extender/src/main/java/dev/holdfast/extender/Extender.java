@@ -10,8 +10,10 @@ import dev.holdfast.view.PolicyWait;
 import dev.holdfast.view.ViewState;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
+import java.util.BitSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -25,6 +27,7 @@ public final class Extender {
     private final Preemption preemption;
     private final FailurePolicy failurePolicy;
     private final InstantSource clock;
+    private final ClosedNodes closedNodes;
     private final PodMemory pods = new PodMemory();
     private volatile NodeTable table = NodeTable.of(ClusterView.EMPTY);
 
@@ -33,12 +36,22 @@ public final class Extender {
      * @param clock tells how long a pod has waited, and how long a node has been NotReady
      */
     public Extender(Supplier<ViewState> views, InstantSource clock, FailurePolicy failurePolicy) {
+        this(views, clock, failurePolicy, ClosedNodes.NONE);
+    }
+
+    /** The same beside other schedulers. */
+    public Extender(
+            Supplier<ViewState> views,
+            InstantSource clock,
+            FailurePolicy failurePolicy,
+            ClosedNodes closedNodes) {
         this(
                 views,
                 (view, pod, effort) -> effort.decide(view, pod, clock.instant()),
                 (view, victims) -> Eviction.mayPreempt(view, victims, clock.instant()),
                 failurePolicy,
-                clock);
+                clock,
+                closedNodes);
     }
 
     /** With other rules than the engine's, for tests of the protocol. */
@@ -47,7 +60,7 @@ public final class Extender {
             PlacementRules rules,
             VictimCheck victims,
             FailurePolicy failurePolicy) {
-        this(views, rules, victims, failurePolicy, InstantSource.system());
+        this(views, rules, victims, failurePolicy, InstantSource.system(), ClosedNodes.NONE);
     }
 
     private Extender(
@@ -55,8 +68,10 @@ public final class Extender {
             PlacementRules rules,
             VictimCheck victims,
             FailurePolicy failurePolicy,
-            InstantSource clock) {
+            InstantSource clock,
+            ClosedNodes closedNodes) {
         this.clock = clock;
+        this.closedNodes = closedNodes;
         this.views = views;
         this.rules = rules;
         this.preemption = new Preemption(victims, failurePolicy);
@@ -83,7 +98,8 @@ public final class Extender {
                     Optional.of(hold(names, args, view));
             case ViewState.Ready(ClusterView view) ->
                     rules.decide(view, args.pod(), effort)
-                            .map(decision -> filter(names, args, view, decision));
+                            .map(decision ->
+                                    filter(names, args, view, decision, closed(view, args, body)));
             case ViewState.Incomplete(String reason) ->
                     Optional.of(notReady(text(ReasonCode.VIEW_INCOMPLETE, reason), args));
             case ViewState.Stale stale -> Optional.of(filterOnStaleView(args, stale));
@@ -128,22 +144,36 @@ public final class Extender {
                 .because("too_large");
     }
 
+    /** The ids of the offered nodes that are closed to the pod. */
+    private BitSet closed(ClusterView view, ExtenderArgs args, byte[] body) {
+        BitSet ids = new BitSet();
+        for (String node : closedNodes.of(view, body, Set.of())) {
+            int id = view.nodeId(node);
+            if (id >= 0 && args.nodes().has(id)) {
+                ids.set(id);
+            }
+        }
+        return ids;
+    }
+
     private ExtenderAnswer filter(
-            NodeTable names, ExtenderArgs args, ClusterView view, PlacementDecision decision) {
+            NodeTable names,
+            ExtenderArgs args,
+            ClusterView view,
+            PlacementDecision decision,
+            BitSet closed) {
         if (isPending(decision, view, args.pod())) {
             return failurePolicy == FailurePolicy.Ignore
                     ? FilterAnswer.all(ExtenderOutcome.UNCHECKED, args)
                     : notReady(ReasonCode.POLICY_PENDING.text(), args);
         }
-        if (!decision.applies()) {
-            return FilterAnswer.all(ExtenderOutcome.NO_POLICY, args)
-                    .with(sampling(args, decision, view));
-        }
         ExtenderAnswer answer =
-                decision.enforced()
-                        ? FilterAnswer.judged(names, args, decision, failurePolicy)
-                        : FilterAnswer.all(ExtenderOutcome.OK, args);
-        return answer.with(sampling(args, decision, view));
+                (decision.applies() && decision.enforced()) || !closed.isEmpty()
+                        ? FilterAnswer.judged(names, args, decision, closed, failurePolicy)
+                        : FilterAnswer.all(
+                                decision.applies() ? ExtenderOutcome.OK : ExtenderOutcome.NO_POLICY,
+                                args);
+        return answer.with(sampling(args, decision, view), decision.refusedVolume());
     }
 
     /** Policies that warn refuse nothing, whatever else is not known. */
@@ -234,7 +264,8 @@ public final class Extender {
         return switch (views.get()) {
             case ViewState.Ready _ when isHeld(args.pod()) ->
                     Preemption.none(args, ReasonCode.AWAITS_POLICY);
-            case ViewState.Ready(ClusterView view) -> preempt(args, view);
+            case ViewState.Ready(ClusterView view) ->
+                    preempt(args, view, closedNodes.of(view, body, args.victims()));
             case ViewState.Incomplete(String reason) ->
                     unavailable(text(ReasonCode.VIEW_INCOMPLETE, reason), args);
             case ViewState.Stale(String reason, var _) ->
@@ -242,11 +273,11 @@ public final class Extender {
         };
     }
 
-    private ExtenderAnswer preempt(PreemptionArgs args, ClusterView view) {
+    private ExtenderAnswer preempt(PreemptionArgs args, ClusterView view, Set<String> closed) {
         PlacementDecision decision = rules.decide(view, args.pod(), WorkLimit.FULL).orElseThrow();
         return isPending(decision, view, args.pod())
                 ? unavailable(ReasonCode.POLICY_PENDING.text(), args)
-                : preemption.answer(args, view, decision);
+                : preemption.answer(args, view, decision, closed);
     }
 
     /**

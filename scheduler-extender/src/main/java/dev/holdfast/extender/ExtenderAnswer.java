@@ -1,6 +1,7 @@
 package dev.holdfast.extender;
 
 import dev.holdfast.reason.ReasonCode;
+import dev.holdfast.replica.VolumeInUse;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +17,7 @@ import java.util.Optional;
  * @param offered how many nodes were offered
  * @param refused how many nodes were refused, by the code of the reason
  * @param sampling what the request tells about kube-scheduler's choice of nodes, if anything
+ * @param refusedVolume a volume of the pod that is in use on a node which its policy refuses
  */
 public record ExtenderAnswer(
         int status,
@@ -25,7 +27,8 @@ public record ExtenderAnswer(
         String pod,
         int offered,
         Map<String, Integer> refused,
-        Optional<Sampling> sampling) {
+        Optional<Sampling> sampling,
+        Optional<VolumeInUse> refusedVolume) {
     /**
      * About so many nodes an answer says everything, as people want to read it. About more it
      * leaves out what kube-scheduler has no use for.
@@ -44,15 +47,26 @@ public record ExtenderAnswer(
             String pod,
             int offered,
             Map<String, Integer> refused) {
-        this(status, body, outcome, problem, pod, offered, refused, Optional.empty());
+        this(
+                status,
+                body,
+                outcome,
+                problem,
+                pod,
+                offered,
+                refused,
+                Optional.empty(),
+                Optional.empty());
     }
 
-    ExtenderAnswer with(Optional<Sampling> seen) {
-        return new ExtenderAnswer(status, body, outcome, problem, pod, offered, refused, seen);
+    ExtenderAnswer with(Optional<Sampling> seen, Optional<VolumeInUse> volume) {
+        return new ExtenderAnswer(
+                status, body, outcome, problem, pod, offered, refused, seen, volume);
     }
 
     ExtenderAnswer because(String mistake) {
-        return new ExtenderAnswer(status, body, outcome, mistake, pod, offered, refused, sampling);
+        return new ExtenderAnswer(
+                status, body, outcome, mistake, pod, offered, refused, sampling, refusedVolume);
     }
 
     static ExtenderAnswer refusedAll(byte[] body, String pod, int offered, ReasonCode reason) {

@@ -3,6 +3,7 @@ package dev.holdfast.extender;
 import dev.holdfast.placement.PlacementDecision;
 import dev.holdfast.reason.ReasonCode;
 import java.nio.charset.StandardCharsets;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
 import tools.jackson.core.io.JsonStringEncoder;
@@ -43,10 +44,17 @@ final class FilterAnswer {
     private static final int FIRST_UNKNOWN = -1;
 
     private static final int UNKNOWN = ReasonCode.NODE_UNKNOWN.number();
+    private static final byte CLOSED = (byte) ReasonCode.ROOM_CLEARED.number();
 
     private final NodeTable table;
     private final ExtenderArgs args;
     private final PlacementDecision decision;
+    private final BitSet closed;
+
+    /**
+     * An error makes kube-scheduler drop the pod's nomination, or under Ignore all our refusals.
+     */
+    private final boolean errorIsHarmless;
 
     /** Of a node that the view does not know. */
     private final int ofUnknown;
@@ -72,13 +80,19 @@ final class FilterAnswer {
             NodeTable table,
             ExtenderArgs args,
             PlacementDecision decision,
+            BitSet closed,
             FailurePolicy failurePolicy) {
         this.table = table;
         this.args = args;
         this.decision = decision;
+        this.closed = closed;
+        this.errorIsHarmless =
+                failurePolicy == FailurePolicy.Fail && args.pod().reservedNode().isEmpty();
         this.verdicts = new byte[args.nodes().knownCount()];
         this.ofUnknown =
-                failurePolicy == FailurePolicy.Ignore ? PlacementDecision.ALLOWED : UNKNOWN;
+                failurePolicy == FailurePolicy.Ignore || !decision.enforced()
+                        ? PlacementDecision.ALLOWED
+                        : UNKNOWN;
     }
 
     /** Every node passes, in the order in which it came. */
@@ -123,21 +137,30 @@ final class FilterAnswer {
     }
 
     /**
-     * The nodes that the decision allows; what the view does not know is judged by the
-     * failurePolicy.
+     * The nodes that an enforced decision allows, and that are not closed; what the view does not
+     * know is judged by the failurePolicy.
      */
     static ExtenderAnswer judged(
             NodeTable table,
             ExtenderArgs args,
             PlacementDecision decision,
+            BitSet closed,
             FailurePolicy failurePolicy) {
-        return new FilterAnswer(table, args, decision, failurePolicy).write();
+        return new FilterAnswer(table, args, decision, closed, failurePolicy).write();
     }
 
     private ExtenderAnswer write() {
         judge();
         limitTexts();
         int count = args.nodes().count();
+        // kube-scheduler hears nothing when a hold ends. After an error it tries again by itself.
+        if (nodes[PlacementDecision.ALLOWED] == 0 && nodes[CLOSED] > 0 && errorIsHarmless) {
+            return error(
+                    ExtenderOutcome.REFUSED_ALL,
+                    ReasonCode.ROOM_CLEARED.text(),
+                    args.pod().key(),
+                    count);
+        }
         boolean inFull = count <= ExtenderAnswer.READABLE || nodes[PlacementDecision.ALLOWED] == 0;
         GrowingBytes refused = inFull ? everyRefused() : oneOfEachReason();
         int lists = 1 + Math.max(1, allowedLength) + refused.length();
@@ -161,9 +184,14 @@ final class FilterAnswer {
      */
     private void judge() {
         CandidateNodes offered = args.nodes();
-        decision.verdicts(offered.known(), verdicts);
+        if (decision.enforced()) {
+            decision.verdicts(offered.known(), verdicts);
+        }
         for (int i = 0; i < verdicts.length; i++) {
             int id = offered.known(i);
+            if (closed.get(id) && verdicts[i] == PlacementDecision.ALLOWED) {
+                verdicts[i] = CLOSED;
+            }
             count(verdicts[i], id, table.elementLength(id));
         }
         for (int i = 0; i < offered.unknownCount(); i++) {

@@ -50,7 +50,7 @@ final class Preemption {
 
     /** One call after the other: none may miss whom another one lets die. */
     synchronized ExtenderAnswer answer(
-            PreemptionArgs args, ClusterView view, PlacementDecision decision) {
+            PreemptionArgs args, ClusterView view, PlacementDecision decision, Set<String> closed) {
         Map<String, PodState> members = membersAmongVictims(args, view);
         Map<String, Integer> dropped = new HashMap<>();
         GrowingBytes out = new GrowingBytes(1024).append("{\"NodeNameToMetaVictims\":{");
@@ -70,6 +70,8 @@ final class Preemption {
             @Nullable String reason = null;
             if (refusals.get(i).isPresent()) {
                 reason = refusals.get(i).get().code();
+            } else if (closed.contains(candidate.node())) {
+                reason = ReasonCode.ROOM_CLEARED.code();
             } else if (!lost.isEmpty() && (++checks > MOST_CHECKS || !mayLose(now, lost))) {
                 reason = VICTIMS;
             }
@@ -149,8 +151,7 @@ final class Preemption {
      */
     private static Map<String, PodState> membersAmongVictims(
             PreemptionArgs args, ClusterView view) {
-        Set<String> wanted = new HashSet<>();
-        args.candidates().forEach(candidate -> wanted.addAll(candidate.victims()));
+        Set<String> wanted = args.victims();
         Map<String, PodState> found = new HashMap<>();
         if (wanted.isEmpty()) {
             return found;

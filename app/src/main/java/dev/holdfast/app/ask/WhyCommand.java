@@ -1,16 +1,24 @@
 package dev.holdfast.app.ask;
 
+import dev.holdfast.controller.SchedulerWatch;
 import dev.holdfast.dryrun.PodName;
 import dev.holdfast.dryrun.Printout;
 import dev.holdfast.dryrun.Questions;
 import dev.holdfast.dryrun.Unanswerable;
 import dev.holdfast.exit.CommandFailed;
 import dev.holdfast.exit.ExitCode;
+import dev.holdfast.kube.ClusterClient;
+import dev.holdfast.policy.WellKnown;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.Schedulers;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.PrintWriter;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -49,6 +57,20 @@ public final class WhyCommand implements Callable<Integer> {
         }
         Questions cluster =
                 source.judged(List.of(), Optional.of(pod.namespace()), ExitCode.DATA, err);
-        return output.print(out, err, Printout.of(cluster.why(pod)));
+        return output.print(out, err, Printout.of(cluster.why(pod, scheduler(cluster, pod))));
+    }
+
+    /** Only a pod that waits for Holdfast's kube-scheduler is worth a look at its Lease. */
+    private Schedulers.State scheduler(Questions cluster, PodName name) throws CommandFailed {
+        @Nullable PodState pod = cluster.situation().view().pod(name.namespace(), name.name());
+        if (pod == null
+                || !pod.isPending()
+                || !pod.scheduler().equals(WellKnown.SCHEDULER)
+                || !source.isLive(List.of())) {
+            return Schedulers.State.UNWATCHED;
+        }
+        try (KubernetesClient client = source.runningCluster().client()) {
+            return SchedulerWatch.lookOnce(ClusterClient.impatient(client), Instant.now());
+        }
     }
 }

@@ -1,10 +1,13 @@
 package dev.holdfast.app.service;
 
+import dev.holdfast.cluster.object.OccupantReader;
+import dev.holdfast.extender.ClosedNodes;
 import dev.holdfast.extender.Extender;
 import dev.holdfast.extender.ExtenderAnswer;
 import dev.holdfast.extender.ExtenderOutcome;
-import dev.holdfast.extender.Sampling;
 import dev.holdfast.extender.WorkLimit;
+import dev.holdfast.fit.Occupant;
+import dev.holdfast.guard.room.SharedNodes;
 import dev.holdfast.serving.Endpoint;
 import dev.holdfast.serving.Endpoint.Runs;
 import dev.holdfast.serving.Reply;
@@ -25,6 +28,9 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The extender's verbs as endpoints, counted and logged. Filter and prioritize are tried on the
@@ -34,7 +40,7 @@ final class ExtenderEndpoints {
     private static final Logger LOG = LoggerFactory.getLogger(ExtenderEndpoints.class);
     static final String SERVICE = "extender";
 
-    private final Consumer<Sampling> sampling;
+    private final Consumer<ExtenderAnswer> answered;
     private final MeterRegistry registry;
     private final Set<String> misconfigured = ConcurrentHashMap.newKeySet();
     private final Map<String, Counter> refused = new ConcurrentHashMap<>();
@@ -44,24 +50,23 @@ final class ExtenderEndpoints {
         Optional<ExtenderAnswer> answer(byte[] body, WorkLimit effort);
     }
 
-    private ExtenderEndpoints(Consumer<Sampling> sampling, MeterRegistry registry) {
-        this.sampling = sampling;
+    private ExtenderEndpoints(Consumer<ExtenderAnswer> answered, MeterRegistry registry) {
+        this.answered = answered;
         this.registry = registry;
     }
 
     /**
      * Under {@code /extender/}.
      *
-     * @param sampling is handed what a filter call tells about kube-scheduler's samples; must not
-     *     wait
+     * @param answered is handed each answer; must not wait
      */
     static List<Endpoint> of(
             Extender extender,
-            Consumer<Sampling> sampling,
+            Consumer<ExtenderAnswer> answered,
             Consumer<ExtenderAnswer> refusedPreemptions,
             Backpressure pressure,
             MeterRegistry registry) {
-        ExtenderEndpoints endpoints = new ExtenderEndpoints(sampling, registry);
+        ExtenderEndpoints endpoints = new ExtenderEndpoints(answered, registry);
         return List.of(
                 pressure.before(
                         endpoints
@@ -85,7 +90,28 @@ final class ExtenderEndpoints {
                         Optional.empty()));
     }
 
-    /** The same without counting and logging, for the requests that the process makes to itself. */
+    /** Reads the whole pod of a call, but only while another scheduler holds room. */
+    static ClosedNodes closedNodes(SharedNodes nodes) {
+        return (view, body, victims) -> nodes.closedTo(view, () -> wholePod(body), victims);
+    }
+
+    private static Optional<Occupant> wholePod(byte[] body) {
+        try {
+            Map<?, ?> pod =
+                    JsonMapper.shared()
+                            .readerFor(Map.class)
+                            .without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                            .at("/Pod")
+                            .readValue(body);
+            return OccupantReader.read(pod);
+        } catch (JacksonException _) {
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * The verbs without counting and logging, for the requests that the process makes to itself.
+     */
     static List<WarmUp.Rehearsal> rehearsals(Extender extender, ClusterView view) {
         List<byte[]> bodies = WarmUpBodies.calls(view);
         return List.of(
@@ -132,7 +158,7 @@ final class ExtenderEndpoints {
 
     private Reply observe(String verb, ExtenderAnswer answer) {
         answer.refused().forEach((code, nodes) -> counter(code).increment(nodes));
-        answer.sampling().ifPresent(sampling);
+        answered.accept(answer);
         log(verb, answer);
         return reply(answer);
     }

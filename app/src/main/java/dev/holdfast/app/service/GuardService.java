@@ -3,6 +3,7 @@ package dev.holdfast.app.service;
 import dev.holdfast.admission.GuardCalls;
 import dev.holdfast.admission.GuardWebhooks;
 import dev.holdfast.admission.LocalityWebhook;
+import dev.holdfast.admission.RoomWebhooks;
 import dev.holdfast.admission.WebhookAnswer;
 import dev.holdfast.admission.WorkloadWebhooks;
 import dev.holdfast.app.config.AdmissionConfig;
@@ -31,7 +32,9 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -50,6 +53,7 @@ final class GuardService implements AutoCloseable {
     private final LocalityWebhook locality;
     private final GuardWebhooks hooks;
     private final WorkloadWebhooks workloads;
+    private final Optional<RoomWebhooks> room;
 
     /** Begins to watch the ledgers. The client stays the caller's. */
     GuardService(LiveSource source, Configuration configuration, MeterRegistry registry) {
@@ -85,6 +89,7 @@ final class GuardService implements AutoCloseable {
         Consumer<Refusal> refusals = restarts::note;
         GuardCalls calls = new GuardCalls(states, refusals.andThen(events::tell));
         this.hooks = new GuardWebhooks(calls, guard);
+        this.room = source.unbound().map(unbound -> new RoomWebhooks(states, unbound.nodes()));
         this.owners = new ApiServerOwners(impatient);
         this.locality =
                 new LocalityWebhook(
@@ -110,6 +115,20 @@ final class GuardService implements AutoCloseable {
 
     /** The webhooks by the last part of their paths. */
     Map<String, Function<Request, CompletableFuture<WebhookAnswer>>> hooks() {
+        var all = new HashMap<>(ofGuard());
+        room.ifPresent(shared -> {
+            // Before the guard, so that a refused binding leaves no entry in a ledger.
+            all.put(
+                    "bindings",
+                    request -> shared.ours(request.body(), () -> hooks.binding(request.body())));
+            all.put("room", request -> shared.ours(request.body()));
+            all.put("room-cleared", request -> shared.others(request.body()));
+            all.put("room-victims", request -> RoomWebhooks.victim(request.body()));
+        });
+        return all;
+    }
+
+    private Map<String, Function<Request, CompletableFuture<WebhookAnswer>>> ofGuard() {
         return Map.of(
                 "bindings", request -> hooks.binding(request.body()),
                 "claims", request -> hooks.claim(request.body()),
@@ -153,5 +172,9 @@ final class GuardService implements AutoCloseable {
 
     void refusedPreemption(ExtenderAnswer answer) {
         events.tellOfPreemption(answer.pod(), answer.refused());
+    }
+
+    void tellOfVolume(ExtenderAnswer answer) {
+        answer.refusedVolume().ifPresent(volume -> events.tellOfVolume(answer.pod(), volume));
     }
 }

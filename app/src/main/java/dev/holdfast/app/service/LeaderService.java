@@ -13,7 +13,9 @@ import dev.holdfast.controller.WebhookCoverage;
 import dev.holdfast.controller.autoscaler.AutoscalerHints;
 import dev.holdfast.controller.event.GenerationEvents;
 import dev.holdfast.controller.event.LabelEvents;
+import dev.holdfast.controller.event.PodEvents;
 import dev.holdfast.controller.event.PolicyEvents;
+import dev.holdfast.controller.event.SchedulerEvents;
 import dev.holdfast.controller.facts.WatchedResources;
 import dev.holdfast.controller.first.FirstPods;
 import dev.holdfast.controller.generated.GeneratedPolicies;
@@ -29,6 +31,7 @@ import dev.holdfast.controller.metrics.ServiceLevels;
 import dev.holdfast.controller.move.MovesBack;
 import dev.holdfast.controller.nominate.Nominations;
 import dev.holdfast.controller.placeholder.Placeholders;
+import dev.holdfast.controller.room.UnboundWatch;
 import dev.holdfast.controller.routing.Routing;
 import dev.holdfast.controller.status.PolicyStatuses;
 import dev.holdfast.controller.webhook.WebhookConfigurations;
@@ -68,6 +71,7 @@ final class LeaderService implements AutoCloseable {
             LiveCluster cluster,
             WebhookSetup hooks,
             Supplier<Schedulers> schedulers,
+            Optional<UnboundWatch> unbound,
             PrometheusMeterRegistry registry) {
         LeaseTerms terms =
                 LeaseTerms.of(
@@ -97,6 +101,9 @@ final class LeaderService implements AutoCloseable {
                 .filter(_ -> wanted.keepApart())
                 .ifPresent(name ->
                         installation.add(InstanceSpread.of(client, terms.namespace(), name)));
+        installation.add(
+                new SchedulerEvents(
+                        new PodEvents(client, InstanceName.NAME, Clock.systemUTC()), schedulers));
         PolicyStatuses statuses =
                 PolicyStatuses.of(
                         client,
@@ -165,8 +172,23 @@ final class LeaderService implements AutoCloseable {
         ControllerMetrics.register(firstPods, registry);
         AutoscalerHints marks = AutoscalerHints.of(client, wanted.markForAutoscalers(), mayWrite);
         ControllerMetrics.register(marks, registry);
+        // Victims wait only a second for it.
+        LeaderWork room =
+                LeaderWork.start(
+                        "holdfast-room",
+                        mayWrite,
+                        unbound
+                                .flatMap(watch ->
+                                        hooks.configurations()
+                                                .map(written ->
+                                                        written.forClearedNodes(
+                                                                watch::clearedNodes)))
+                                .stream()
+                                .toList());
+        unbound.ifPresent(watch -> watch.onCleared(room::wake));
         return new LeaderService(
                 leadership,
+                room,
                 // It asks about the eviction of each member.
                 LeaderWork.start("holdfast-marks", mayWrite, List.of(marks)),
                 // New databases wait for it, so it waits for nothing else.

@@ -1,5 +1,6 @@
 package dev.holdfast.app.service;
 
+import dev.holdfast.app.config.AdmissionConfig;
 import dev.holdfast.app.config.Configuration;
 import dev.holdfast.cluster.live.LiveCluster;
 import dev.holdfast.cluster.live.LiveOptions;
@@ -10,6 +11,7 @@ import dev.holdfast.controller.facts.PresetFactMaker;
 import dev.holdfast.controller.facts.WatchedResources;
 import dev.holdfast.controller.metrics.ControllerMetrics;
 import dev.holdfast.controller.metrics.SourceGauges;
+import dev.holdfast.controller.room.UnboundWatch;
 import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.exit.CommandFailed;
 import dev.holdfast.kube.config.Kubeconfig;
@@ -22,12 +24,17 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.Instant;
 import java.util.Optional;
 
-/** A cluster that is watched through its API server. */
+/**
+ * A cluster that is watched through its API server.
+ *
+ * @param unbound present where the webhooks give pods a kube-scheduler of our own
+ */
 record LiveSource(
         KubernetesClient apiServer,
         LiveCluster cluster,
         WebhookSetup hooks,
-        WatchedSchedulers watchedSchedulers)
+        WatchedSchedulers watchedSchedulers,
+        Optional<UnboundWatch> unbound)
         implements ClusterSource {
     /**
      * Starts the watch, and stands for election if the configuration says so.
@@ -58,11 +65,24 @@ record LiveSource(
         WebhookSetup hooks = WebhookSetup.of(client, configuration, cluster.options(), registry);
         WatchedSchedulers schedulers =
                 resources.add(WatchedSchedulers.start(client, configuration, registry));
+        Optional<UnboundWatch> unbound =
+                configuration
+                        .admission()
+                        .map(AdmissionConfig::schedulerName)
+                        .filter(name -> !name.isEmpty())
+                        .map(name ->
+                                resources.add(new UnboundWatch(client, name, cluster::restores)));
         ViewListener listener = ViewListener.NONE;
         if (configuration.leader().elect()) {
             LeaderService leader =
                     LeaderService.start(
-                            client, configuration.leader(), cluster, hooks, schedulers, registry);
+                            client,
+                            configuration.leader(),
+                            cluster,
+                            hooks,
+                            schedulers,
+                            unbound,
+                            registry);
             listener = resources.add(leader).listener();
         }
         LiveView view =
@@ -70,7 +90,7 @@ record LiveSource(
                         cluster.start(client, new PresetFactMaker(Presets::builtIn), listener));
         ControllerMetrics.register(view, registry);
         resources.add(SourceGauges.start(view::sources, registry));
-        return new LiveSource(client, cluster, hooks, schedulers);
+        return new LiveSource(client, cluster, hooks, schedulers, unbound);
     }
 
     @Override

@@ -5,6 +5,7 @@ import dev.holdfast.controller.event.PodEvents;
 import dev.holdfast.controller.metrics.PolicyCensus;
 import dev.holdfast.exit.CommandFailed;
 import dev.holdfast.exit.ExitCode;
+import dev.holdfast.extender.ClosedNodes;
 import dev.holdfast.extender.Extender;
 import dev.holdfast.serving.Endpoint;
 import dev.holdfast.serving.ListenerLimits;
@@ -108,7 +109,13 @@ public final class Service implements AutoCloseable {
                 guarding.isPresent() ? guarding.get()::withRecentBindings : source::state;
         Extender extender =
                 new Extender(
-                        views, InstantSource.system(), configuration.extender().failurePolicy());
+                        views,
+                        InstantSource.system(),
+                        configuration.extender().failurePolicy(),
+                        source.live()
+                                .flatMap(LiveSource::unbound)
+                                .map(watch -> ExtenderEndpoints.closedNodes(watch.nodes()))
+                                .orElse(ClosedNodes.NONE));
         Optional<PodEvents> events =
                 source.client()
                         .map(client -> new PodEvents(client, InstanceName.NAME, Clock.systemUTC()));
@@ -122,7 +129,10 @@ public final class Service implements AutoCloseable {
                 new ArrayList<>(
                         ExtenderEndpoints.of(
                                 extender,
-                                sampling::saw,
+                                answer -> {
+                                    answer.sampling().ifPresent(sampling::saw);
+                                    guarding.ifPresent(guard -> guard.tellOfVolume(answer));
+                                },
                                 answer ->
                                         guarding.ifPresent(
                                                 guard -> guard.refusedPreemption(answer)),

@@ -16,6 +16,7 @@ import dev.holdfast.placement.Placement;
 import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
+import dev.holdfast.view.Schedulers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -110,7 +111,9 @@ final class WhyCommandTest {
     }
 
     private static VolumeCopies copies(ClusterView view) {
-        return Why.of(Databases.without(view), pod(view), Instant.EPOCH).volumes().getFirst();
+        return Why.of(Databases.without(view), pod(view), Schedulers.State.UNWATCHED, Instant.EPOCH)
+                .volumes()
+                .getFirst();
     }
 
     private static PodState pod(ClusterView view) {

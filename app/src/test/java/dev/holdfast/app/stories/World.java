@@ -327,7 +327,8 @@ final class World {
                                         Optional.empty(),
                                         claim.storageClass(),
                                         false,
-                                        now.getEpochSecond())));
+                                        now.getEpochSecond(),
+                                        claim.access())));
             }
         }
     }

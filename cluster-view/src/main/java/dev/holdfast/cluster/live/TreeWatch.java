@@ -34,19 +34,28 @@ public final class TreeWatch implements AutoCloseable {
             String namespace,
             Consumer<Map<?, ?>> put,
             Consumer<ObjectId> gone) {
+        this(client, ListRequest.of(resource, namespace), put, gone);
+    }
+
+    /** The same for the objects of any list. */
+    public TreeWatch(
+            KubernetesClient client,
+            ListRequest list,
+            Consumer<Map<?, ?>> put,
+            Consumer<ObjectId> gone) {
+        ApiResource resource = list.resource();
         this.put = put;
         this.gone = gone;
         this.impatient = ClusterClient.impatient(client);
         this.watch =
                 new ResourceWatch(
                         client,
-                        ListRequest.of(resource, namespace)
-                                .inPagesOf(
-                                        resource.equals(Kinds.POD)
-                                                        || Set.of("apps", "policy")
-                                                                .contains(resource.group())
-                                                ? ReducedStore.PAGE
-                                                : PAGE),
+                        list.inPagesOf(
+                                resource.equals(Kinds.POD)
+                                                || Set.of("apps", "policy")
+                                                        .contains(resource.group())
+                                        ? ReducedStore.PAGE
+                                        : PAGE),
                         tree -> Optional.of(new ObservedObject.OfOther(tree)),
                         this::told);
         watch.start();
@@ -66,6 +75,11 @@ public final class TreeWatch implements AutoCloseable {
     public void look() {
         watch.look();
         watch.ask(impatient, ResourceWatch.LAST_ATTEMPT);
+    }
+
+    /** Lists all again, as is needed after etcd was restored. It may wait. */
+    public void startOver() {
+        watch.startOver();
     }
 
     /** Whether all objects have been told once. */

@@ -1,5 +1,6 @@
 package dev.holdfast.cluster.object;
 
+import dev.holdfast.view.AccessModes;
 import dev.holdfast.view.ClaimState;
 import java.util.Map;
 
@@ -18,7 +19,8 @@ final class ClaimReader {
                 claim.at("metadata").at("annotations").at(ClaimState.SELECTED_NODE).nonEmptyText(),
                 spec.at("storageClassName").nonEmptyText(),
                 goesWithItsPod(claim.at("metadata")),
-                Metadata.seconds(claim.at("metadata").at("creationTimestamp")));
+                Metadata.seconds(claim.at("metadata").at("creationTimestamp")),
+                AccessModes.of(spec.at("accessModes").textItems()));
     }
 
     /**

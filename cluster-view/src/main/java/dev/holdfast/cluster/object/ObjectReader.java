@@ -36,11 +36,11 @@ Node.status addresses capacity daemonEndpoints features images nodeInfo
 Node.status runtimeHandlers volumesAttached volumesInUse
 Node.status.conditions message reason
 PersistentVolume.metadata finalizers managedFields
-PersistentVolume.spec accessModes capacity persistentVolumeReclaimPolicy volumeMode
+PersistentVolume.spec capacity persistentVolumeReclaimPolicy volumeMode
 PersistentVolume.spec.claimRef apiVersion kind resourceVersion uid
 PersistentVolumeClaim.status accessModes capacity
 PersistentVolumeClaim.metadata finalizers managedFields
-PersistentVolumeClaim.spec accessModes resources
+PersistentVolumeClaim.spec resources
 Pod.metadata managedFields
 Pod.metadata.ownerReferences apiVersion blockOwnerDeletion uid
 Pod.spec dnsPolicy enableServiceLinks securityContext serviceAccount

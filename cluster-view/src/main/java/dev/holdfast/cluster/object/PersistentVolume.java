@@ -1,5 +1,6 @@
 package dev.holdfast.cluster.object;
 
+import dev.holdfast.view.AccessModes;
 import dev.holdfast.view.NodeAffinity;
 import java.util.Map;
 
@@ -21,4 +22,5 @@ public record PersistentVolume(
         String claim,
         NodeAffinity affinity,
         Map<String, String> attributes,
-        String stored) {}
+        String stored,
+        AccessModes access) {}

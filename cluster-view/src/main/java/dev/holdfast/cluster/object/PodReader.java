@@ -1,6 +1,7 @@
 package dev.holdfast.cluster.object;
 
 import dev.holdfast.policy.WellKnown;
+import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.PodAnnotations;
 import dev.holdfast.view.PodState;
@@ -77,6 +78,7 @@ public final class PodReader {
                 constraints(spec),
                 isRefused(Metadata.condition(pod, "PodScheduled")),
                 unschedulable(Metadata.condition(pod, "PodScheduled")),
+                Metadata.condition(pod, "PodScheduled").isPresent(),
                 SharedValues.of(spec.at("schedulerName").nonEmptyText().orElse(Schedulers.DEFAULT)),
                 isMarked(spec),
                 isLocated(metadata),
@@ -181,11 +183,14 @@ public final class PodReader {
 
     /**
      * The message, if it is kube-scheduler's count of refused nodes. An error may quote anything,
-     * and is left out.
+     * so only our own text about cleared room is kept of it.
      */
     public static String schedulersSummary(String message) {
-        return SUMMARY.matcher(message).lookingAt()
-                ? message.substring(0, Math.min(message.length(), LONGEST_SUMMARY))
+        if (SUMMARY.matcher(message).lookingAt()) {
+            return message.substring(0, Math.min(message.length(), LONGEST_SUMMARY));
+        }
+        return message.contains(ReasonCode.ROOM_CLEARED.code())
+                ? ReasonCode.ROOM_CLEARED.text()
                 : "";
     }
 

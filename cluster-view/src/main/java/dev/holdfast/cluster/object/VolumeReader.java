@@ -1,6 +1,7 @@
 package dev.holdfast.cluster.object;
 
 import dev.holdfast.policy.WellKnown;
+import dev.holdfast.view.AccessModes;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +52,8 @@ final class VolumeReader {
                 driver.endsWith("csi.ceph.com")
                         ? cephPlace(spec.at("csi").at("volumeAttributes"))
                         : Map.of(),
-                volume.at("metadata").at("annotations").at(WellKnown.STORED).text());
+                volume.at("metadata").at("annotations").at(WellKnown.STORED).text(),
+                AccessModes.of(spec.at("accessModes").textItems()));
     }
 
     private static Map<String, String> cephPlace(Field attributes) {

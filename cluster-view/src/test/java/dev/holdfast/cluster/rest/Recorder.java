@@ -8,6 +8,7 @@ import dev.holdfast.cluster.object.ObservedObject;
 import dev.holdfast.cluster.object.PersistentVolume;
 import dev.holdfast.cluster.object.StorageFact;
 import dev.holdfast.cluster.storage.StorageProfile;
+import dev.holdfast.view.AccessModes;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.VolumeState;
@@ -40,7 +41,8 @@ final class Recorder implements RestSource.Listener {
                                     "",
                                     new NodeAffinity(List.of()),
                                     Map.of(),
-                                    "")));
+                                    "",
+                                    AccessModes.UNKNOWN)));
         }
         changes.clear();
     }

@@ -9,6 +9,7 @@ import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.cluster.object.ObservedObject;
 import dev.holdfast.cluster.object.PersistentVolume;
 import dev.holdfast.policy.Amount;
+import dev.holdfast.view.AccessModes;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.NodeState;
@@ -166,7 +167,15 @@ final class RestProfilesTest {
         assembly.put(
                 new ObjectId("", "PersistentVolume", "", "pv"),
                 new ObservedObject.OfVolume(
-                        new PersistentVolume("pv", driver, handle, "", affinity, Map.of(), "")));
+                        new PersistentVolume(
+                                "pv",
+                                driver,
+                                handle,
+                                "",
+                                affinity,
+                                Map.of(),
+                                "",
+                                AccessModes.UNKNOWN)));
         RestReader.read(profile, answers(profile))
                 .forEach((id, facts) -> assembly.put(id, new ObservedObject.OfStorage(facts)));
         return assembly.view();

@@ -1,8 +1,10 @@
 package dev.holdfast.controller.event;
 
+import dev.holdfast.fit.Obstacle;
 import dev.holdfast.guard.Refusal;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ReasonCode;
+import dev.holdfast.replica.VolumeInUse;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
@@ -101,6 +103,24 @@ public final class RefusalEvents implements AutoCloseable {
                                             + causes
                                             + ". Make room, or add a node.")));
         }
+    }
+
+    /**
+     * Writes an event on a pod whose policy refuses the only node where it could start now.
+     *
+     * @param pod {@code namespace/name}
+     */
+    public void tellOfVolume(String pod, VolumeInUse volume) {
+        String[] name = pod.split("/", 2);
+        String note =
+                "This pod cannot start while %s, because a Required rule of its policy refuses that node. To start it, %s."
+                        .formatted(
+                                volume.text(),
+                                Obstacle.of(Obstacle.Kind.VolumeInUse, volume.user().name())
+                                        .fix(""));
+        thread.execute(() ->
+                pods.warn(
+                        name[0], name[1], new PodEvents.Warning("VolumeInUse", "Filtering", note)));
     }
 
     private void write(Refusal refusal) {

@@ -49,7 +49,7 @@ enum MoveState {
             case NO_GAIN -> NoGain;
             case NOT_RUNNING -> WaitingForMembers;
             case TOO_MUCH_WORK -> TooMuchWork;
-            case VOLUME_CANNOT_FOLLOW -> VolumeCannotFollow;
+            case VOLUME_CANNOT_FOLLOW, VOLUME_IN_USE -> VolumeCannotFollow;
             case DELETES_DATA -> DeletesData;
             case CHANGES_RACK -> ChangesRack;
             case NO_CONTROLLER -> NoController;

@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
 
 /**
  * What a managed cluster does to one webhook configuration: it may refuse entries, and add to their
- * selectors. For the leader's thread.
+ * selectors. For one thread at a time.
  */
 final class PlatformRules {
     /** Then a refused entry is tried again. */
@@ -32,7 +32,7 @@ final class PlatformRules {
 
     /** How the names of entries begin that no policy needs. */
     private static final Set<String> WITHOUT_POLICY =
-            Set.of("first-pods", "locality", "restored-pods");
+            Set.of("first-pods", "locality", "restored-pods", "room");
 
     private static final int LONGEST_WORDS = 400;
     private static final KubernetesSerialization MODELS = new KubernetesSerialization();

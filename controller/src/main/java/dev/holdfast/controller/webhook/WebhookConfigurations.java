@@ -45,8 +45,6 @@ public final class WebhookConfigurations implements LeaderTask {
 
     private static final Duration LONGEST_REST = Duration.ofSeconds(5);
 
-    private static final String VALIDATING = "zz-holdfast-policies";
-
     /**
      * For so long at most a new leader does not say that entries are missing which it could not
      * read.
@@ -56,6 +54,7 @@ public final class WebhookConfigurations implements LeaderTask {
     private static final Logger LOG = LoggerFactory.getLogger(WebhookConfigurations.class);
 
     private final ConfigurationObjects objects;
+    private final ValidatingEntries validating;
     private final WebhookSettings settings;
     private final Supplier<Optional<WebhookAccess>> access;
     private final LongSupplier nanos;
@@ -97,6 +96,7 @@ public final class WebhookConfigurations implements LeaderTask {
             Supplier<Optional<WebhookAccess>> access,
             LongSupplier nanos) {
         this.objects = objects;
+        this.validating = new ValidatingEntries(objects, nanos);
         this.settings = settings;
         this.access = access;
         this.nanos = nanos;
@@ -118,6 +118,11 @@ public final class WebhookConfigurations implements LeaderTask {
                 settings,
                 access,
                 System::nanoTime);
+    }
+
+    /** The task that keeps the entry for nodes where pods were preempted; for another thread. */
+    public LeaderTask forClearedNodes(Supplier<List<String>> nodes) {
+        return _ -> validating.keepCleared(nodes.get());
     }
 
     /**
@@ -212,6 +217,7 @@ public final class WebhookConfigurations implements LeaderTask {
 
     @Override
     public void follow(ClusterView view) {
+        validating.forget();
         decided = false;
         followedAt = nanos.getAsLong();
         last = Optional.empty();
@@ -287,11 +293,13 @@ public final class WebhookConfigurations implements LeaderTask {
 
         private void keep(List<DataPlacementPolicy> wanted) {
             Webhooks webhooks = new Webhooks(settings, access, wanted);
-            keep(
-                    "ValidatingWebhookConfiguration " + VALIDATING,
-                    () -> objects.keepValidating(VALIDATING, webhooks.validating()));
             // Holdfast and its kube-scheduler are one pod, so one user.
-            if (!attempt("the entries for bindings", WebhookConfigurations.this::learnUser)) {
+            boolean known =
+                    attempt("the entries for bindings", WebhookConfigurations.this::learnUser);
+            keep(
+                    "ValidatingWebhookConfiguration " + ValidatingEntries.NAME,
+                    () -> validating.keep(webhooks, user));
+            if (!known) {
                 return;
             }
             if (made == null || !made.access.equals(access) || !made.policies.equals(wanted)) {

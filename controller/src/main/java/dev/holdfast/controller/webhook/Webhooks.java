@@ -23,6 +23,13 @@ final class Webhooks {
         return all;
     }
 
+    /** The validating entries of {@link RoomEntries}; none without a kube-scheduler of our own. */
+    List<ValidatingWebhook> forRoom(String scheduler, List<String> cleared) {
+        return entries.settings().ownScheduler()
+                ? new RoomEntries(entries, scheduler).of(policies, cleared)
+                : List.of();
+    }
+
     /**
      * One part for each configuration.
      *

@@ -56,6 +56,7 @@ final class GoldenWebhooksTest {
                                         true, List.of(), List.of("holdfast", "longhorn-system"))));
         Webhooks webhooks = new Webhooks(settings, WebhooksTest.ACCESS, policies);
         List<Object> entries = new ArrayList<>(webhooks.validating());
+        entries.addAll(webhooks.forRoom("system:serviceaccount:holdfast:holdfast", List.of("a1")));
         webhooks.mutating("system:serviceaccount:holdfast:holdfast")
                 .forEach(part -> entries.addAll(part.entries()));
         String seen = new KubernetesSerialization().asYaml(entries);

@@ -4,6 +4,7 @@ import dev.holdfast.dryrun.text.Lines;
 import dev.holdfast.placement.LocalityDecision;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.replica.DataVolume;
+import dev.holdfast.replica.VolumeInUse;
 import dev.holdfast.status.DataDistance;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
@@ -74,18 +75,9 @@ public record LocalityAdvice(List<Restart> restarts, int untried) {
                         .filter(owner -> !Set.of("Job", "DaemonSet").contains(owner.kind()))
                         .isPresent()
                 && Schedulers.of(WellKnown.SCHEDULER).willAskAbout(pod)
-                && DataVolume.allOf(view, pod).stream()
-                        .noneMatch(data -> data.goesWith(pod) || isHeld(view, pod, data))
+                && DataVolume.allOf(view, pod).stream().noneMatch(data -> data.goesWith(pod))
+                && VolumeInUse.of(view, pod).isEmpty()
                 && (LocalityDecision.covers(view, pod) || !view.policiesOf(pod).isEmpty());
-    }
-
-    /** A volume stays attached where another pod uses it. */
-    private static boolean isHeld(ClusterView view, PodState pod, DataVolume data) {
-        return data.attracts()
-                && data.volume() != null
-                && view.usersOf(data.volume().name()).stream()
-                        .anyMatch(other ->
-                                !other.name().equals(pod.name()) && other.node().isPresent());
     }
 
     /** Each of the best nodes must have the data: kube-scheduler may choose any of them. */

@@ -64,7 +64,7 @@ public record PreferredNodes(List<String> nodes, int score, int lowest, Set<Pref
                 + switch (abstention) {
                     case UNKNOWN -> "no storage system lists a current copy.";
                     case NO_GAIN -> "its volume has no copy yet, or a file server shares it.";
-                    case IN_USE -> "another pod keeps its volume on a node without a copy.";
+
                     case SIBLING_PENDING ->
                             "another pod of its controller waits for a node, and kube-scheduler keeps them apart.";
                 };
@@ -76,6 +76,7 @@ public record PreferredNodes(List<String> nodes, int score, int lowest, Set<Pref
                     volumes > 1
                             ? "more of its volumes have a current copy there"
                             : "a current copy of its volume is there";
+            case VOLUME_IN_USE -> "its volume is in use there";
             case DATA_IN_RACK -> "a current copy is in the same rack";
             case DATA_IN_ZONE -> "a current copy is in the same zone";
             case LEAVES_ROOM -> "more of the other members can then be beside their copies";

@@ -10,6 +10,7 @@ import dev.holdfast.fit.Obstacle;
 import dev.holdfast.move.check.MoveCheck;
 import dev.holdfast.move.check.MoveDecision;
 import dev.holdfast.placement.LocalityDecision;
+import dev.holdfast.placement.MissingScheduler;
 import dev.holdfast.placement.PlacementDecision;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.policy.WellKnown;
@@ -25,6 +26,7 @@ import dev.holdfast.status.DataDistance;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyWait;
+import dev.holdfast.view.Schedulers;
 import dev.holdfast.whatif.PodPlaces;
 import dev.holdfast.whatif.WhatIf;
 import java.time.Instant;
@@ -50,7 +52,7 @@ import java.util.function.Predicate;
  * @param preferred the allowed nodes that have a higher score than others, the best first
  * @param locality present if the pod has no policy, and locality is switched on for it
  * @param refusals why it may not run on the nodes that are not allowed
- * @param toDo what gives it a node, if it may run on none
+ * @param toDo what gives it a node, if it may run on none or its scheduler is missing
  * @param notModelled what may exclude more nodes, and is not checked
  * @param volumes where the pod's data is
  * @param assumed what a preset assumes, where no policy covers the pod
@@ -64,6 +66,7 @@ public record Why(
         boolean parked,
         Optional<Instant> awaitsPolicyUntil,
         Optional<String> unschedulable,
+        Optional<MissingScheduler> missingScheduler,
         List<OfNode> nodes,
         List<PreferredNodes> preferred,
         Optional<LocalityDecision> locality,
@@ -116,8 +119,12 @@ public record Why(
     public record Refusal(String nodes, String because, String code) {}
 
     /** The answer for every node. */
-    public static Why of(Databases databases, PodState pod, Instant now) {
+    public static Why of(
+            Databases databases, PodState pod, Schedulers.State scheduler, Instant now) {
         ClusterView view = databases.view();
+        Optional<MissingScheduler> missing =
+                MissingScheduler.of(
+                        view, pod, Schedulers.of(WellKnown.SCHEDULER).in(scheduler), now);
         PodPlaces byPolicies = PodPlaces.of(view, pod, now);
         PodPlaces places = databases.isPlacedByLocality(pod) ? byPolicies.byLocality() : byPolicies;
         int[] scores = places.scores();
@@ -146,11 +153,14 @@ public record Why(
                 Optional.of(pod.unschedulable())
                         .filter(text -> !text.isEmpty())
                         .map(Printable::escape),
+                missing,
                 nodes,
                 PreferredNodes.of(places, scores),
                 decision instanceof LocalityDecision local ? Optional.of(local) : Optional.empty(),
                 refusals(places),
-                newClaims(view, pod, now).or(() -> toDo(view, pod, places)),
+                missing.map(MissingScheduler::toDo)
+                        .or(() -> newClaims(view, pod, now))
+                        .or(() -> toDo(view, pod, places)),
                 pod.isParked() ? List.of() : NodeFit.notModelled(view, pod),
                 VolumeCopies.of(view, pod),
                 databases
@@ -310,6 +320,12 @@ public record Why(
     /** Where the pod may run, as a sentence. */
     public String allowed() {
         List<String> allowed = names(OfNode::allowed);
+        if (missingScheduler.isPresent()) {
+            return missingScheduler.get().text()
+                    + (allowed.isEmpty()
+                            ? " No node could take it either."
+                            : " With a scheduler it could run on: " + NodeNames.of(allowed));
+        }
         if (awaitsPolicyUntil.isPresent() && !allowed.isEmpty()) {
             return pod + " waits for its policy. Then it may run on: " + NodeNames.of(allowed);
         }

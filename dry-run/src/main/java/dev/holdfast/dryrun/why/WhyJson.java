@@ -25,7 +25,8 @@ public record WhyJson(
         String evidence,
         List<ReportUse> reports,
         Optional<String> awaitsPolicyUntil,
-        Optional<String> unschedulable) {
+        Optional<String> unschedulable,
+        Optional<String> missingScheduler) {
     /** The same answer. */
     public static WhyJson of(Why answer) {
         return new WhyJson(
@@ -43,7 +44,8 @@ public record WhyJson(
                 answer.evidence().toString(),
                 answer.reports(),
                 answer.awaitsPolicyUntil().map(Instant::toString),
-                answer.unschedulable());
+                answer.unschedulable(),
+                answer.missingScheduler().map(missing -> missing.pod().scheduler()));
     }
 
     record Node(

@@ -19,6 +19,7 @@ import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodNeeds;
 import dev.holdfast.view.PodState;
+import dev.holdfast.view.Schedulers;
 import dev.holdfast.view.SchedulingConstraints;
 import dev.holdfast.view.StatefulSetState;
 import dev.holdfast.view.VolumeState;
@@ -249,7 +250,13 @@ final class FollowedAdviceTest {
     }
 
     private List<String> allowed(String pod) {
-        return Why.of(Databases.without(cluster.view()), cluster.pod(pod), NOW).nodes().stream()
+        return Why.of(
+                        Databases.without(cluster.view()),
+                        cluster.pod(pod),
+                        Schedulers.State.UNWATCHED,
+                        NOW)
+                .nodes()
+                .stream()
                 .filter(Why.OfNode::allowed)
                 .map(Why.OfNode::name)
                 .toList();

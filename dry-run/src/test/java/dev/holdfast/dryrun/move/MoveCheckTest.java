@@ -22,10 +22,12 @@ import dev.holdfast.policy.Role;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.testkit.SmallCluster;
+import dev.holdfast.view.AccessModes;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
+import dev.holdfast.view.Schedulers;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -274,7 +276,11 @@ final class MoveCheckTest {
 
         assertThat(go(move("db-0"), Way.EVICT_AND_EMPTY).to()).containsExactly("c1");
         assertThat(
-                        Why.of(Databases.without(cluster.view()), cluster.pod("db-0"), NOW)
+                        Why.of(
+                                        Databases.without(cluster.view()),
+                                        cluster.pod("db-0"),
+                                        Schedulers.State.UNWATCHED,
+                                        NOW)
                                 .lines()
                                 .text())
                 .contains("holdfast move db/db-0");
@@ -361,7 +367,8 @@ final class MoveCheckTest {
                                 Optional.empty(),
                                 Optional.empty(),
                                 false,
-                                NOW.getEpochSecond() - secondsAgo)));
+                                NOW.getEpochSecond() - secondsAgo,
+                                AccessModes.UNKNOWN)));
     }
 
     @Test

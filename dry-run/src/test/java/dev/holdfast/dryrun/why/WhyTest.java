@@ -18,11 +18,15 @@ import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodNeeds;
+import dev.holdfast.view.Schedulers;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class WhyTest {
     /** One CPU, and a node without another member. */
@@ -39,7 +43,11 @@ final class WhyTest {
 
     private static Why why(SmallCluster cluster, String pod) {
         var view = cluster.view();
-        return Why.of(Databases.without(view), requireNonNull(view.pod("db", pod)), NOW);
+        return Why.of(
+                Databases.without(view),
+                requireNonNull(view.pod("db", pod)),
+                Schedulers.State.UNWATCHED,
+                NOW);
     }
 
     private static SmallCluster thirdMember() {
@@ -256,5 +264,75 @@ final class WhyTest {
                                         .mapToObj(i -> "n" + (char) ('a' + i))
                                         .toList()))
                 .isEqualTo("na, nb, nc, nd, ne, nf, ng, nh and 12 more");
+    }
+
+    @Test
+    void onlyTheNodeWhereItsVolumeIsInUseIsNamed() {
+        SmallCluster cluster =
+                thirdMember()
+                        .replicated("db-2", Amount.Word.One, "b1", "c1")
+                        .pod("backup", Optional.of("a2"), Map.of(), List.of("data-db-2"));
+
+        assertThat(why(cluster, "db-2").lines().text())
+                .startsWith("db/db-2 may run on: a2\n")
+                .contains("pod backup has its volume in use");
+        assertThat(
+                        why(cluster.change(NodeState::cordoned, "a2"), "db-2")
+                                .toDo()
+                                .orElseThrow()
+                                .commands())
+                .containsExactly("kubectl uncordon a2");
+    }
+
+    private static SmallCluster withOurScheduler(long age, boolean attempted) {
+        return thirdMember()
+                .change(
+                        "db-2",
+                        pod -> {
+                            pod.scheduler = WellKnown.SCHEDULER;
+                            pod.created = NOW.getEpochSecond() - age;
+                            pod.attempted = attempted;
+                        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "UNWATCHED, 60, false, true",
+        "UNWATCHED, 2, false, false",
+        "UNWATCHED, 60, true, false",
+        "MISSING, 2, true, true",
+        "LEADING, 60, false, false"
+    })
+    void aMissingSchedulerIsKnownByItsLeaseOrElseByThePod(
+            Schedulers.State state, long age, boolean attempted, boolean missing) {
+        SmallCluster cluster = withOurScheduler(age, attempted);
+
+        Why why = Why.of(Databases.without(cluster.view()), cluster.pod("db-2"), state, NOW);
+
+        assertThat(why.allowed())
+                .startsWith(
+                        missing
+                                ? "db/db-2 waits for its scheduler holdfast-scheduler"
+                                : "db/db-2 may run on");
+        assertThat(WhyJson.of(why).commands())
+                .isEqualTo(missing ? List.of("kubectl delete pod db-2 -n db") : List.of());
+    }
+
+    @Test
+    void noDeletionIsPrintedForAPodThatWouldNotComeBackWithItsData() {
+        assertThat(
+                        List.of(
+                                withOurScheduler(60, false)
+                                        .change("db-2", pod -> pod.owner = Optional.empty()),
+                                withOurScheduler(60, false)
+                                        .change(
+                                                "db-2",
+                                                pod ->
+                                                        pod.labels =
+                                                                Map.of(
+                                                                        WellKnown.VELERO_RESTORE,
+                                                                        "r"))))
+                .extracting(cluster -> why(cluster, "db-2").toDo().orElseThrow().commands())
+                .containsOnly(List.of());
     }
 }

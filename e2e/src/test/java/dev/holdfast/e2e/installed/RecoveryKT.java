@@ -112,6 +112,9 @@ class RecoveryKT {
                 .isEqualTo("default-scheduler");
         await(warned, "MembersPrepared=False");
         assertThat(cluster.placement(waiting)).isEmpty();
+        cluster.in(enforced).awaitMessage("db-0", "holdfast-scheduler, which does not run");
+        assertThat(installed.run("why", enforced + "/db-0").out().replaceAll("\\s+", " "))
+                .contains("which does not run", "kubectl delete pod db-0");
 
         installed.installAgain();
 

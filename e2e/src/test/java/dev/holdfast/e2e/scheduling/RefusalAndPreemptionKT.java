@@ -260,8 +260,7 @@ class RefusalAndPreemptionKT {
     /**
      * The second member belongs in zone b, where nobody may be killed for it.
      *
-     * <p>One scheduler for killers and victims: what another process schedules does not see for
-     * whom a node was cleared, and takes it.
+     * <p>This service has no webhooks, so victims get its scheduler. TwinKT has two schedulers.
      */
     @Test
     void nobodyDiesForAMemberOnANodeThatFilterRefuses() throws IOException {

@@ -6,6 +6,7 @@ import dev.holdfast.dryrun.PodName;
 import dev.holdfast.policy.Role;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.testkit.SmallCluster;
+import dev.holdfast.view.AccessModes;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.PodState;
@@ -94,7 +95,8 @@ final class SimulatedMember implements MemberApi {
                                 Optional.empty(),
                                 Optional.empty(),
                                 false,
-                                0)));
+                                0,
+                                AccessModes.ONE_NODE)));
     }
 
     private PodState state() {

@@ -145,7 +145,7 @@ public final class MoveCheck {
             }
             case NOT_RUNNING, TOO_MUCH_WORK ->
                     new Refused(Cause.NO_BETTER_PLACE, true, List.of(stay.text()), List.of());
-            case CHANGES_RACK -> Refused.of(Cause.NO_BETTER_PLACE, stay.text());
+            case CHANGES_RACK, VOLUME_IN_USE -> Refused.of(Cause.NO_BETTER_PLACE, stay.text());
             case DELETES_DATA,
                     NO_CONTROLLER,
                     NOT_ENFORCED,

@@ -41,6 +41,7 @@ final class NextPod {
                 places.nodes().stream()
                         .filter(one ->
                                 (!steered || one.allowedByPolicy())
+                                        && one.obstacle().isEmpty()
                                         && left.takes(waiting, one.node()))
                         .sorted(places.byScore().reversed())
                         .toList();

@@ -1,0 +1,137 @@
+package dev.holdfast.admission;
+
+import dev.holdfast.guard.room.SharedNodes;
+import dev.holdfast.reason.ReasonCode;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.ViewState;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * The webhooks by which our kube-scheduler shares nodes with others. None blocks its caller's
+ * thread, and each allows what it cannot judge in time.
+ */
+public final class RoomWebhooks {
+    private static final AdmissionReview.Rule DELETION =
+            new AdmissionReview.Rule("Pod", Set.of("DELETE"));
+
+    /** The leader needs a moment to have the API server ask about the victim's node. */
+    private static final Duration VICTIM_WAITS = Duration.ofSeconds(1);
+
+    private static final Duration PATIENCE = Duration.ofSeconds(3);
+
+    private final Supplier<ViewState> views;
+    private final SharedNodes nodes;
+
+    /** Asks about the nodes as they are known when a call comes. */
+    public RoomWebhooks(Supplier<ViewState> views, SharedNodes nodes) {
+        this.views = views;
+        this.nodes = nodes;
+    }
+
+    /** For CREATE of pods/binding by our scheduler. */
+    public CompletableFuture<WebhookAnswer> ours(byte[] body) {
+        return binding(body, true, RoomWebhooks::allow);
+    }
+
+    /** The same before another webhook, which answers unless the binding is refused here. */
+    public CompletableFuture<WebhookAnswer> ours(
+            byte[] body, Supplier<CompletableFuture<WebhookAnswer>> next) {
+        return binding(body, true, _ -> next.get());
+    }
+
+    /** For CREATE of pods/binding by another scheduler, to a node that ours has cleared. */
+    public CompletableFuture<WebhookAnswer> others(byte[] body) {
+        return binding(body, false, RoomWebhooks::allow);
+    }
+
+    /**
+     * For DELETE of a pod that our scheduler preempts. It refuses nothing. Without its delay, the
+     * replacement of a pod that stops at once would be bound before anybody is asked.
+     */
+    public static CompletableFuture<WebhookAnswer> victim(byte[] body) {
+        try {
+            return new CompletableFuture<WebhookAnswer>()
+                    .completeOnTimeout(
+                            WebhookAnswer.untouched(AdmissionReview.read(body, DELETION)),
+                            VICTIM_WAITS.toMillis(),
+                            TimeUnit.MILLISECONDS);
+        } catch (BadReview e) {
+            return CompletableFuture.completedFuture(WebhookAnswer.badRequest(e));
+        }
+    }
+
+    private static CompletableFuture<WebhookAnswer> allow(AdmissionReview review) {
+        return CompletableFuture.completedFuture(WebhookAnswer.untouched(review));
+    }
+
+    private CompletableFuture<WebhookAnswer> binding(
+            byte[] body,
+            boolean ours,
+            Function<AdmissionReview, CompletableFuture<WebhookAnswer>> next) {
+        try {
+            AdmissionReview review = AdmissionReview.read(body, GuardWebhooks.BINDING);
+            return asked(review, ours)
+                    .filter(nodes::concerns)
+                    .map(binding -> judge(review, binding, () -> next.apply(review)))
+                    .orElseGet(() -> next.apply(review));
+        } catch (BadReview e) {
+            return CompletableFuture.completedFuture(WebhookAnswer.badRequest(e));
+        }
+    }
+
+    /** Nothing else than names goes into a request. */
+    private Optional<SharedNodes.Binding> asked(AdmissionReview review, boolean ours) {
+        if (review.dryRun()
+                || !(views.get() instanceof ViewState.Ready(ClusterView view))
+                || !Stream.of(review.namespace(), review.name())
+                        .allMatch(FirstPodWebhook.NAME.asMatchPredicate())) {
+            return Optional.empty();
+        }
+        String uid = review.object().at("/metadata/uid").asString("");
+        return Optional.ofNullable(view.node(review.object().at("/target/name").asString("")))
+                .map(node ->
+                        new SharedNodes.Binding(
+                                review.namespace(), review.name(), uid, node, ours));
+    }
+
+    private CompletableFuture<WebhookAnswer> judge(
+            AdmissionReview review,
+            SharedNodes.Binding binding,
+            Supplier<CompletableFuture<WebhookAnswer>> next) {
+        CompletableFuture<CompletableFuture<WebhookAnswer>> step =
+                CompletableFuture.supplyAsync(
+                                () -> nodes.refusal(binding), Thread::startVirtualThread)
+                        .exceptionally(_ -> Optional.empty())
+                        .completeOnTimeout(
+                                Optional.empty(), PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
+                        .thenApplyAsync(
+                                refusal ->
+                                        refusal.map(code -> deny(review, binding, code))
+                                                .orElseGet(next),
+                                Thread::startVirtualThread);
+        CompletableFuture<WebhookAnswer> answer = step.thenCompose(later -> later);
+        // A caller that gives up drops its call in the guard, too.
+        var _ =
+                answer.whenComplete((_, _) -> {
+                    var _ = step.thenAccept(later -> later.cancel(false));
+                });
+        return answer;
+    }
+
+    /** The other pod is not named: it may be of another tenant. */
+    private static CompletableFuture<WebhookAnswer> deny(
+            AdmissionReview review, SharedNodes.Binding binding, ReasonCode code) {
+        return CompletableFuture.completedFuture(
+                WebhookAnswer.denied(
+                        review,
+                        "%s (%s); the scheduler tries again"
+                                .formatted(code.text(), binding.node().name())));
+    }
+}

@@ -1,0 +1,67 @@
+package dev.holdfast.controller.event;
+
+import dev.holdfast.controller.LeaderTask;
+import dev.holdfast.placement.MissingScheduler;
+import dev.holdfast.reason.ToDo;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.Schedulers;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * Writes one warning on each pod that waits for Holdfast's kube-scheduler while that is missing.
+ */
+public final class SchedulerEvents implements LeaderTask {
+    /** Events of one round. */
+    private static final int ROUND = 20;
+
+    private final PodEvents events;
+    private final Supplier<Schedulers> schedulers;
+
+    /** The uids of the waiting pods that have their event. */
+    private final Set<String> told = new HashSet<>();
+
+    /** The events are this task's own. */
+    public SchedulerEvents(PodEvents events, Supplier<Schedulers> schedulers) {
+        this.events = events;
+        this.schedulers = schedulers;
+    }
+
+    @Override
+    public void lead(ClusterView view) {
+        Schedulers now = schedulers.get();
+        if (now.state() != Schedulers.State.MISSING) {
+            told.clear();
+            return;
+        }
+        List<PodState> waiting =
+                view.namespacesWithPendingPods().stream()
+                        .flatMap(namespace -> view.pendingPods(namespace).stream())
+                        .toList();
+        told.retainAll(waiting.stream().map(PodState::uid).collect(Collectors.toSet()));
+        waiting.stream()
+                .filter(pod -> !told.contains(pod.uid()))
+                .flatMap(pod -> MissingScheduler.of(view, pod, now, Instant.now()).stream())
+                .limit(ROUND)
+                .toList()
+                .forEach(this::tell);
+    }
+
+    private void tell(MissingScheduler missing) {
+        ToDo toDo = missing.toDo();
+        String note =
+                missing.text()
+                        + " To do: "
+                        + toDo.text()
+                        + toDo.commands().stream().map(": "::concat).collect(Collectors.joining());
+        if (events.warn(
+                missing.pod(), new PodEvents.Warning("SchedulerMissing", "Scheduling", note))) {
+            told.add(missing.pod().uid());
+        }
+    }
+}

@@ -1,0 +1,117 @@
+package dev.holdfast.controller.room;
+
+import dev.holdfast.cluster.live.Kinds;
+import dev.holdfast.cluster.live.TreeWatch;
+import dev.holdfast.cluster.object.OccupantReader;
+import dev.holdfast.guard.room.ClearedRoom;
+import dev.holdfast.guard.room.SharedNodes;
+import dev.holdfast.guard.room.UnboundPods;
+import dev.holdfast.kube.ListRequest;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.IOException;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Watches the pods without a node in all namespaces, and reads the pods of nominated nodes. Every
+ * instance has one. It asks nothing while no pod is nominated.
+ */
+public final class UnboundWatch implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(UnboundWatch.class);
+
+    /** Between two reads of nodes. */
+    private static final long PAUSE_MILLIS = 200;
+
+    private final ClearedRoom cleared;
+    private final ApiServerPods pods;
+    private final SharedNodes nodes;
+    private final TreeWatch watch;
+    private final LongSupplier restores;
+    private final ScheduledExecutorService thread =
+            Executors.newSingleThreadScheduledExecutor(
+                    Thread.ofPlatform().name("holdfast-unbound").daemon().factory());
+    private volatile Runnable listener = () -> {};
+    private long restored;
+
+    /**
+     * Starts without waiting. The client stays the caller's.
+     *
+     * @param scheduler the name of ours
+     * @param restores how many times etcd was restored from a backup
+     */
+    public UnboundWatch(KubernetesClient client, String scheduler, LongSupplier restores) {
+        this.restores = restores;
+        this.cleared = new ClearedRoom(InstantSource.system(), () -> listener.run());
+        this.pods = new ApiServerPods(client);
+        UnboundPods unbound = new UnboundPods(scheduler, cleared);
+        this.nodes =
+                new SharedNodes(
+                        unbound,
+                        cleared,
+                        pods,
+                        InstantSource.system(),
+                        time -> LockSupport.parkNanos(time.toNanos()));
+        this.watch =
+                new TreeWatch(
+                        client,
+                        ListRequest.of(Kinds.POD, "").where("spec.nodeName="),
+                        tree -> OccupantReader.read(tree).ifPresent(unbound::put),
+                        id -> unbound.remove(id.namespace() + "/" + id.name()));
+        var _ =
+                thread.scheduleWithFixedDelay(
+                        this::readNext, 0, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+        var _ = thread.scheduleWithFixedDelay(this::look, 1, 1, TimeUnit.SECONDS);
+    }
+
+    /** What decides bindings by this watch. */
+    public SharedNodes nodes() {
+        return nodes;
+    }
+
+    /** As {@link ClearedRoom#nodesOfOurs}. */
+    public List<String> clearedNodes() {
+        return cleared.nodesOfOurs();
+    }
+
+    /** Has this run when {@link #clearedNodes} may have grown. It must not block. */
+    public void onCleared(Runnable action) {
+        listener = action;
+    }
+
+    private void readNext() {
+        cleared.nextToRead()
+                .ifPresent(node -> {
+                    try {
+                        cleared.saw(node, pods.on(node));
+                    } catch (IOException | RuntimeException e) {
+                        LOG.atWarn()
+                                .addKeyValue("node", node)
+                                .log(
+                                        "could not list the pods of a nominated node: {}",
+                                        e.getMessage());
+                    }
+                });
+    }
+
+    private void look() {
+        long now = restores.getAsLong();
+        if (now != restored) {
+            restored = now;
+            watch.startOver();
+        }
+        watch.look();
+    }
+
+    @Override
+    public void close() {
+        thread.shutdownNow();
+        watch.close();
+    }
+}

@@ -1,0 +1,101 @@
+package dev.holdfast.fit;
+
+import dev.holdfast.view.NodeState;
+import dev.holdfast.view.PodState;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * A pod of any namespace and scheduler that has room on a node, or wants some.
+ *
+ * @param hostPorts each as {@code address/protocol/port}; the address is empty for all
+ * @param preempted a scheduler has chosen it as a victim
+ * @param deadline when its grace period ends, seconds since the epoch; 0 unless it terminates
+ * @param attempt how its scheduler's last attempt ended
+ */
+public record Occupant(
+        PodState pod, Set<String> hostPorts, boolean preempted, long deadline, Attempt attempt) {
+    /** By the condition PodScheduled. */
+    public enum Attempt {
+        NONE,
+        GATED,
+        UNSCHEDULABLE,
+        FAILED
+    }
+
+    public Occupant {
+        hostPorts = Set.copyOf(hostPorts);
+    }
+
+    /** That of its pod. */
+    public String uid() {
+        return pod.uid();
+    }
+
+    /** Its {@code spec.priority}. */
+    public int priority() {
+        return pod.needs().priority().value();
+    }
+
+    /** Whether its room is about to come free. */
+    public boolean leaves() {
+        return preempted || pod.terminating();
+    }
+
+    /** Whether a node has room for it beside these pods. */
+    public boolean fits(NodeState node, List<Occupant> others) {
+        return hasRoom(node, others, pod.needs().requests())
+                && others.stream().noneMatch(other -> clashes(other, node));
+    }
+
+    /** Whether it takes something that another pod would then lack on a node with these pods. */
+    public boolean keepsOut(Occupant other, NodeState node, List<Occupant> there) {
+        Map<String, Long> shared = new HashMap<>(other.pod.needs().requests());
+        shared.keySet().retainAll(pod.needs().requests().keySet());
+        return clashes(other, node)
+                || !hasRoom(node, Stream.concat(there.stream(), Stream.of(this)).toList(), shared);
+    }
+
+    /** Whether its node affinity allows a node. Taints do not count: they may just have gone. */
+    public boolean mayUse(NodeState node) {
+        return pod.constraints().affinity().matches(node);
+    }
+
+    /** A resource that the node does not list is left to whoever manages it, as a kubelet does. */
+    private static boolean hasRoom(
+            NodeState node, List<Occupant> there, Map<String, Long> requests) {
+        Map<String, Long> listed = new HashMap<>(requests);
+        listed.keySet().retainAll(node.allocatable().keySet());
+        return new FreeRoom(
+                        node,
+                        resource ->
+                                there.stream()
+                                        .mapToLong(each ->
+                                                each.pod
+                                                        .needs()
+                                                        .requests()
+                                                        .getOrDefault(resource, 0L))
+                                        .sum())
+                .lacking(listed)
+                .isEmpty();
+    }
+
+    private boolean clashes(Occupant other, NodeState node) {
+        return repels(other, node) || other.repels(this, node);
+    }
+
+    private boolean repels(Occupant other, NodeState node) {
+        return hostPorts.stream()
+                        .anyMatch(port ->
+                                other.hostPorts.contains(port)
+                                        || other.hostPorts.contains(
+                                                port.substring(port.indexOf('/'))))
+                || pod.needs().apart().stream()
+                        .anyMatch(term ->
+                                node.labels().containsKey(term.topologyKey())
+                                        && term.matches(pod.namespace(), other.pod));
+    }
+}

@@ -1,0 +1,167 @@
+package dev.holdfast.replica;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.holdfast.view.AccessModes;
+import dev.holdfast.view.ClaimState;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.NodeState;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.StorageClassState;
+import dev.holdfast.view.VolumeState;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A volume that attaches to one node at a time, and that another pod uses. A pod with that volume
+ * can start only on that node.
+ *
+ * @param user neither terminates nor has ended
+ * @param node the user's, which is Ready
+ * @param alone whether the claim is for one pod, so that no other starts on that node either
+ */
+public record VolumeInUse(String claim, PodState user, NodeState node, boolean alone) {
+    /** Parts of the names of drivers that mount a shared file system, whatever a claim says. */
+    private static final List<String> NOT_ATTACHED =
+            List.of(
+                    "nfs",
+                    "smb",
+                    "cifs",
+                    "cephfs",
+                    "gluster",
+                    "juicefs",
+                    "seaweedfs",
+                    "lustre",
+                    "beegfs",
+                    "manila",
+                    "quobyte",
+                    "rclone",
+                    "s3",
+                    "hostPath");
+
+    private static final Comparator<PodState> HOLDS_IT =
+            Comparator.comparing(PodState::starting)
+                    .thenComparing(pod -> !pod.ready())
+                    .thenComparingLong(PodState::created)
+                    .thenComparing(PodState::name);
+
+    /** One for each such volume of a pod, in the order of its volumes. */
+    public static List<VolumeInUse> of(ClusterView view, PodState pod) {
+        List<VolumeInUse> all = new ArrayList<>();
+        for (DataVolume data : exclusive(view, pod)) {
+            tied(view, pod, data)
+                    .filter(other -> isOnReadyNode(view, other))
+                    .min(HOLDS_IT)
+                    .ifPresent(user ->
+                            all.add(
+                                    new VolumeInUse(
+                                            data.mount().claim(),
+                                            user,
+                                            requireNonNull(view.node(user.node().orElseThrow())),
+                                            requireNonNull(data.claim()).access()
+                                                    == AccessModes.ONE_POD)));
+        }
+        return all;
+    }
+
+    /** The other pods, bound or not, that must be on one node with this one. */
+    public static List<PodState> sharers(ClusterView view, PodState pod) {
+        return exclusive(view, pod).stream().flatMap(data -> tied(view, pod, data)).toList();
+    }
+
+    /** Whether all pods of its template have such a volume in common. */
+    public static boolean tiesReplicas(ClusterView view, PodState pod) {
+        return pod.isOwnedBy("ReplicaSet")
+                && exclusive(view, pod).stream().anyMatch(data -> !data.goesWith(pod));
+    }
+
+    private static List<DataVolume> exclusive(ClusterView view, PodState pod) {
+        return DataVolume.allOf(view, pod).stream()
+                .filter(data ->
+                        attachesToOneNode(view, data) && !worksOnSeveralNodes(view, pod, data))
+                .toList();
+    }
+
+    /**
+     * A driver's name is only a guess, and no guess may put the replicas of a database on one node.
+     */
+    private static Stream<PodState> tied(ClusterView view, PodState pod, DataVolume data) {
+        return others(view, pod, data)
+                .filter(other -> data.isListed() || !areReplicas(view, pod, other));
+    }
+
+    private static boolean areReplicas(ClusterView view, PodState pod, PodState other) {
+        return hasOwnClaim(pod, other)
+                && hasOwnClaim(other, pod)
+                && ((pod.owner().isPresent() && pod.owner().equals(other.owner()))
+                        || !Collections.disjoint(view.policiesOf(pod), view.policiesOf(other)));
+    }
+
+    private static boolean hasOwnClaim(PodState pod, PodState other) {
+        return pod.claims().stream()
+                .anyMatch(own ->
+                        other.claims().stream().noneMatch(its -> its.claim().equals(own.claim())));
+    }
+
+    private static Stream<PodState> others(ClusterView view, PodState pod, DataVolume data) {
+        return view.podsOf(pod.namespace(), data.mount().claim()).stream()
+                .filter(name -> !name.equals(pod.name()))
+                .map(name -> view.pod(pod.namespace(), name))
+                .filter(Objects::nonNull)
+                .filter(other -> !other.terminating() && !other.finished());
+    }
+
+    /** This fact beats what a driver's name suggests. */
+    private static boolean worksOnSeveralNodes(ClusterView view, PodState pod, DataVolume data) {
+        return Stream.concat(Stream.of(pod), others(view, pod, data))
+                        .filter(user ->
+                                user.ready() && !user.supposed() && isOnReadyNode(view, user))
+                        .map(PodState::node)
+                        .distinct()
+                        .count()
+                > 1;
+    }
+
+    private static boolean isOnReadyNode(ClusterView view, PodState pod) {
+        return pod.node().map(view::node).filter(NodeState::ready).isPresent();
+    }
+
+    private static boolean attachesToOneNode(ClusterView view, DataVolume data) {
+        @Nullable ClaimState claim = data.claim();
+        @Nullable VolumeState volume = data.volume();
+        if (claim == null) {
+            return false;
+        }
+        if (claim.access() == AccessModes.ONE_POD) {
+            return true;
+        }
+        AccessModes access =
+                volume == null || volume.access() == AccessModes.UNKNOWN
+                        ? claim.access()
+                        : volume.access();
+        if (data.isListed()) {
+            return data.attracts() && access != AccessModes.MANY_NODES;
+        }
+        String driver =
+                volume != null
+                        ? volume.driver()
+                        : claim.storageClass()
+                                .map(view::storageClass)
+                                .map(StorageClassState::provisioner)
+                                .orElse("");
+        return access == AccessModes.ONE_NODE
+                && !VolumeState.isCloudService(driver)
+                && NOT_ATTACHED.stream().noneMatch(driver::contains);
+    }
+
+    /** For people, as a clause. */
+    public String text() {
+        return "pod %s uses the volume of claim %s on %s"
+                .formatted(user.name(), claim, node.name());
+    }
+}
