@@ -1,0 +1,173 @@
+package dev.holdfast.e2e.twin;
+
+import static dev.holdfast.e2e.twin.Mode.Enforce;
+import static dev.holdfast.e2e.twin.Mode.Locality;
+import static dev.holdfast.e2e.twin.Mode.Warn;
+import static dev.holdfast.e2e.twin.Workload.database;
+import static dev.holdfast.e2e.twin.Workload.deployment;
+import static dev.holdfast.e2e.twin.Workload.job;
+import static dev.holdfast.e2e.twin.Workload.pod;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The table of the twin test. */
+final class Scenarios {
+    private Scenarios() {}
+
+    static Stream<Scenario> all() {
+        return Stream.of(priorities(), volumesInUse(), fullNodes()).flatMap(List::stream);
+    }
+
+    private static List<Scenario> priorities() {
+        return List.of(
+                Scenario.of(
+                        "a new database preempts a Deployment",
+                        trial -> {
+                            trial.start(deployment("web", 1).cores(10).in("a").stoppingIn(2));
+                            trial.start(
+                                    database("db", 1).cores(10).in("a").priority(5).onZonalDisks());
+                        },
+                        Warn,
+                        Enforce),
+                Scenario.of(
+                        "a database preempts several pods that stop at once",
+                        trial -> {
+                            trial.start(deployment("web", 12).cores(4));
+                            trial.start(database("db", 1).cores(12).priority(5));
+                        },
+                        Locality),
+                Scenario.of(
+                        "a database preempts for its anti-affinity",
+                        trial -> {
+                            trial.start(deployment("web", 1).in("a"));
+                            trial.start(database("db", 1).in("a").apartFrom("web").priority(5));
+                        },
+                        Locality),
+                Scenario.of(
+                        "a database preempts for its host port",
+                        trial -> {
+                            trial.start(deployment("web", 1).in("a").hostPort(80));
+                            trial.start(database("db", 1).in("a").hostPort(80).priority(5));
+                        },
+                        Locality),
+                Scenario.of(
+                        "a pod preempts a database",
+                        trial -> {
+                            trial.start(database("db", 1).cores(10).in("a").stoppingIn(2));
+                            trial.start(pod("urgent").cores(10).in("a").priority(5));
+                        },
+                        Enforce),
+                Scenario.of(
+                        "a pod preempts applications that stop one after the other",
+                        trial -> {
+                            trial.start(deployment("quick", 1).mounting("one").cores(7).in("a"));
+                            trial.start(
+                                    deployment("slow", 1)
+                                            .mounting("two")
+                                            .cores(7)
+                                            .in("a")
+                                            .stoppingIn(4));
+                            trial.start(pod("urgent").cores(14).in("a").priority(5));
+                        },
+                        Locality));
+    }
+
+    private static List<Scenario> volumesInUse() {
+        return List.of(
+                Scenario.of(
+                        "rolling updates prefer the node of the old pod",
+                        trial -> {
+                            trial.start(
+                                    deployment("shop", 1)
+                                            .mounting("data")
+                                            .near("shop")
+                                            .requiringItsCopy());
+                            trial.update("shop");
+                            trial.update("shop");
+                        },
+                        Enforce),
+                Scenario.of(
+                        "a pod that is away from its copies is updated and saved",
+                        trial -> {
+                            trial.cordon("a", "b");
+                            trial.start(deployment("shop", 1).mounting("data").near("shop"));
+                            trial.uncordon("a", "b");
+                            trial.update("shop");
+                            trial.start(job("backup").mounting("data").near("shop"));
+                        },
+                        Warn),
+                Scenario.of(
+                        "a second pod shares a claim",
+                        trial -> {
+                            trial.start(deployment("blog", 1).mounting("data").near("blog"));
+                            trial.scale("blog", 2);
+                        },
+                        Locality),
+                Scenario.of(
+                        "pods that share a claim start together, and their node is drained",
+                        trial -> {
+                            trial.cordon("b", "c");
+                            trial.start(deployment("blog", 2).mounting("data").near("blog"));
+                            trial.uncordon("b", "c");
+                            trial.drain("a");
+                            trial.awaitReady("blog", 2);
+                        },
+                        Warn),
+                Scenario.of(
+                        "pods that share a claim must be on one node",
+                        trial -> {
+                            trial.start(deployment("blog", 2).mounting("data").beside("blog"));
+                            trial.update("blog");
+                        },
+                        Enforce));
+    }
+
+    private static List<Scenario> fullNodes() {
+        return List.of(
+                Scenario.of(
+                                "the nodes with the copies are full",
+                                trial -> {
+                                    trial.start(deployment("left", 1).cores(16).in("a"));
+                                    trial.start(deployment("right", 1).cores(16).in("b"));
+                                    trial.start(
+                                            deployment("shop", 1)
+                                                    .mounting("data")
+                                                    .cores(1)
+                                                    .requiringItsCopy());
+                                },
+                                Warn,
+                                Enforce)
+                        .waiting("shop", "HF1004"),
+                Scenario.of(
+                        "a pod must be beside another, far from its copies",
+                        trial -> {
+                            trial.start(deployment("cache", 1).in("c"));
+                            trial.start(database("db", 1).beside("cache"));
+                        },
+                        Enforce),
+                Scenario.of(
+                                "pods of both schedulers wait for an uncordon",
+                                trial -> {
+                                    trial.cordon("a", "b", "c");
+                                    trial.queue(deployment("web", 3).cores(8));
+                                    trial.queue(database("db", 3).cores(8));
+                                    trial.uncordon("a", "b", "c");
+                                    trial.awaitReady("web", 3);
+                                    trial.awaitReady("db", 3);
+                                },
+                                Locality)
+                        .waiting("db", "HF1007"),
+                Scenario.of(
+                        "a node of a full cluster is drained and comes back",
+                        trial -> {
+                            trial.start(database("db", 3).cores(8).apartFrom("db").onZonalDisks());
+                            trial.start(deployment("web", 3).cores(8));
+                            trial.drain("a");
+                            trial.uncordon("a");
+                            trial.awaitReady("web", 3);
+                            trial.awaitReady("db", 3);
+                        },
+                        Enforce));
+    }
+}

@@ -1,0 +1,180 @@
+package dev.holdfast.e2e.twin;
+
+import static dev.holdfast.e2e.twin.Mode.Enforce;
+import static dev.holdfast.e2e.twin.Mode.Locality;
+import static dev.holdfast.e2e.twin.Workload.database;
+import static dev.holdfast.e2e.twin.Workload.deployment;
+import static dev.holdfast.e2e.twin.Workload.job;
+import static dev.holdfast.e2e.twin.Workload.pod;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.harness.Cluster;
+import dev.holdfast.harness.ControlPlane;
+import dev.holdfast.harness.Namespaced;
+import dev.holdfast.harness.Nodes;
+import dev.holdfast.harness.ZonalDisks;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** A pod that would start without Holdfast starts with it. */
+@ControlPlane(nodes = Nodes.STRICT, nodeMonitorGracePeriodSeconds = 50)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+final class TwinKT {
+    private final Cluster cluster;
+    private final Twins twins;
+
+    TwinKT(Cluster cluster) {
+        this.cluster = cluster;
+        this.twins = Twins.on(cluster);
+    }
+
+    static Stream<Scenario> table() {
+        return Scenarios.all()
+                .filter(each -> each.name().contains(System.getProperty("holdfast.scenario", "")));
+    }
+
+    static Stream<Scenario> mixes() {
+        long first = Long.getLong("holdfast.seed", 1);
+        return LongStream.range(first, first + Long.getLong("holdfast.mixes", 12))
+                .mapToObj(Mix::of);
+    }
+
+    @ParameterizedTest
+    @MethodSource("table")
+    void whatStartsWithoutHoldfastStartsWithIt(Scenario scenario) {
+        twins.compare(scenario);
+    }
+
+    @Tag("full")
+    @ParameterizedTest
+    @MethodSource("table")
+    void soItDoesInEveryMode(Scenario scenario) {
+        twins.compare(scenario.inAllModes());
+    }
+
+    @Tag("full")
+    @ParameterizedTest
+    @MethodSource("mixes")
+    void soItDoesInRandomMixes(Scenario scenario) {
+        twins.compare(scenario);
+    }
+
+    @Test
+    void theNodesFailAPodThatDoesNotFitAndLetOneWaitForItsVolume() {
+        try (Trial trial = twins.trial(Mode.Off)) {
+            Namespaced pods = cluster.in(trial.namespace);
+            trial.start(pod("first").cores(10).mounting("data").in("a"));
+
+            trial.create(pod("large").cores(10).with("nodeName: " + twins.node("a")));
+            trial.create(pod("second").mounting("data").in("b"));
+
+            pods.awaitPod("large", pod -> "OutOfcpu".equals(pod.getStatus().getReason()), "fails");
+            pods.awaitPod(
+                    "second",
+                    pod -> pod.getStatus().toString().contains("in use on another node"),
+                    "waits");
+            trial.start(pod("third").in("b"));
+            assertThat(trial.ready()).containsOnlyKeys("first", "third");
+            pods.kubectl("delete", "pod", "first").orThrow();
+            trial.awaitReady("second", 1);
+        }
+    }
+
+    /** kube-scheduler alone prefers the emptier nodes, where these pods would never start. */
+    @Test
+    void aRollingUpdateAndABackupJobNeedNoAffinity() {
+        try (Trial trial = twins.trial(Locality)) {
+            trial.start(deployment("shop", 1).mounting("data").cores(7));
+            String node = trial.podsOf("shop").toList().getFirst().getSpec().getNodeName();
+
+            trial.update("shop");
+            trial.start(job("backup").mounting("data").cores(7));
+
+            assertThat(Stream.concat(trial.podsOf("shop"), trial.podsOf("backup")))
+                    .extracting(pod -> pod.getSpec().getNodeName())
+                    .containsExactly(node, node);
+        }
+    }
+
+    @Test
+    void anEventNamesTheWayOutWhereRequiredRefusesTheNodeOfTheVolume() {
+        try (Trial trial = twins.trial(Enforce)) {
+            trial.start(pod("old").mounting("data").in("c"));
+
+            trial.create(deployment("shop", 1).mounting("data").requiringItsCopy());
+
+            trial.awaitEvent("shop", "strategy: Recreate");
+        }
+    }
+
+    /** A disk in the making forces the order: our scheduler chooses first, and binds last. */
+    @ParameterizedTest
+    @EnumSource(names = {"Warn", "Enforce"})
+    void aPodIsNotBoundToRoomThatTheOtherSchedulerHasJustGivenAway(Mode mode) {
+        try (Trial trial = twins.trial(mode)) {
+            AtomicBoolean chosen = new AtomicBoolean();
+            twins.disks()
+                    .decide(_ -> {
+                        chosen.set(true);
+                        return ZonalDisks.Outcome.LATER;
+                    });
+            trial.cordon("a");
+            trial.queue(database("db", 1).cores(10).in("a").onZonalDisks());
+            trial.uncordon("a");
+            cluster.await(chosen::get, "the node is chosen");
+
+            // A nomination without victims holds nothing.
+            trial.start(pod("web").cores(10).in("a"));
+            twins.disks().decide(_ -> ZonalDisks.Outcome.MADE);
+
+            trial.awaitEvent("db", "HF3004");
+            cluster.in(trial.namespace).kubectl("delete", "pod", "web").orThrow();
+            trial.awaitReady("db", 1);
+            assertThat(trial.victims()).isEmpty();
+        } finally {
+            twins.disks().decide(_ -> ZonalDisks.Outcome.MADE);
+        }
+    }
+
+    @Test
+    void onlyTheClearedNodeIsAskedAboutAndPodsThatFitBesideStillGetIt() {
+        try (Trial trial = twins.trial(Locality)) {
+            trial.start(pod("victim").cores(8).in("a").stoppingIn(600));
+            trial.queue(database("db", 1).cores(12).in("a").priority(5));
+            cluster.await(
+                    () -> clearedRoomEntry().contains("['" + twins.node("a") + "']"),
+                    "the entry names the node");
+
+            trial.start(pod("small").cores(2).in("a"));
+            trial.create(pod("large").cores(4).in("a"));
+            trial.awaitEvent("large", "HF3003");
+
+            cluster.in(trial.namespace).kubectl("delete", "statefulset", "db").orThrow();
+            trial.awaitReady("large", 1);
+            cluster.await(() -> clearedRoomEntry().isEmpty(), "the entry is gone");
+        }
+    }
+
+    private String clearedRoomEntry() {
+        return cluster
+                .client()
+                .admissionRegistration()
+                .v1()
+                .validatingWebhookConfigurations()
+                .withName("zz-holdfast-policies")
+                .require()
+                .getWebhooks()
+                .stream()
+                .filter(entry -> entry.getName().equals("room-cleared.holdfast.dev"))
+                .map(entry -> entry.getMatchConditions().toString())
+                .collect(Collectors.joining());
+    }
+}
