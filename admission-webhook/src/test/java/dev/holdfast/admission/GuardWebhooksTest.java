@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.guard.Ledger;
 import dev.holdfast.testkit.SmallCluster;
+import dev.holdfast.view.AccessModes;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
@@ -143,7 +144,8 @@ final class GuardWebhooksTest {
                                                 Optional.empty(),
                                                 Optional.empty(),
                                                 false,
-                                                0)))
+                                                0,
+                                                AccessModes.ONE_NODE)))
                         .mount("db-2", "data");
         for (String node : List.of("a1", "c1")) {
             cluster.put(

@@ -10,6 +10,7 @@ import dev.holdfast.policy.PolicyStatus.NewMember;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.status.Remark;
 import dev.holdfast.testkit.SmallCluster;
+import dev.holdfast.view.AccessModes;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.PodState;
@@ -151,7 +152,8 @@ final class ScaleUpTest {
                                         Optional.empty(),
                                         Optional.empty(),
                                         false,
-                                        claimCreated)))
+                                        claimCreated,
+                                        AccessModes.ONE_NODE)))
                 .change(
                         "db-3",
                         pod -> {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.status.Remark;
 import dev.holdfast.testkit.SmallCluster;
+import dev.holdfast.view.AccessModes;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.VolumeState;
@@ -35,7 +36,8 @@ final class StoredAnnotationTest {
                                     unknown,
                                     "nfs",
                                     Map.of(),
-                                    "node/typo")));
+                                    "node/typo",
+                                    AccessModes.MANY_NODES)));
         }
 
         assertThat(evict(cluster, "db-0", "db-1").allowed()).isFalse();
