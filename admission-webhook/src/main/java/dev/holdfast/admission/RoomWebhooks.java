@@ -105,6 +105,7 @@ public final class RoomWebhooks {
             AdmissionReview review,
             SharedNodes.Binding binding,
             Supplier<CompletableFuture<WebhookAnswer>> next) {
+        @SuppressWarnings("FutureReturnValueIgnored") // The inner one is composed below.
         CompletableFuture<CompletableFuture<WebhookAnswer>> step =
                 CompletableFuture.supplyAsync(
                                 () -> nodes.refusal(binding), Thread::startVirtualThread)
