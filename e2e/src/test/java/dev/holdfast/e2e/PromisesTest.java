@@ -36,7 +36,9 @@ final class PromisesTest {
                 Stream.of(type.getDeclaredMethods())
                         .filter(method ->
                                 method.getName().equals(parts[1])
-                                        && method.isAnnotationPresent(Test.class))
+                                        && (method.isAnnotationPresent(Test.class)
+                                                || method.isAnnotationPresent(
+                                                        ParameterizedTest.class)))
                         .toList();
 
         assertThat(methods).hasSize(1);

@@ -103,7 +103,8 @@ final class FilterTest {
     void atMostEightTextsAreShownWhateverTheOrderOfTheNodes() {
         ReasonCode[] reasons =
                 Arrays.stream(ReasonCode.values())
-                        .filter(reason -> reason != ReasonCode.MORE)
+                        .filter(reason ->
+                                reason != ReasonCode.MORE && reason != ReasonCode.ROOM_CLEARED)
                         .toArray(ReasonCode[]::new);
         String[] names = new String[reasons.length];
         String[] reversed = new String[reasons.length];

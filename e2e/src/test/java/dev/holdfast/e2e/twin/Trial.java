@@ -235,6 +235,10 @@ final class Trial implements AutoCloseable {
         return List.copyOf(victims.values());
     }
 
+    boolean hasReplicatedVolumes() {
+        return !claims.isEmpty();
+    }
+
     boolean usedHoldfastsScheduler() {
         return schedulers.contains(Holdfast.SCHEDULER);
     }

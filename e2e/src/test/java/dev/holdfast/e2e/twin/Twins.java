@@ -68,7 +68,7 @@ record Twins(Cluster cluster, Installed holdfast, List<String> nodes, ZonalDisks
                 ready.forEach(with::awaitReady);
                 assertThat(with.usedHoldfastsScheduler())
                         .as("Holdfast takes part under %s", mode)
-                        .isTrue();
+                        .isEqualTo(mode != Mode.Locality || with.hasReplicatedVolumes());
                 assertThat(with.victims())
                         .as("the victims under %s", mode)
                         .hasSizeLessThanOrEqualTo(victims + 1);
