@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What Longhorn 1.12.1 does with the replicas of its volumes, and which disks really have the last
  * write. An attached volume takes a write after each change. Rebuilds go on only in {@link
- * #rebuild}. For one thread.
+ * #rebuild}, or in {@link #tick}, with which it also learns of its disks late. For one thread.
  */
 public final class LonghornModel {
     /** The CSI driver. */
@@ -26,8 +26,15 @@ public final class LonghornModel {
     public enum DrainPolicy {
         BLOCK_IF_CONTAINS_LAST_REPLICA,
         BLOCK_FOR_EVICTION_IF_CONTAINS_LAST_REPLICA,
-        ALWAYS_ALLOW
+        ALWAYS_ALLOW,
+        BLOCK_FOR_EVICTION
     }
+
+    /** So often Longhorn looks at a disk. */
+    private static final int LOOK_SECONDS = 30;
+
+    /** A rebuild begins within this time, and takes as long. */
+    private static final int REBUILD_SECONDS = 40;
 
     /** A node with one disk. */
     static final class Host {
@@ -39,6 +46,10 @@ public final class LonghornModel {
         boolean diskWorks = true;
         int disks;
         boolean evictionRequested;
+        boolean closed;
+
+        /** The {@link #diskFault} at the last look; null in a model that never ticked. */
+        @Nullable String seenFault;
 
         Host(String name) {
             this.name = name;
@@ -51,6 +62,18 @@ public final class LonghornModel {
         boolean runs() {
             return up && managerRuns;
         }
+
+        /** Why the disk is not Ready; empty if it is. */
+        String diskFault() {
+            if (!up) {
+                return "NodeNotReady";
+            }
+            return diskWorks ? "" : "DiskFilesystemChanged";
+        }
+
+        String knownFault() {
+            return seenFault == null ? diskFault() : seenFault;
+        }
     }
 
     static final class Volume {
@@ -58,6 +81,9 @@ public final class LonghornModel {
         final Map<String, Replica> replicas = new TreeMap<>();
         @Nullable Host engine;
         long lastWrite;
+
+        /** Whether Longhorn has attached it, only to fill a replica. */
+        boolean forRebuild;
 
         Volume(int wanted) {
             this.wanted = wanted;
@@ -87,6 +113,10 @@ public final class LonghornModel {
             return !healthyAt.isEmpty() && failedAt.isEmpty();
         }
 
+        boolean isFilled() {
+            return healthyAt.isEmpty() && failedAt.isEmpty();
+        }
+
         boolean hasDisk() {
             return host.diskWorks && disk.equals(host.disk());
         }
@@ -99,6 +129,7 @@ public final class LonghornModel {
     final Map<String, Host> hosts = new TreeMap<>();
     final Map<String, Volume> volumes = new TreeMap<>();
     DrainPolicy policy = DrainPolicy.BLOCK_IF_CONTAINS_LAST_REPLICA;
+    boolean offlineRebuilding;
     private final InstantSource clock;
 
     /** Without nodes and volumes. */
@@ -109,6 +140,49 @@ public final class LonghornModel {
     /** Sets node-drain-policy. */
     public void set(DrainPolicy value) {
         policy = value;
+    }
+
+    /** Sets offline-replica-rebuilding. */
+    public void rebuildOffline(boolean on) {
+        offlineRebuilding = on;
+    }
+
+    /** Does what is due in this second. A wiped disk stays Ready until the next look. */
+    public void tick() {
+        long second = clock.instant().getEpochSecond();
+        for (Host host : hosts.values()) {
+            if (host.seenFault == null || !host.up || second % LOOK_SECONDS == 0) {
+                host.seenFault = host.diskFault();
+            }
+        }
+        if (second % REBUILD_SECONDS == 0) {
+            volumes.forEach(this::attachToRebuild);
+            rebuild();
+        }
+        volumes.values().stream()
+                .filter(volume ->
+                        volume.forRebuild
+                                && volume.replicas.values().stream().noneMatch(Replica::isFilled))
+                .forEach(volume -> {
+                    volume.engine = null;
+                    volume.forRebuild = false;
+                });
+    }
+
+    private void attachToRebuild(String name, Volume volume) {
+        Collection<Replica> replicas = volume.replicas.values();
+        boolean wanted =
+                replicas.stream().anyMatch(replica -> isEvicted(volume, replica))
+                        || (offlineRebuilding
+                                && replicas.stream().filter(Replica::isHealthy).count()
+                                        < volume.wanted);
+        if (wanted && volume.engine == null && volume.lastWrite > 0) {
+            target(volume)
+                    .ifPresent(host -> {
+                        attach(name, host.name);
+                        volume.forRebuild = true;
+                    });
+        }
     }
 
     // --- nodes
@@ -153,6 +227,19 @@ public final class LonghornModel {
         host.diskWorks = true;
     }
 
+    /** Takes a wiped disk into use again, as an administrator does: its replicas are deleted. */
+    public void addDiskAnew(String node) {
+        if (!host(node).diskWorks) {
+            volumes.values().forEach(volume -> volume.replicas.remove(node));
+            replaceDisk(node);
+        }
+    }
+
+    /** Sets allowScheduling of a node to false. */
+    public void close(String node) {
+        host(node).closed = true;
+    }
+
     /** Asks for all replicas of a node to move, or takes that back. */
     public void requestEviction(String node, boolean requested) {
         host(node).evictionRequested = requested;
@@ -165,6 +252,8 @@ public final class LonghornModel {
                 || volumes.values().stream()
                         .anyMatch(volume ->
                                 host.equals(volume.engine)
+                                        || (policy == DrainPolicy.BLOCK_FOR_EVICTION
+                                                && volume.replicas.containsKey(node))
                                         || (policy != DrainPolicy.ALWAYS_ALLOW
                                                 && hasLastReplica(host, volume)));
     }
@@ -181,6 +270,7 @@ public final class LonghornModel {
         Host host = replica.host;
         return host.up
                 && (host.evictionRequested
+                        || (host.cordoned && policy == DrainPolicy.BLOCK_FOR_EVICTION)
                         || (host.cordoned
                                 && policy == DrainPolicy.BLOCK_FOR_EVICTION_IF_CONTAINS_LAST_REPLICA
                                 && hasLastReplica(host, volume)));
@@ -224,6 +314,7 @@ public final class LonghornModel {
         Volume volume = volume(name);
         if (canAttach(name, node) && !host(node).equals(volume.engine)) {
             volume.engine = host(node);
+            volume.forRebuild = false;
             usable(name).forEach(at -> join(volume, requireNonNull(volume.replicas.get(at))));
             write();
         }
@@ -249,11 +340,7 @@ public final class LonghornModel {
     }
 
     private void rebuild(Volume volume) {
-        List<Replica> filled =
-                volume.replicas.values().stream()
-                        .filter(replica ->
-                                replica.healthyAt.isEmpty() && replica.failedAt.isEmpty())
-                        .toList();
+        List<Replica> filled = volume.replicas.values().stream().filter(Replica::isFilled).toList();
         List<Replica> staying =
                 volume.replicas.values().stream()
                         .filter(replica ->
@@ -288,6 +375,8 @@ public final class LonghornModel {
                 .filter(host ->
                         host.runs()
                                 && host.diskWorks
+                                && host.knownFault().isEmpty()
+                                && !host.closed
                                 && !host.cordoned
                                 && !host.evictionRequested
                                 && !taken.contains(host))

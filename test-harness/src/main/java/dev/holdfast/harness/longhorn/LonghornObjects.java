@@ -62,6 +62,13 @@ public final class LonghornObjects {
                         Map.of(
                                 "value",
                                 model.policy.name().toLowerCase(Locale.ROOT).replace('_', '-'))));
+        all.add(
+                object(
+                        VERSION,
+                        "Setting",
+                        NAMESPACE,
+                        "offline-replica-rebuilding",
+                        Map.of("value", String.valueOf(model.offlineRebuilding))));
         model.volumes.keySet().forEach(name -> all.addAll(ofVolume(model, name, NAMESPACE)));
         return all;
     }
@@ -129,17 +136,13 @@ public final class LonghornObjects {
     }
 
     private static Map<String, Object> node(Host host) {
-        String ofDisk = host.diskWorks ? "" : "DiskFilesystemChanged";
+
         Map<String, Object> disk =
-                Map.of(
-                        "diskUUID",
-                        host.disk(),
-                        "conditions",
-                        readyUnless(host.up ? ofDisk : "NodeNotReady"));
+                Map.of("diskUUID", host.disk(), "conditions", readyUnless(host.knownFault()));
         Map<String, Object> spec =
                 Map.of(
                         "allowScheduling",
-                        !host.evictionRequested,
+                        !host.evictionRequested && !host.closed,
                         "evictionRequested",
                         host.evictionRequested);
         Map<String, Object> status =
@@ -191,7 +194,7 @@ public final class LonghornObjects {
     }
 
     /** The PodDisruptionBudget of a node's instance manager. */
-    static Map<String, Object> budget(String node) {
+    public static Map<String, Object> budget(String node) {
         Map<String, Object> spec =
                 Map.of(
                         "minAvailable",
