@@ -100,3 +100,43 @@
   command: [survive, cluster.yaml, report.yaml]
   survives: {zone: 'no', node: 'no'}
   why: True and False are booleans in every version of YAML and for kubectl; with shop-2 behind, the loss of a node leaves one of the two copies needed.
+- name: longhorn-no-target
+  command: [waves, n1, --state, longhorn-no-target.json]
+  exit: [1]
+  why: With block-for-eviction each replica must move first, and every other node has one already.
+- name: kubevirt-cannot-migrate
+  command: [waves, n2, --state, kubevirt-cannot-migrate.json]
+  exit: [1]
+  why: KubeVirt refuses the eviction of a LiveMigrate machine that is not LiveMigratable.
+- name: portworx-smart-upgrade
+  command: [waves, a1, --state, portworx-smart-upgrade.json]
+  exit: [0]
+  why: The operator lifts the budget of a node after its cordon.
+- name: longhorn-volume-attached-without-a-pod
+  command: [waves, n1, --state, longhorn-volume-attached-without-a-pod.yaml]
+  exit: [1]
+  why: A volume was attached to n1 through Longhorn itself. No eviction detaches it, so Longhorn never lifts the budget of the instance manager.
+- name: longhorn-still-copies-from-a-cordoned-node
+  command: [drain-check, n1, --state, longhorn-still-copies-from-a-cordoned-node.yaml]
+  exit: [1]
+  lacks: [until the node is cordoned;]
+  why: The node is cordoned already. The budget stays until two rebuilds have ended.
+- name: kubevirt-hotplugged-disk
+  command: [drain-check, n1, --state, kubevirt-hotplugged-disk.yaml]
+  exit: [0]
+  lacks: [warning, To do, Evidence]
+  why: The hotplug pod follows its virtual machine, which must migrate first. No new node helps, and to evict that pod takes the disk from the running machine.
+- name: failed-standby-is-not-named
+  command: [drain-check, n1, --state, failed-standby-is-not-named.yaml]
+  exit: [1]
+  contains: [orders-2]
+  why: The standby exists, and its pod has the phase Failed. The answer must name it.
+- name: majority-offered-for-kafka-brokers
+  command: [drain-check, a1, --state, majority-offered-for-kafka-brokers.yaml]
+  exit: [2]
+  lacks: [holdfast.dev/data=majority]
+  why: Broker 3 is gone while it still has partitions. Brokers do not work by majority, and the offered annotation turns this answer into a yes.
+- name: portworx-lifts-one-budget-at-a-time
+  command: [waves, --state, portworx-smart-upgrade.json]
+  exit: [0]
+  contains: [in 3 waves]

@@ -129,6 +129,7 @@ public final class AppliedObjects implements ObjectSink {
                     ObservedObject.OfStorage _,
                     ObservedObject.OfNamespace _,
                     ObservedObject.OfDrivers _,
+                    ObservedObject.OfDrains _,
                     ObservedObject.OfOther _ ->
                     Optional.empty();
         };

@@ -7,6 +7,7 @@ import dev.holdfast.cluster.object.StorageFact.VoteOf;
 import dev.holdfast.cluster.storage.StorageProfile;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.PodState;
+import dev.holdfast.view.StorageHabit;
 import dev.holdfast.view.StorageSystemState;
 import dev.holdfast.view.StorageSystemState.Voter;
 import java.util.ArrayList;
@@ -19,6 +20,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What storage systems say about themselves: their own quorum, and their failover. */
 final class AssembledSystems {
@@ -73,57 +76,63 @@ final class AssembledSystems {
     }
 
     private StorageSystemState state(StorageProfile profile) {
-        List<VoteOf> votes = new ArrayList<>();
-        Set<String> owners = new HashSet<>();
-        said.values().stream()
-                .flatMap(List::stream)
-                .filter(fact -> fact.profile().equals(profile.name()))
-                .forEach(fact -> {
-                    if (fact instanceof VoteOf vote) {
-                        votes.add(vote);
-                    } else if (fact instanceof DeletesPodsOf deletes) {
-                        owners.add(deletes.owner());
-                    }
-                });
         return new StorageSystemState(
                 profile.name(),
-                voters(votes),
-                owners,
+                voters(facts(profile, VoteOf.class).toList()),
+                facts(profile, DeletesPodsOf.class)
+                        .map(DeletesPodsOf::owner)
+                        .collect(Collectors.toSet()),
                 profile.failover().map(StorageProfile.Failover::advice),
                 budgets(profile),
-                moves(profile),
+                profile.pods().map(pods -> hosts(profile, pods)),
                 profile.runsOutside());
     }
 
     private static boolean isOfSystem(StorageFact fact) {
         return fact instanceof VoteOf
                 || fact instanceof DeletesPodsOf
-                || fact instanceof StorageFact.LiftsAlways
-                || fact instanceof StorageFact.MovesCopies
+                || fact instanceof StorageFact.Does
+                || fact instanceof StorageFact.LeastFree
                 || fact instanceof StorageFact.Closed;
     }
 
-    private boolean says(StorageFact fact) {
-        return said.values().stream().anyMatch(facts -> facts.contains(fact));
+    private <F extends StorageFact> Stream<F> facts(StorageProfile profile, Class<F> kind) {
+        return said.values().stream()
+                .flatMap(List::stream)
+                .filter(fact -> kind.isInstance(fact) && fact.profile().equals(profile.name()))
+                .map(kind::cast);
     }
 
-    private Optional<StorageSystemState.Moves> moves(StorageProfile profile) {
-        if (!says(new StorageFact.MovesCopies(profile.name()))) {
-            return Optional.empty();
-        }
-        Set<String> closed = new HashSet<>();
-        for (StorageFact fact : said.values().stream().flatMap(List::stream).toList()) {
-            if (fact instanceof StorageFact.Closed(String of, String node)
-                    && of.equals(profile.name())) {
-                closed.add(node);
-            }
-        }
-        return profile.pods()
-                .map(pods -> new StorageSystemState.Moves(pods.namespace(), pods.prefix(), closed));
+    private StorageSystemState.Hosts hosts(StorageProfile profile, StorageProfile.Pods pods) {
+        int least =
+                facts(profile, StorageFact.LeastFree.class)
+                        .map(StorageFact.LeastFree::percent)
+                        .findFirst()
+                        .or(() -> profile.leastFree().map(StorageProfile.LeastFree::otherwise))
+                        .orElse(0);
+        Map<String, StorageSystemState.Closed> closed = new HashMap<>();
+        facts(profile, StorageFact.Closed.class)
+                .forEach(node ->
+                        closed.put(
+                                node.node(),
+                                node.cause() == StorageSystemState.Closed.BOOKED
+                                                && node.freePercent() <= least
+                                        ? StorageSystemState.Closed.FULL
+                                        : node.cause()));
+        return new StorageSystemState.Hosts(
+                pods.namespace(),
+                pods.prefix(),
+                closed,
+                facts(profile, StorageFact.Does.class)
+                        .map(StorageFact.Does::habit)
+                        .collect(Collectors.toSet()),
+                profile.rebuilds().map(StorageProfile.Rebuilds::advice));
     }
 
     private Optional<StorageSystemState.Budgets> budgets(StorageProfile profile) {
-        boolean always = says(new StorageFact.LiftsAlways(profile.name()));
+        boolean always =
+                facts(profile, StorageFact.Does.class)
+                        .anyMatch(fact -> fact.habit() == StorageHabit.LIFTS_ALWAYS);
         return profile.pods()
                 .flatMap(pods ->
                         pods.lifts()

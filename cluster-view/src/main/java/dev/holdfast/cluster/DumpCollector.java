@@ -12,9 +12,11 @@ import dev.holdfast.cluster.object.ObjectReader;
 import dev.holdfast.cluster.object.ObservedObject;
 import dev.holdfast.cluster.storage.StorageProfile;
 import dev.holdfast.cluster.storage.StorageReader;
+import dev.holdfast.eviction.WipedNode;
 import dev.holdfast.kube.UnreadFields;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.document.Problem;
+import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import java.util.ArrayList;
@@ -173,10 +175,13 @@ final class DumpCollector implements ObjectSink {
         DumpGaps gaps = new DumpGaps(profiles, others);
         List<DataPlacementPolicy> policies = new ArrayList<>();
         Map<ObjectId, Map<?, ?>> wanted = new TreeMap<>();
+        List<WipedNode> wiped = new ArrayList<>();
         for (ObjectVersions.Seen each :
                 new ObjectVersions(files::isOfBundle, errors::add, warnings::add).newest(seen)) {
             if (each.fact() instanceof ObservedObject.OfPolicy(var policy)) {
                 policies.add(policy);
+            } else if (each.fact() instanceof ObservedObject.OfDrains drains) {
+                wiped.addAll(drains.wiped());
             } else {
                 assembly.put(each.id(), each.fact());
             }
@@ -193,6 +198,9 @@ final class DumpCollector implements ObjectSink {
         answers.putInto(assembly);
         copied.putAll(answers.copies());
         ClusterView view = assembly.view().withPolicies(policies);
+        for (Change correction : WipedNode.corrections(view, wiped)) {
+            view = view.apply(correction);
+        }
         if (view.nodeCount() > 0) {
             excuseBundles(files);
         }

@@ -103,6 +103,7 @@ public final class ViewAssembly {
                     put(
                             new Change.LocalityPut(
                                     id.name(), Optional.of(byLabel.has(id.name(), label))));
+            case ObservedObject.OfDrains _ -> {} // it corrects a whole view
             case ObservedObject.OfOther _ -> {} // no rule reads it
         }
     }

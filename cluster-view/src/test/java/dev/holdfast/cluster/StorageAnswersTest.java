@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,7 +49,8 @@ class StorageAnswersTest {
                                 2,
                                 Amount.Word.One,
                                 "linstor",
-                                new VolumeState.Traits(true, "", false, false, Optional.empty())));
+                                new VolumeState.Traits(
+                                        true, "", false, false, Optional.empty(), Map.of())));
     }
 
     @Test

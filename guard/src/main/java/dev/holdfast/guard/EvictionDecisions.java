@@ -5,6 +5,7 @@ import dev.holdfast.eviction.DisruptionBudget;
 import dev.holdfast.eviction.Eviction;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.EvictionResult;
+import dev.holdfast.eviction.NodeLeases;
 import dev.holdfast.eviction.SilentNodes;
 import dev.holdfast.eviction.StoppedCopies;
 import dev.holdfast.eviction.StorageDrain;
@@ -84,7 +85,11 @@ final class EvictionDecisions implements GuardTurn.Judge {
         for (LedgerDraft ledger : latest.ledgers()) {
             departures.correct(ledger);
         }
-        departures.silent = leases.among(departures.nodes(asked), latest.now());
+        departures.silent =
+                leases.among(
+                        departures.nodes(asked),
+                        latest.now(),
+                        nodes -> current.each(nodes, current::leaseRenewed));
         return departures;
     }
 

@@ -1,5 +1,6 @@
 package dev.holdfast.guard;
 
+import dev.holdfast.eviction.NodeLeases;
 import dev.holdfast.guard.CurrentState.CurrentPod;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.view.ClusterView;
@@ -70,7 +71,7 @@ final class GuardTurn {
 
     GuardTurn(CurrentState current, InstantSource time) {
         this.current = current;
-        this.leases = new NodeLeases(current);
+        this.leases = new NodeLeases();
         this.time = time;
     }
 

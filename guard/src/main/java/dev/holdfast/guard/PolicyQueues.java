@@ -1,5 +1,6 @@
 package dev.holdfast.guard;
 
+import dev.holdfast.eviction.NodeLeases;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -6,9 +6,8 @@ import dev.holdfast.reason.StorageRemedy;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
-import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
-import dev.holdfast.view.StorageSystemState;
+import dev.holdfast.view.StorageHabit;
 import dev.holdfast.view.VolumeState;
 import dev.holdfast.view.VolumeState.Copies.Listed;
 import dev.holdfast.view.VolumeState.Copy;
@@ -25,6 +24,9 @@ public final class CopyMoves {
 
     /** For pods that need the copies on a node. */
     static Remedy remedy(ClusterView view, String node, List<PodState> pods) {
+        if (view.nodeCount() == 1) {
+            return new Remedy.OnlyNode();
+        }
         List<VolumeState> needed = new ArrayList<>();
         for (PodState pod : pods) {
             for (DataVolume data : DataVolume.allOf(view, pod)) {
@@ -37,13 +39,32 @@ public final class CopyMoves {
                 }
             }
         }
-        List<String> keys = pods.stream().map(PodState::key).distinct().sorted().toList();
+        return remedy(
+                view, node, needed, pods.stream().map(PodState::key).distinct().sorted().toList());
+    }
+
+    /**
+     * For volumes that need their copies on a node.
+     *
+     * @param keys whose volumes they are, for people
+     */
+    static Remedy remedy(
+            ClusterView view, String node, List<VolumeState> needed, List<String> keys) {
         for (VolumeState volume : needed) {
             for (Copy copy : listed(volume).copies()) {
                 if (copy.state() == Copy.State.Moving) {
                     return new StorageRemedy.AwaitMove(copy.node(), keys);
                 }
             }
+        }
+        Optional<Remedy> repair =
+                needed.stream()
+                        .flatMap(volume ->
+                                new VolumeRepair(view, volume, listed(volume))
+                                        .remedy(node).stream())
+                        .findFirst();
+        if (repair.isPresent()) {
+            return repair.get();
         }
         return !needed.isEmpty()
                         && needed.stream()
@@ -68,10 +89,20 @@ public final class CopyMoves {
                         .ifPresent(to ->
                                 changes.add(
                                         new Change.VolumePut(
-                                                volume.withCopies(listed.withCurrent(to)))));
+                                                volume.withCopies(moved(listed, to)))));
             }
         });
         return changes;
+    }
+
+    /** The old copy stays until the new one is there, and the volume wants no more than before. */
+    private static Listed moved(Listed listed, String to) {
+        return new Listed(
+                listed.withCurrent(to).copies(),
+                listed.wanted(),
+                listed.usable(),
+                listed.source(),
+                listed.traits());
     }
 
     private static boolean needs(ClusterView view, VolumeState volume, String node) {
@@ -80,22 +111,12 @@ public final class CopyMoves {
                 && NeededCopies.lacksWithout(view, Volume.DEFAULT, listed, node);
     }
 
-    /**
-     * A node to which the storage system can move a copy by itself. Room on its disks is taken for
-     * granted.
-     */
+    /** A node to which the storage system can move a copy by itself. */
     private static Optional<String> target(ClusterView view, VolumeState volume, String from) {
-        @Nullable StorageSystemState system = view.storageSystemOf(volume);
-        Listed listed = listed(volume);
-        if (system == null || listed.traits().pinned() || !listed.runs(view, from)) {
-            return Optional.empty();
-        }
-        return system.moves().stream()
-                .flatMap(moves -> moves.targets(view))
-                .filter(node -> !node.lacksStorageOf(volume))
-                .map(NodeState::name)
-                .filter(node -> listed.serving().noneMatch(node::equals))
-                .min(Comparator.naturalOrder());
+        VolumeRepair repair = new VolumeRepair(view, volume, listed(volume));
+        return repair.does(StorageHabit.MOVES_LAST) && repair.listed().runs(view, from)
+                ? repair.targets().filter(node -> !node.equals(from)).min(Comparator.naturalOrder())
+                : Optional.empty();
     }
 
     private static Listed listed(VolumeState volume) {

@@ -258,8 +258,17 @@ record DeletedData(GroupState state) {
             return new Remedy.WaitToCatchUp(behind);
         }
         if (down.isEmpty() && deleted.stream().anyMatch(this::outlivesARestart)) {
-            return new Remedy.InWords(
-                    "copy the data to another node first, or restart the node and keep its disks");
+            ClusterView view = state.context().view();
+            return deleted.stream()
+                    .flatMap(pod -> DataVolume.allOf(view, pod).stream())
+                    .flatMap(data ->
+                            VolumeRepair.of(view, data.volume())
+                                    .flatMap(repair -> repair.remedy(""))
+                                    .stream())
+                    .findFirst()
+                    .orElse(
+                            new Remedy.InWords(
+                                    "copy the data to another node first, or restart the node and keep its disks"));
         }
         if (isInMemory()
                 && state.reported().filter(it -> !it.group().countsForGoals()).isPresent()) {

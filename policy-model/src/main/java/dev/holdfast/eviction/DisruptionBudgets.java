@@ -47,6 +47,16 @@ public record DisruptionBudgets(
         return in(pod.namespace()).stream().filter(budget -> budget.selects(pod)).toList();
     }
 
+    /** Whether no budget is violated if these pods are preempted. */
+    public boolean allow(ClusterView view, List<PodState> victims) {
+        return victims.stream()
+                .flatMap(pod -> selecting(pod).stream())
+                .distinct()
+                .allMatch(budget ->
+                        victims.stream().filter(budget::selects).count()
+                                <= budget.count(view).allowed());
+    }
+
     /**
      * These budgets once Kubernetes has counted the pods that are Ready in a view. Their status
      * follows a moment later.

@@ -7,6 +7,7 @@ import dev.holdfast.replica.GroupBuilder;
 import dev.holdfast.replica.MemberHistory;
 import dev.holdfast.replica.ReportedGroup;
 import dev.holdfast.replica.RoleContext;
+import dev.holdfast.status.Wording;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
@@ -119,7 +120,16 @@ final class DownMembers {
         missing.forEach(pod -> names.add(pod.name() + " (missing)"));
         reportedMissing.forEach(name -> names.add(name + " (missing)"));
         if (missing.isEmpty() && absent > 0) {
-            names.add(absent == 1 ? "1 missing member" : absent + " missing members");
+            List<String> ended =
+                    members.stream()
+                            .limit(1)
+                            .flatMap(pod ->
+                                    MemberHistory.endedSiblings(context.view(), pod).stream())
+                            .map(PodState::name)
+                            .toList();
+            names.add(
+                    (absent == 1 ? "1 missing member" : absent + " missing members")
+                            + (ended.isEmpty() ? "" : " (ended: " + Wording.names(ended) + ")"));
         }
         return names;
     }

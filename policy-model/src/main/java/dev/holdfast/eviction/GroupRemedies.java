@@ -137,6 +137,9 @@ record GroupRemedies(GroupState state) {
 
     /** How to take less away at once; empty if one member is all that goes. */
     private Optional<Remedy> remedyWithAllUp(Set<String> gone) {
+        if (state.context().view().nodeCount() == 1 && gone.size() > 1) {
+            return Optional.of(new Remedy.OnlyNode());
+        }
         if (state.storage().isPresent()) {
             List<String> attached =
                     state.members().stream()

@@ -232,7 +232,13 @@ record GroupState(
     }
 
     void add(GroupBuilder builder, PodState pod, Set<String> gone) {
-        boolean down = gone.contains(pod.name()) || settling.names().contains(pod.name());
+        // A member with an unknown copy elsewhere may go on without the storage node.
+        boolean stops =
+                gone.contains(pod.name())
+                        && (storage.isEmpty()
+                                || Contradiction.of(context, pod)
+                                || !alone(pod, storage).mayServe());
+        boolean down = stops || settling.names().contains(pod.name());
         if (!down || pod.isParked()) {
             builder.addNow(pod);
         } else if (gone.contains(pod.name()) && new DeletedData(this).goesWith(pod)) {

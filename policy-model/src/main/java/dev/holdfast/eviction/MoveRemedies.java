@@ -41,7 +41,15 @@ final class MoveRemedies {
             if (data.isListed()
                     && data.copies() instanceof VolumeState.Copies.Listed listed
                     && NeededCopies.lacksWithout(view, role.volume(), listed, home)) {
-                return CopyMoves.remedy(view, home, List.of(pod));
+                // The pod may run away from the copy that it needs.
+                String from =
+                        listed.withData().anyMatch(home::equals)
+                                ? home
+                                : listed.serving()
+                                        .findFirst()
+                                        .or(() -> listed.withData().findFirst())
+                                        .orElse(home);
+                return CopyMoves.remedy(view, from, List.of(pod));
             }
         }
         List<NodeAffinity> affinities = UsableNodes.volumeAffinities(view, pod);

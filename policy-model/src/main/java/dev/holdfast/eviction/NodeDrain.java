@@ -10,16 +10,17 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 
-/** Whether a node may be drained. {@code drain-check} and {@code plan --drain} both ask here. */
+/** Whether a node may be drained. */
 public final class NodeDrain {
     private NodeDrain() {}
 
     /**
      * Whether a drain leaves a pod running: a static pod, or one of a DaemonSet. It stops with the
-     * restart that follows, and comes back on the same node.
+     * restart that follows, and comes back on the same node. A hot-plugged disk is left, too: its
+     * eviction would take it from the running machine.
      */
     public static boolean leaves(PodState pod) {
-        return pod.belongsToNode();
+        return pod.belongsToNode() || pod.followsItsMachine();
     }
 
     /** Whether an eviction moves a pod's virtual machine to another node, and does not stop it. */

@@ -206,7 +206,23 @@ final class OtherVolumes {
                 "%s %s %s, which %s"
                         .formatted(node, certain ? "has" : "may have", copy, users(used));
         List<String> pods = used.pods.stream().map(PodState::key).toList();
-        if (pods.isEmpty()) {
+        if (pods.isEmpty()
+                && certain
+                && listed.runs(view, node)
+                && listed.runs(view, listed.traits().writer())
+                && !listed.traits().writer().isEmpty()) {
+            findings.refused(
+                    ReasonCode.LAST_COPY,
+                    found,
+                    CopyMoves.remedy(
+                            view,
+                            node,
+                            List.of(used.volume),
+                            List.of(
+                                    "claim "
+                                            + new VolumeRepair(view, used.volume, listed)
+                                                    .claim())));
+        } else if (pods.isEmpty()) {
             findings.lose(found);
         } else if (contradicted) {
             findings.unknown(found, List.of(new StorageRemedy.CheckVolumes(pods)));
@@ -215,7 +231,12 @@ final class OtherVolumes {
         } else if (certain) {
             findings.refused(ReasonCode.LAST_COPY, found, CopyMoves.remedy(view, node, used.pods));
         } else {
-            findings.unknown(found, List.of(new Remedy.WaitForCopies(pods)));
+            findings.unknown(
+                    found,
+                    List.of(
+                            new VolumeRepair(view, used.volume, listed)
+                                    .remedy(node)
+                                    .orElse(new Remedy.WaitForCopies(pods))));
         }
     }
 
@@ -247,7 +268,11 @@ final class OtherVolumes {
 
     private static String users(Used used) {
         return switch (used.pods.size()) {
-            case 0 -> "no pod uses now";
+            case 0 ->
+                    used.volume.copies() instanceof Listed listed
+                                    && !listed.traits().writer().isEmpty()
+                            ? "is attached to " + listed.traits().writer() + " without a pod"
+                            : "no pod uses now";
             case 1 -> used.pods.getFirst().key() + " uses";
             default ->
                     "%s and %d more use"

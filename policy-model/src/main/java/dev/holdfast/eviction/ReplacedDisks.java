@@ -98,8 +98,11 @@ final class ReplacedDisks {
                         "the data of claim %s would be lost with %s, and nothing says that it exists elsewhere"
                                 .formatted(claim, node),
                         List.of(
-                                new Remedy.InWords(
-                                        "copy the data, or delete the claim if nobody needs it")));
+                                VolumeRepair.of(view, view.volume(name))
+                                        .flatMap(repair -> repair.remedy(node))
+                                        .orElse(
+                                                new Remedy.InWords(
+                                                        "copy the data, or delete the claim if nobody needs it"))));
             }
         }
         return findings.answer();

@@ -3,13 +3,12 @@ package dev.holdfast.eviction;
 import dev.holdfast.reason.Remedy;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
-import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /**
  * Nodes that Kubernetes still calls Ready, but whose kubelets do not renew their Leases. A pod may
@@ -42,6 +41,11 @@ public final class SilentNodes {
         if (!answer.allowed() || others.isEmpty() || ask.apply(dead(view, others)).allowed()) {
             return answer;
         }
+        return needing(others);
+    }
+
+    /** The answer where a yes depends on these nodes. */
+    public static EvictionAnswer needing(List<String> others) {
         return EvictionAnswer.unknown(
                 "the data needs %s %s, which may be down: no Lease was renewed there for more than %d s"
                         .formatted(
@@ -53,12 +57,17 @@ public final class SilentNodes {
 
     private static ClusterView dead(ClusterView view, List<String> nodes) {
         ClusterView worst = view;
-        for (String name : nodes) {
-            @Nullable NodeState node = view.node(name);
-            if (node != null) {
-                worst = worst.apply(new Change.NodePut(node.supposedLost()));
-            }
+        for (Change death : deaths(view, nodes)) {
+            worst = worst.apply(death);
         }
         return worst;
+    }
+
+    /** What makes a view show these nodes as dead. */
+    public static List<Change> deaths(ClusterView view, List<String> nodes) {
+        return nodes.stream()
+                .flatMap(name -> Stream.ofNullable(view.node(name)))
+                .<Change>map(node -> new Change.NodePut(node.supposedLost()))
+                .toList();
     }
 }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * Kubernetes' own reasons against a node, as far as the pods and nodes of a view tell: whether it
@@ -177,8 +178,11 @@ public final class NodeFit {
     /**
      * Pods of a lower priority whose room would be enough for this one; empty if there are none.
      * They are no members, and kube-scheduler prefers them to each member that no guard keeps.
+     *
+     * @param allowed tests whether the PodDisruptionBudgets let some pods go. kube-scheduler first
+     *     looks for victims that they do, whatever their priority
      */
-    public List<PodState> victims(PodState pod, NodeState node) {
+    public List<PodState> victims(PodState pod, NodeState node, Predicate<List<PodState>> allowed) {
         List<PodState> victims = new ArrayList<>();
         FreeRoom freed =
                 new FreeRoom(
@@ -205,7 +209,9 @@ public final class NodeFit {
                                         .thenComparing(PodState::key))
                         .toList()) {
             victims.add(other);
-            if (freed.lacking(pod.needs().requests()).isEmpty()) {
+            if (!allowed.test(victims)) {
+                victims.removeLast();
+            } else if (freed.lacking(pod.needs().requests()).isEmpty()) {
                 return victims;
             }
         }

@@ -6,32 +6,48 @@ import dev.holdfast.view.VolumeState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntPredicate;
+import java.util.stream.Stream;
 
 /**
  * The copies that a pod would like to run beside.
  *
  * @param volumes of each volume that has any, the ids of the Ready nodes with a current copy that
  *     stays
+ * @param unknown the Ready node of each copy of those volumes that may be current, as just after a
+ *     restart
  */
-record CurrentCopies(List<List<Integer>> volumes) {
+record CurrentCopies(List<List<Integer>> volumes, List<Integer> unknown) {
 
-    static final CurrentCopies NONE = new CurrentCopies(List.of());
+    static final CurrentCopies NONE = new CurrentCopies(List.of(), List.of());
 
     static CurrentCopies of(ClusterView view, List<DataVolume> data) {
         List<List<Integer>> volumes = new ArrayList<>();
+        List<Integer> unknown = new ArrayList<>();
         for (DataVolume each : data) {
             if (each.attracts() && each.copies() instanceof VolumeState.Copies.Listed listed) {
-                volumes.add(
-                        listed.current()
-                                .sorted()
-                                .filter(node -> listed.runs(view, node))
-                                .map(view::nodeId)
-                                .filter(id -> id >= 0)
-                                .toList());
+                List<Integer> current = ready(view, listed, listed.current());
+                if (!current.isEmpty()) {
+                    volumes.add(current);
+                    unknown.addAll(
+                            ready(view, listed, listed.withData().filter(listed::mayHaveCurrent)));
+                }
             }
         }
-        volumes.removeIf(List::isEmpty);
-        return new CurrentCopies(volumes);
+        return new CurrentCopies(volumes, unknown);
+    }
+
+    private static List<Integer> ready(
+            ClusterView view, VolumeState.Copies.Listed listed, Stream<String> nodes) {
+        return nodes.sorted()
+                .filter(node -> listed.runs(view, node))
+                .map(view::nodeId)
+                .filter(id -> id >= 0)
+                .toList();
+    }
+
+    /** As {@link #share} for one node. Unknown copies count for less than one that is current. */
+    double shareOn(int node) {
+        return share(copy -> copy == node) + (unknown.contains(node) ? 0.5 / volumes.size() : 0);
     }
 
     boolean isEmpty() {

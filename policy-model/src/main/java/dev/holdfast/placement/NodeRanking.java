@@ -37,6 +37,7 @@ final class NodeRanking {
             }
         }
         copies.volumes().forEach(nodes -> nodes.forEach(occupied::set));
+        copies.unknown().forEach(occupied::set);
     }
 
     /** Whether it adds the same for both nodes. */
@@ -58,7 +59,7 @@ final class NodeRanking {
                         score.crowd().onNode() + onNode.getOrDefault(node, 0),
                         score.crowd().around() + (zone == NodeSites.NONE ? 0 : inZone[zone])),
                 new NodeScore.Nearness(
-                        copies.share(here),
+                        copies.shareOn(node),
                         copies.share(inRack),
                         copies.share(inRack.or(copy -> sites.shareZone(node, copy))),
                         leavingRoom.contains(node)),

@@ -115,6 +115,15 @@ public final class WellKnown {
     /** The Lease that {@code holdfast drain} holds while it runs. */
     public static final String DRAIN_LEASE = "holdfast-drain";
 
+    /** The annotation of that Lease with the copies that drains have wiped. */
+    public static final String WIPED = "holdfast.dev/wiped";
+
+    /**
+     * The label of a node by which a person vouches for its copies. Its value is the time of the
+     * wipe.
+     */
+    public static final String COPIES_INTACT = "holdfast.dev/copies-intact";
+
     /** Its namespace. */
     public static final String DRAIN_LEASE_NAMESPACE = "kube-system";
 

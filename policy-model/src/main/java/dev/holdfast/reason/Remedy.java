@@ -279,6 +279,14 @@ public interface Remedy {
         }
     }
 
+    /** Neither a member nor a copy has another node to go to. */
+    record OnlyNode() implements Remedy {
+        @Override
+        public String action() {
+            return "add a node, because the cluster has no other; to restart this one, do that without a drain, and accept the outage";
+        }
+    }
+
     /** Members run on the node whose storage system's pod is to go. */
     record EvictFirst(String node, List<String> members) implements Remedy {
         @Override

@@ -1,7 +1,11 @@
 package dev.holdfast.reason;
 
+import dev.holdfast.policy.WellKnown;
+import dev.holdfast.view.StorageSystemState;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** What to do about the copies of volumes. */
 public sealed interface StorageRemedy extends Remedy {
@@ -34,6 +38,113 @@ public sealed interface StorageRemedy extends Remedy {
         @Override
         public Optional<String> command() {
             return Optional.of(ShellCommand.of("kubectl", "cordon", node));
+        }
+    }
+
+    /**
+     * Only a drain knows that a copy is lost. The command is for a node whose disks were kept after
+     * all.
+     */
+    record AwaitRebuild(String claim, String node, long wiped, Optional<NoRebuild> obstacle)
+            implements StorageRemedy {
+        @Override
+        public String action() {
+            return "the copy of claim %s on %s counts as lost, because holdfast drain has replaced that node; %s. Only if you know that all copies on %s have their data, vouch for them"
+                    .formatted(
+                            claim,
+                            node,
+                            obstacle.map(it -> it.cause() + ", so " + it.action())
+                                    .orElse("wait until it is rebuilt"),
+                            node);
+        }
+
+        @Override
+        public Optional<String> command() {
+            return Optional.of(vouching(node, wiped));
+        }
+
+        /** The label speaks for one replacement only, so it may stay. */
+        public static String vouching(String node, long wiped) {
+            return ShellCommand.of(
+                    "kubectl",
+                    "label",
+                    "--overwrite",
+                    "node",
+                    node,
+                    WellKnown.COPIES_INTACT + "=" + wiped);
+        }
+    }
+
+    /** A copy may be current, and its storage system cannot tell. */
+    record RepairStorage(String system, String node, String claim) implements StorageRemedy {
+        @Override
+        public String action() {
+            return "%s does not say whether the copy of claim %s on %s is current; wait, or check its pods and disks on that node"
+                    .formatted(system, claim, node);
+        }
+    }
+
+    /** What keeps a storage system from rebuilding a copy. */
+    sealed interface NoRebuild extends StorageRemedy {
+        /** For people, as a clause. */
+        String cause();
+    }
+
+    /**
+     * The volume is not attached.
+     *
+     * @param setting how to have it rebuilt all the same, as a clause
+     */
+    record RebuildDetached(String system, String setting) implements NoRebuild {
+        @Override
+        public String cause() {
+            return system + " rebuilds no detached volume";
+        }
+
+        @Override
+        public String action() {
+            return "start a pod with the claim, or " + setting;
+        }
+    }
+
+    /**
+     * No node takes a copy.
+     *
+     * @param closed those that otherwise would
+     */
+    record OpenNode(String system, Map<String, StorageSystemState.Closed> closed)
+            implements NoRebuild {
+        @Override
+        public String cause() {
+            return "no node can take the copy"
+                    + (closed.isEmpty()
+                            ? ""
+                            : " ("
+                                    + Remedy.names(
+                                            new TreeMap<>(closed)
+                                                    .entrySet().stream()
+                                                            .map(node ->
+                                                                    node.getKey()
+                                                                            + switch (node
+                                                                                    .getValue()) {
+                                                                                case OFF ->
+                                                                                        " has scheduling switched off in "
+                                                                                                + system;
+                                                                                case FULL ->
+                                                                                        " has full disks";
+                                                                                case BOOKED ->
+                                                                                        " has no room left to promise";
+                                                                                case UNREADY ->
+                                                                                        " has no disk that is ready";
+                                                                            })
+                                                            .toList())
+                                    + ")");
+        }
+
+        @Override
+        public String action() {
+            return "give %s a node that takes copies: add one, allow scheduling on one, or make room on its disks"
+                    .formatted(system);
         }
     }
 }

@@ -37,7 +37,9 @@ record CopySites(
                         case TieBreaker -> toAttach && DataVolume.counts(promise, listed, copy);
                         case Stale, Rebuilding, Leaving, DiskFailed -> false;
                         case Unknown ->
-                                atBest("copy of volume " + volume + " on node " + copy.node());
+                                atBest(
+                                        "%s does not say whether the copy of volume %s on node %s is current"
+                                                .formatted(listed.system(), volume, copy.node()));
                     };
             found[count] =
                     counts && !stopped.contains(copy.node()) ? site(listed, copy.node()) : -1;

@@ -4,6 +4,7 @@ import dev.holdfast.policy.Amount;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.policy.Role;
 import dev.holdfast.policy.Volume;
+import dev.holdfast.policy.WellKnown;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NamedPlaces;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -124,6 +126,11 @@ public record DataVolume(
 
     /** The nodes on whose own disks a {@link #placed} volume may lie, by its affinity. */
     public static List<NodeState> nodesWithDisk(ClusterView view, VolumeState volume) {
+        // The command of a drain may have failed before it wiped anything.
+        @Nullable String wiped = volume.attributes().get(WellKnown.WIPED);
+        if (wiped != null) {
+            return Stream.ofNullable(view.node(wiped)).toList();
+        }
         if (!(volume.copies() instanceof VolumeState.Copies.FromAffinity)
                 || volume.affinity().isEmpty()) {
             return List.of();

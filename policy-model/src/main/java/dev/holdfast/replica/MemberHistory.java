@@ -4,6 +4,7 @@ import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +35,20 @@ public record MemberHistory(@Nullable PodState pod, List<ClaimState> claims) {
             }
         }
         return new MemberHistory(pod, claims);
+    }
+
+    /**
+     * The pods of a member's controller that have a claim, and have failed or succeeded; sorted.
+     */
+    public static List<PodState> endedSiblings(ClusterView view, PodState member) {
+        return view.pods(member.namespace()).stream()
+                .filter(pod ->
+                        pod.finished()
+                                && !pod.claims().isEmpty()
+                                && pod.owner().isPresent()
+                                && pod.owner().equals(member.owner()))
+                .sorted(Comparator.comparing(PodState::name))
+                .toList();
     }
 
     /** Whether its pod is Ready, or is known to have been. */

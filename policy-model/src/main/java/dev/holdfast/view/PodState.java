@@ -127,6 +127,11 @@ public record PodState(
         return isOwnedBy("Node") || isOwnedBy("DaemonSet");
     }
 
+    /** Whether it holds a hot-plugged disk for KubeVirt, which moves it with its machine. */
+    public boolean followsItsMachine() {
+        return isOwnedBy("Pod") && "hotplug-disk".equals(labels.get("kubevirt.io"));
+    }
+
     /** Its StatefulSet or Deployment, else the pod itself, as kubectl names them. */
     public String workload() {
         return owner.filter(it -> it.kind().equals("StatefulSet"))

@@ -73,9 +73,10 @@ public record PolicyMembers(DataPlacementPolicy policy, List<RoleMembers> roles)
                 && !Bystanders.isLeftOut(policy.rules(), pod);
     }
 
-    /** Whether this pod may be a member at all: not owned by a Job and not finished. */
+    /** Whether this pod may be a member at all: not finished, and no part of a Job or a machine. */
     public static boolean counts(PodState pod) {
         return !pod.finished()
+                && !pod.followsItsMachine()
                 && pod.owner().map(owner -> !owner.kind().equals("Job")).orElse(true);
     }
 

@@ -1,6 +1,7 @@
 package dev.holdfast.view;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param deletesPodsOf the kinds of owners whose pods it deletes from a dead node
  * @param failoverAdvice how to make it delete them, as sentences
  * @param budgets absent unless it lifts the PodDisruptionBudgets of its pods
- * @param moves absent unless it is known to move the last copies from a cordoned node
+ * @param hosts absent unless its profile names its pods
  * @param outside whether it may have hosts that are no nodes of the cluster
  */
 public record StorageSystemState(
@@ -24,7 +25,7 @@ public record StorageSystemState(
         Set<String> deletesPodsOf,
         Optional<String> failoverAdvice,
         Optional<Budgets> budgets,
-        Optional<Moves> moves,
+        Optional<Hosts> hosts,
         boolean outside) {
     public StorageSystemState {
         voters = List.copyOf(voters);
@@ -52,24 +53,53 @@ public record StorageSystemState(
         }
     }
 
+    /** Why a node takes no new copies. */
+    public enum Closed {
+        /** Somebody has switched that off. */
+        OFF,
+        FULL,
+        /** Its disks are promised to other copies, but it takes a failed one back. */
+        BOOKED,
+        /** None of its disks is ready, as just after a restart. */
+        UNREADY
+    }
+
     /**
-     * Where it can move copies: to the nodes of its pods.
+     * Where it makes copies, and when: on the nodes of its pods.
      *
      * @param prefix how the names of these pods begin
-     * @param closed the nodes that take no new copies
+     * @param toRebuildDetached how to switch {@link StorageHabit#REBUILDS_DETACHED} on, as a
+     *     clause; absent if it has no such setting
      */
-    public record Moves(String namespace, String prefix, Set<String> closed) {
-        public Moves {
-            closed = Set.copyOf(closed);
+    public record Hosts(
+            String namespace,
+            String prefix,
+            Map<String, Closed> closed,
+            Set<StorageHabit> habits,
+            Optional<String> toRebuildDetached) {
+        public Hosts {
+            closed = Map.copyOf(closed);
+            habits = Set.copyOf(habits);
+        }
+
+        /** Whether it does that with this volume. */
+        public boolean does(StorageHabit habit, VolumeState.Copies.Listed volume) {
+            return volume.traits().habits().getOrDefault(habit, habits.contains(habit));
+        }
+
+        /** Whether a pod serves the copies on its node. */
+        public boolean has(PodState pod) {
+            return pod.namespace().equals(namespace) && pod.name().startsWith(prefix);
         }
 
         /** The nodes that take copies now, in no order. */
         public Stream<NodeState> targets(ClusterView view) {
             return view.pods(namespace).stream()
-                    .filter(pod -> pod.ready() && pod.name().startsWith(prefix))
+                    .filter(pod -> pod.ready() && has(pod))
                     .flatMap(pod -> pod.node().map(view::node).stream())
                     .filter(node ->
-                            node.ready() && node.schedulable() && !closed.contains(node.name()));
+                            node.ready() && node.schedulable() && !closed.containsKey(node.name()))
+                    .distinct();
         }
     }
 
@@ -109,7 +139,7 @@ public record StorageSystemState(
                 deletesPodsOf,
                 failoverAdvice,
                 budgets,
-                moves,
+                hosts,
                 outside);
     }
 }

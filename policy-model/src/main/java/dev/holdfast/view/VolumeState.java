@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param copies where its data lies
  * @param driver the CSI driver or plug-in, empty when unknown
  * @param attributes the CSI {@code volumeAttributes} that tell where Ceph keeps it: {@code
- *     clusterID}, {@code pool}, {@code dataPool} and {@code fsName}; empty for other volumes
+ *     clusterID}, {@code pool}, {@code dataPool} and {@code fsName}. A local volume that a drain
+ *     has wiped has its node as {@code holdfast.dev/wiped}
  * @param stored its annotation {@code holdfast.dev/stored}, or empty
  */
 public record VolumeState(
@@ -240,15 +241,18 @@ public record VolumeState(
      * @param pinned whether it attaches only where its copy is, and that copy cannot move
      * @param share present if pods reach it through a file server: that server's node, or empty
      *     text while none runs
+     * @param habits those in which it differs from the settings of its storage system
      */
     public record Traits(
             boolean outside,
             String writer,
             boolean unused,
             boolean pinned,
-            Optional<String> share) {
+            Optional<String> share,
+            Map<StorageHabit, Boolean> habits) {
         /** Those of an ordinary volume. */
-        public static final Traits NONE = new Traits(false, "", false, false, Optional.empty());
+        public static final Traits NONE =
+                new Traits(false, "", false, false, Optional.empty(), Map.of());
     }
 
     /**
@@ -256,7 +260,24 @@ public record VolumeState(
      *
      * @param since when it last became current, in seconds since the epoch; 0 when unknown
      */
-    public record Copy(String node, State state, long since) {
+    public record Copy(String node, State state, long since, Past past) {
+        /**
+         * What tells a copy from an earlier one on its node. Times are in seconds since the epoch,
+         * and 0 stands for none.
+         *
+         * @param id a hash of what its storage system calls it
+         * @param filled when its last rebuild ended
+         * @param wiped when a drain began the command by which it counts as lost
+         */
+        public record Past(int id, long filled, long wiped) {
+            public static final Past UNKNOWN = new Past(0, 0, 0);
+        }
+
+        /** Without a past. */
+        public Copy(String node, State state, long since) {
+            this(node, state, since, Past.UNKNOWN);
+        }
+
         /** Without a time. */
         public Copy(String node, State state) {
             this(node, state, 0);
@@ -264,7 +285,7 @@ public record VolumeState(
 
         /** This copy in another state. */
         public Copy as(State other) {
-            return new Copy(node, other, since);
+            return new Copy(node, other, since, past);
         }
 
         /** Whether it has the newest data, and takes writes. */

@@ -19,6 +19,7 @@ import dev.holdfast.view.VolumeState.Copies.Listed;
 import dev.holdfast.view.VolumeState.Copy;
 import dev.holdfast.whatif.PodPlaces;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -193,7 +194,8 @@ final class DoubtfulCopiesTest {
                                 1,
                                 Amount.Word.One,
                                 source,
-                                new VolumeState.Traits(true, "", false, false, Optional.empty())));
+                                new VolumeState.Traits(
+                                        true, "", false, false, Optional.empty(), Map.of())));
 
         assertThat(goals()).containsExactly(node, Result.UNKNOWN);
     }

@@ -87,8 +87,10 @@ final class LocalityTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = "Current", mode = EnumSource.Mode.EXCLUDE)
-    void onlyACurrentCopyAttracts(VolumeState.Copy.State state) {
+    @EnumSource(
+            names = {"Current", "Unknown"},
+            mode = EnumSource.Mode.EXCLUDE)
+    void aCopyThatIsNotCurrentOrDoesNotStayAttractsNobody(VolumeState.Copy.State state) {
         assertThat(order(single(false).copy("db-0", "b1", state), "db-0"))
                 .isEqualTo("a1 > a2 > b1 b2 c1 c2");
     }
@@ -146,7 +148,8 @@ final class LocalityTest {
                         1,
                         One,
                         "storage",
-                        new VolumeState.Traits(false, "", false, false, Optional.of("b1")));
+                        new VolumeState.Traits(
+                                false, "", false, false, Optional.of("b1"), Map.of()));
         SmallCluster cluster = cluster("db-0").volume("db-0", NodeAffinity.ANYWHERE, copies);
 
         assertThat(order(cluster, "db-0")).isEqualTo("none");
@@ -297,5 +300,12 @@ final class LocalityTest {
 
             assertApartAndMostBeside(layout, cluster);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCopyThatMayBeCurrentComesAfterOneThatIsAndBeforeNone(boolean member) {
+        assertThat(order(single(member).copy("db-0", "a1", VolumeState.Copy.State.Unknown), "db-0"))
+                .isEqualTo("b1 > a1 > b2 > a2 c1 c2");
     }
 }

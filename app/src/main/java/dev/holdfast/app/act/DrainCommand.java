@@ -142,7 +142,8 @@ public final class DrainCommand implements Callable<Integer> {
 
     @Option(
             names = "--skip-recovery",
-            description = "do not wait for the members of the wave in which a drain stopped")
+            description =
+                    "do not wait for the members of the wave in which a drain stopped, or for copies that nothing rebuilds")
     private boolean skipRecovery;
 
     @Option(

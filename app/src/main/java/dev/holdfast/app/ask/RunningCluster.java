@@ -108,6 +108,8 @@ record RunningCluster(Kubeconfig cluster) {
                         refused.keySet().stream()
                                 // Without reports an answer is as good as its evidence says.
                                 .filter(resource -> !resource.equals(Kinds.name(Kinds.REPORT)))
+                                // Roles from before that record must keep their answers.
+                                .filter(resource -> !resource.equals(ClusterListing.DRAIN_LEASE))
                                 .sorted()
                                 .map(resource ->
                                         new Unread(resource, Kinds.needed().contains(resource))))

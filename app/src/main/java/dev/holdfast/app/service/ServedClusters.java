@@ -1,6 +1,9 @@
 package dev.holdfast.app.service;
 
 import dev.holdfast.cluster.live.ClusterListing;
+import dev.holdfast.cluster.object.DrainLease;
+import dev.holdfast.cluster.object.Field;
+import dev.holdfast.cluster.object.MalformedObjectException;
 import dev.holdfast.dryrun.situation.NamespaceScope;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.kube.ApiErrors;
@@ -44,11 +47,20 @@ final class ServedClusters implements Snapshot.Source {
         try {
             return source.client()
                     .map(ClusterClient::impatient)
-                    .map(client -> read.with(ClusterListing.budgets(client, List.of(""), _ -> {})))
+                    .map(client ->
+                            read.with(
+                                    ClusterListing.budgets(client, List.of(""), _ -> {}),
+                                    ClusterListing.drainLease(client, _ -> {})
+                                            .map(Field::root)
+                                            .flatMap(DrainLease::wiped)
+                                            .orElse(List.of())))
                     .orElse(read);
         } catch (KubernetesClientException e) {
             throw new Snapshot.NotKnown(
-                    "the list of PodDisruptionBudgets failed: " + ApiErrors.of(e));
+                    "the list of PodDisruptionBudgets failed, or the read of the drain's Lease: "
+                            + ApiErrors.of(e));
+        } catch (MalformedObjectException e) {
+            throw new Snapshot.NotKnown(DrainLease.ID + " cannot be read: " + e.getMessage());
         }
     }
 

@@ -9,12 +9,12 @@ import static dev.holdfast.app.stories.World.NAMESPACE;
 import static java.util.Objects.requireNonNull;
 
 import dev.holdfast.dryrun.PodName;
-import dev.holdfast.dryrun.PreparedWave;
 import dev.holdfast.dryrun.Questions;
 import dev.holdfast.dryrun.Unanswerable;
 import dev.holdfast.dryrun.advice.AdviceStep;
 import dev.holdfast.dryrun.advice.Suggestion;
 import dev.holdfast.dryrun.survive.Survive;
+import dev.holdfast.dryrun.waves.DrainPlan;
 import dev.holdfast.dryrun.waves.WaveOptions;
 import dev.holdfast.dryrun.waves.Waves;
 import dev.holdfast.eviction.Eviction;
@@ -234,7 +234,8 @@ final class Life {
         if (!waves.waves().isEmpty()) {
             return;
         }
-        PreparedWave prepared = PreparedWave.of(before, node.name(), false);
+        DrainPlan plan =
+                DrainPlan.of(before.situation(), before.databases(), waves.options(), true);
         cordon(node);
         for (int round = world.podsOn(node).size(); round > 0; round--) {
             for (PodState pod : world.podsOn(node)) {
@@ -253,7 +254,7 @@ final class Life {
                 && promises.allWorks()
                 && world.questions(world.view()).drain(node.name()).answer().allowed()) {
             world.check(
-                    prepared.wave().isPresent(),
+                    !plan.waves().waves().isEmpty(),
                     Harm.Promise.EMPTIED,
                     "kubectl has emptied %s safely, and holdfast drain would not: %s",
                     node.name(),

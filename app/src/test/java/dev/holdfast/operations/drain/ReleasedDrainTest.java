@@ -3,6 +3,7 @@ package dev.holdfast.operations.drain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.app.Release;
+import dev.holdfast.cluster.object.DrainLease;
 import dev.holdfast.cluster.object.Field;
 import dev.holdfast.policy.WellKnown;
 import java.io.ByteArrayInputStream;
@@ -26,7 +27,7 @@ final class ReleasedDrainTest {
                     JsonNode notes = stored.at("/metadata/annotations");
                     if (stored.path("kind").asString().equals("Lease")) {
                         String journal = notes.path(WellKnown.DRAIN).asString();
-                        assertThat(unzipped(LeaseJournal.encode(LeaseJournal.decode(journal))))
+                        assertThat(unzipped(DrainLease.encode(LeaseJournal.decode(journal))))
                                 .isEqualTo(unzipped(journal));
                     } else {
                         Field object = Field.root(JSON.treeToValue(stored, Map.class));

@@ -4,6 +4,7 @@ import dev.holdfast.cluster.Dump;
 import dev.holdfast.cluster.StorageServers;
 import dev.holdfast.cluster.document.ObjectSink;
 import dev.holdfast.cluster.object.BudgetReader;
+import dev.holdfast.cluster.object.DrainLease;
 import dev.holdfast.cluster.object.Field;
 import dev.holdfast.cluster.object.MalformedObjectException;
 import dev.holdfast.cluster.object.ObjectReader;
@@ -32,6 +33,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A running cluster as it is now, read once with the permissions of whoever asks.
@@ -41,6 +43,9 @@ import java.util.stream.Stream;
  * @param namespaces those that were read; one empty name for all
  */
 public record ClusterListing(Dump read, Map<String, String> refused, List<String> namespaces) {
+
+    /** Its key in {@link #refused}. */
+    public static final String DRAIN_LEASE = "the copies that holdfast drain has wiped";
 
     private static final Pattern NAMESPACE = Pattern.compile("[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?");
 
@@ -117,6 +122,27 @@ public record ClusterListing(Dump read, Map<String, String> refused, List<String
         }
     }
 
+    /**
+     * The Lease of {@code holdfast drain}, if there is one.
+     *
+     * @param forbidden gets the API server's words if the user may not read it
+     * @throws KubernetesClientException when the API server fails
+     */
+    public static Optional<Map<String, Object>> drainLease(
+            KubernetesClient client, Consumer<String> forbidden) {
+        try {
+            return Optional.ofNullable(client.raw(DrainLease.PATH))
+                    .map(json ->
+                            JsonMapper.shared()
+                                    .readerFor(Map.class)
+                                    .<Map<String, Object>>readValue(json));
+        } catch (KubernetesClientException e) {
+            requireForbidden(e);
+            forbidden.accept(ApiErrors.of(e));
+            return Optional.empty();
+        }
+    }
+
     /** Answers do without what the user may not read. A request that failed says nothing. */
     private static void requireForbidden(KubernetesClientException failure) {
         if (!ApiErrors.isForbidden(failure)) {
@@ -174,6 +200,15 @@ public record ClusterListing(Dump read, Map<String, String> refused, List<String
             // Without its pods the volumes of a Ceph cluster are unknown, and said to be.
             needed.forEach(namespace -> within(namespace, (_, _) -> {}));
             namespaces.addAll(needed);
+            // Before the copies: a drain forgets a copy once its storage system knows.
+            drainLease(
+                            client,
+                            cause -> {
+                                if (used.stream().anyMatch(StorageProfile::replicates)) {
+                                    refused.put(DRAIN_LEASE, cause);
+                                }
+                            })
+                    .ifPresent(lease -> sink.accept(lease, "the cluster", 0));
             used.stream()
                     .flatMap(profile -> profile.resources().stream())
                     .distinct()

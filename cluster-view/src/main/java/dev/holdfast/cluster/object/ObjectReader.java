@@ -131,6 +131,10 @@ Pod.status.conditions lastProbeTime observedGeneration
                     Optional.of(new ObservedObject.OfStorageClass(StorageClassReader.read(root)));
             case "StatefulSet.apps" ->
                     Optional.of(new ObservedObject.OfStatefulSet(statefulSet(root)));
+            case "Lease.coordination.k8s.io" ->
+                    id.equals(DrainLease.ID)
+                            ? DrainLease.wiped(root).map(ObservedObject.OfDrains::new)
+                            : Optional.empty();
             case POLICY -> Optional.of(new ObservedObject.OfPolicy(policy(object)));
             case REPORT -> Optional.of(new ObservedObject.OfReport(ReportReader.read(object)));
             default -> {

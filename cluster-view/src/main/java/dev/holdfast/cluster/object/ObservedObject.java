@@ -1,5 +1,6 @@
 package dev.holdfast.cluster.object;
 
+import dev.holdfast.eviction.WipedNode;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.NodeState;
@@ -47,6 +48,9 @@ public sealed interface ObservedObject {
      */
     record OfNamespace(Optional<String> protect, Optional<String> locality, boolean terminating)
             implements ObservedObject {}
+
+    /** The Lease of {@code holdfast drain}. */
+    record OfDrains(List<WipedNode> wiped) implements ObservedObject {}
 
     /** A policy. */
     record OfPolicy(DataPlacementPolicy policy) implements ObservedObject {}

@@ -1,5 +1,7 @@
 package dev.holdfast.cluster.object;
 
+import dev.holdfast.view.StorageHabit;
+import dev.holdfast.view.StorageSystemState;
 import dev.holdfast.view.StorageSystemState.Voter;
 import dev.holdfast.view.VolumeState.Copy;
 import java.time.Duration;
@@ -33,6 +35,8 @@ public sealed interface StorageFact {
      * @param elsewhere its data is outside the cluster
      * @param pinned it attaches only beside its copy, which cannot move
      * @param share the node of its file server, if it has one
+     * @param attachedTo a node, or empty
+     * @param habits those in which it differs from the settings
      */
     record VolumeOf(
             String profile,
@@ -41,7 +45,9 @@ public sealed interface StorageFact {
             boolean opaque,
             boolean elsewhere,
             boolean pinned,
-            Optional<String> share)
+            Optional<String> share,
+            String attachedTo,
+            Map<StorageHabit, Boolean> habits)
             implements StorageFact {}
 
     /** The storage on one node, by the node name that the storage system uses. */
@@ -58,14 +64,19 @@ public sealed interface StorageFact {
     /** The storage system deletes the pods of this kind of owner from a dead node. */
     record DeletesPodsOf(String profile, String owner) implements StorageFact {}
 
-    /** The storage system lifts the budgets of its pods on no condition. */
-    record LiftsAlways(String profile) implements StorageFact {}
+    /** A setting is on. */
+    record Does(String profile, StorageHabit habit) implements StorageFact {}
 
-    /** The storage system moves the last copies from a cordoned node. */
-    record MovesCopies(String profile) implements StorageFact {}
+    /** A disk with no more free space than this is full. */
+    record LeastFree(String profile, int percent) implements StorageFact {}
 
-    /** A node takes no new copies. */
-    record Closed(String profile, String node) implements StorageFact {}
+    /**
+     * A node takes no new copies.
+     *
+     * @param freePercent of the fullest of its booked disks
+     */
+    record Closed(String profile, String node, StorageSystemState.Closed cause, int freePercent)
+            implements StorageFact {}
 
     /**
      * All disks of a node.

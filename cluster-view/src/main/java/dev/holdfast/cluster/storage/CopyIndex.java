@@ -116,8 +116,8 @@ public final class CopyIndex {
             case StorageFact.NodeOf _,
                     StorageFact.VoteOf _,
                     StorageFact.DeletesPodsOf _,
-                    StorageFact.LiftsAlways _,
-                    StorageFact.MovesCopies _,
+                    StorageFact.Does _,
+                    StorageFact.LeastFree _,
                     StorageFact.Closed _ -> {}
         }
     }
@@ -151,8 +151,8 @@ public final class CopyIndex {
             case StorageFact.NodeOf _,
                     StorageFact.VoteOf _,
                     StorageFact.DeletesPodsOf _,
-                    StorageFact.LiftsAlways _,
-                    StorageFact.MovesCopies _,
+                    StorageFact.Does _,
+                    StorageFact.LeastFree _,
                     StorageFact.Closed _ -> {}
         }
     }

@@ -39,6 +39,8 @@ import java.util.stream.Collectors;
  *     usableOfTwo}
  * @param disk where a copy names its disk, of those in {@link NodeRules#disks}
  * @param since where it tells when it last became current; the latest time counts
+ * @param id what differs for a new copy on the same node
+ * @param filled where it tells when its last rebuild ended
  * @param outside whether copies may lie on hosts that are no nodes. The states must then tell
  *     whether the host is online
  */
@@ -60,6 +62,8 @@ public record CopyRules(
         List<ProfileCondition> clients,
         Optional<ValuePath> disk,
         List<ValuePath> since,
+        Optional<ProfileTemplate> id,
+        Optional<ValuePath> filled,
         Optional<Peers> peers,
         Optional<Boolean> outside) {
     public CopyRules {
@@ -93,6 +97,8 @@ public record CopyRules(
                 clients,
                 disk,
                 since,
+                id,
+                filled,
                 peers,
                 outside);
     }
@@ -130,11 +136,20 @@ public record CopyRules(
         boolean moves = state == Copy.State.Current && ProfileCondition.any(moving, item);
         long time = since.stream().mapToLong(path -> seconds(path.text(item))).max().orElse(0);
         return new ListedCopy(
-                new Copy(node.text(item), moves ? Copy.State.Moving : state, time),
+                new Copy(node.text(item), moves ? Copy.State.Moving : state, time, past(item)),
                 disk.map(path -> path.text(item)).orElse(""),
                 ProfileCondition.any(clients, item),
                 peers.filter(rules -> ProfileCondition.any(rules.writer, item)).isPresent(),
                 peers.map(rules -> rules.cutOffFrom(item)).orElse(Set.of()));
+    }
+
+    private Copy.Past past(Object item) {
+        return id.isEmpty() && filled.isEmpty()
+                ? Copy.Past.UNKNOWN
+                : new Copy.Past(
+                        id.map(its -> its.text(item).hashCode()).orElse(0),
+                        filled.map(path -> seconds(path.text(item))).orElse(0L),
+                        0);
     }
 
     private static long seconds(String time) {

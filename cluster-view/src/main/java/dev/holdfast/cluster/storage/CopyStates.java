@@ -73,7 +73,7 @@ final class CopyStates {
         for (Copy copy : listed) {
             String node = nodeName.apply(copy.node());
             byNode.computeIfAbsent(node, _ -> new ArrayList<>())
-                    .add(new Copy(node, copy.state(), copy.since()));
+                    .add(new Copy(node, copy.state(), copy.since(), copy.past()));
         }
         List<Copy> merged = new ArrayList<>();
         for (List<Copy> here : byNode.values()) {

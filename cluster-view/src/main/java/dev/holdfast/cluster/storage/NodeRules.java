@@ -1,8 +1,10 @@
 package dev.holdfast.cluster.storage;
 
+import dev.holdfast.cluster.object.StorageFact;
 import dev.holdfast.kube.ApiResource;
 import dev.holdfast.policy.Schema;
 import dev.holdfast.policy.document.ValuePath;
+import dev.holdfast.view.StorageSystemState;
 import dev.holdfast.view.StorageSystemState.Voter;
 import dev.holdfast.view.VolumeState.Copy;
 import java.time.Duration;
@@ -84,9 +86,13 @@ public record NodeRules(
      *
      * @param items a list or a map
      * @param states the first that holds for a disk replaces the state of the current copies on it
+     * @param room which of them take new copies
      */
     public record Disks(
-            ValuePath items, ValuePath id, @Schema.Required List<CopyRules.StateRule> states) {
+            ValuePath items,
+            ValuePath id,
+            @Schema.Required List<CopyRules.StateRule> states,
+            Optional<Room> room) {
         public Disks {
             states = List.copyOf(states);
         }
@@ -107,5 +113,71 @@ public record NodeRules(
                                                                     ? one
                                                                     : Copy.State.Unknown)));
         }
+    }
+
+    /**
+     * Which disks take no new copies. In each list one condition is enough.
+     *
+     * @param specs a map with the keys of {@link Disks#items}
+     * @param closed an item of {@code specs} that somebody has switched off
+     * @param booked a disk without room for a new copy
+     * @param free where a disk has its free space
+     * @param size and all its space
+     */
+    public record Room(
+            ValuePath specs,
+            List<ProfileCondition> closed,
+            List<ProfileCondition> booked,
+            ValuePath free,
+            ValuePath size) {
+        public Room {
+            closed = List.copyOf(closed);
+            booked = List.copyOf(booked);
+        }
+
+        private List<Map<Object, Object>> open(Object node, List<Map<Object, Object>> disks) {
+            List<String> off =
+                    ExtendedObject.itemsOf(specs.read(node)).stream()
+                            .filter(spec -> ProfileCondition.any(closed, spec))
+                            .map(spec -> String.valueOf(spec.get("@key")))
+                            .toList();
+            return disks.stream()
+                    .filter(disk -> !off.contains(String.valueOf(disk.get("@key"))))
+                    .toList();
+        }
+
+        private int freePercent(Object disk) {
+            return free.read(disk) instanceof Number left && size.read(disk) instanceof Number all
+                    ? (int) Math.ceil(100 * left.doubleValue() / Math.max(1, all.doubleValue()))
+                    : 0;
+        }
+    }
+
+    /** Present if the node of an object takes no new copies. */
+    Optional<StorageFact.Closed> closed(String profile, Object object) {
+        List<Map<Object, Object>> all =
+                disks.map(rules -> ExtendedObject.itemsOf(rules.items.read(object)))
+                        .orElse(List.of());
+        Optional<Room> room = disks.flatMap(Disks::room).filter(_ -> !all.isEmpty());
+        List<Map<Object, Object>> open = room.map(its -> its.open(object, all)).orElse(all);
+        String name = node.text(object);
+        if (ProfileCondition.any(closed, object) || (room.isPresent() && open.isEmpty())) {
+            return Optional.of(
+                    new StorageFact.Closed(profile, name, StorageSystemState.Closed.OFF, 0));
+        }
+        if (disks.flatMap(rules -> rules.of(object))
+                .filter(states -> !states.containsValue(Copy.State.Current))
+                .isPresent()) {
+            return Optional.of(
+                    new StorageFact.Closed(profile, name, StorageSystemState.Closed.UNREADY, 0));
+        }
+        return room.filter(its ->
+                        open.stream().allMatch(disk -> ProfileCondition.any(its.booked, disk)))
+                .map(its ->
+                        new StorageFact.Closed(
+                                profile,
+                                name,
+                                StorageSystemState.Closed.BOOKED,
+                                open.stream().mapToInt(its::freePercent).min().orElse(0)));
     }
 }

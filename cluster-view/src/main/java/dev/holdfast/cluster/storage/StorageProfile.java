@@ -7,7 +7,10 @@ import dev.holdfast.policy.Schema;
 import dev.holdfast.policy.document.ValuePath;
 import dev.holdfast.view.BudgetCondition;
 import dev.holdfast.view.PodState;
+import dev.holdfast.view.StorageHabit;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -24,6 +27,7 @@ import java.util.stream.Stream;
  * @param volume the object that says how many copies there are to be
  * @param nodes the objects that say whether the storage serves on a node
  * @param pods its pods that serve the copies on their node, if a drain evicts them
+ * @param rebuilds the settings that decide whether it rebuilds a copy
  * @param failover how it can delete the pods of a dead node, so that they start elsewhere
  * @param namespaces where it is usually installed
  */
@@ -36,6 +40,7 @@ public record StorageProfile(
         Optional<Volume> volume,
         Optional<NodeRules> nodes,
         Optional<Pods> pods,
+        Optional<Rebuilds> rebuilds,
         Optional<Failover> failover,
         List<String> namespaces) {
     public StorageProfile {
@@ -61,7 +66,8 @@ public record StorageProfile(
                                 v.opaque,
                                 v.elsewhere,
                                 v.pinned,
-                                v.share));
+                                v.share,
+                                v.attachedTo));
         nodes = nodes.map(n -> n.from(own));
     }
 
@@ -99,19 +105,35 @@ public record StorageProfile(
                 .toList();
     }
 
-    /** The setting with which it lifts the budgets of its pods on no condition. */
-    Optional<Setting> liftsAlways() {
-        return pods.flatMap(Pods::lifts).flatMap(Lifts::always);
+    /** The settings that switch its habits on. */
+    Map<StorageHabit, Setting> habits() {
+        Map<StorageHabit, Setting> all = new EnumMap<>(StorageHabit.class);
+        for (StorageHabit habit : StorageHabit.values()) {
+            setting(habit).ifPresent(setting -> all.put(habit, setting));
+        }
+        return all;
     }
 
-    /** The setting with which it moves the last copies from a cordoned node. */
-    Optional<Setting> moves() {
-        return pods.flatMap(Pods::moves);
+    private Optional<Setting> setting(StorageHabit habit) {
+        return switch (habit) {
+            case LIFTS_ALWAYS -> pods.flatMap(Pods::lifts).flatMap(Lifts::always);
+            case LIFTS_DETACHED -> pods.flatMap(Pods::lifts).flatMap(Lifts::detached);
+            case MOVES_LAST -> pods.flatMap(Pods::moves);
+            case MOVES_ALL -> pods.flatMap(Pods::movesAll);
+            case REBUILDS_DETACHED -> rebuilds.map(Rebuilds::detached);
+            case SHARES_NODES -> rebuilds.flatMap(Rebuilds::sameNode);
+        };
+    }
+
+    /** The setting that says when a disk is full. */
+    public Optional<LeastFree> leastFree() {
+        return rebuilds.flatMap(Rebuilds::leastFree);
     }
 
     /** The resources of its {@link Setting settings}, each once. */
     public List<ApiResource> settings() {
-        return Stream.concat(liftsAlways().stream(), moves().stream())
+        return Stream.concat(
+                        habits().values().stream(), leastFree().map(LeastFree::setting).stream())
                 .map(Setting::resource)
                 .distinct()
                 .toList();
@@ -163,9 +185,14 @@ public record StorageProfile(
      * @param prefix how their names begin
      * @param lifts when the system lifts the PodDisruptionBudget of such a pod; absent: never
      * @param moves the setting with which it moves the last copies from a cordoned node
+     * @param movesAll the same for all copies
      */
     public record Pods(
-            String namespace, String prefix, Optional<Lifts> lifts, Optional<Setting> moves) {
+            String namespace,
+            String prefix,
+            Optional<Lifts> lifts,
+            Optional<Setting> moves,
+            Optional<Setting> movesAll) {
         public Pods {
             if (!(namespace + prefix).matches("[-a-z0-9.]+")) {
                 throw new IllegalArgumentException("pods has characters that no name has");
@@ -177,21 +204,59 @@ public record StorageProfile(
      * When a system lifts a budget after the cordon of its node.
      *
      * @param always the setting with which it needs nothing for that
+     * @param detached the setting with which detached volumes do not count
      */
-    public record Lifts(List<BudgetCondition> needs, Optional<Setting> always) {
+    public record Lifts(
+            List<BudgetCondition> needs, Optional<Setting> always, Optional<Setting> detached) {
         public Lifts {
             needs = List.copyOf(needs);
         }
     }
 
     /**
+     * When a lost copy is rebuilt.
+     *
+     * @param detached without this setting, only while the volume is attached
+     * @param advice how to switch that on, as a clause
+     * @param sameNode without this setting, only on a node that has no other copy
+     */
+    public record Rebuilds(
+            @Schema.Required Setting detached,
+            String advice,
+            Optional<Setting> sameNode,
+            Optional<LeastFree> leastFree) {}
+
+    /**
+     * A disk with no more free space than this is full.
+     *
+     * @param percent where the setting has its value
+     * @param otherwise the default
+     */
+    public record LeastFree(@Schema.Required Setting setting, ValuePath percent, int otherwise) {}
+
+    /**
      * A setting that is on if all conditions hold for one object. Only commands ask the cluster for
      * it.
+     *
+     * @param volumeOn when one of these holds for a {@link Volume}, it is on for that one
+     * @param volumeOff the opposite
      */
     public record Setting(
-            @Schema.Required ApiResource resource, @Schema.Required List<ProfileCondition> when) {
+            @Schema.Required ApiResource resource,
+            @Schema.Required List<ProfileCondition> when,
+            List<ProfileCondition> volumeOn,
+            List<ProfileCondition> volumeOff) {
         public Setting {
             when = List.copyOf(when);
+            volumeOn = List.copyOf(volumeOn);
+            volumeOff = List.copyOf(volumeOff);
+        }
+
+        Optional<Boolean> ofVolume(Object volume) {
+            boolean on = ProfileCondition.any(volumeOn, volume);
+            return on || ProfileCondition.any(volumeOff, volume)
+                    ? Optional.of(on)
+                    : Optional.empty();
         }
 
         boolean isOnIn(ObjectId id, Object object) {
@@ -208,6 +273,7 @@ public record StorageProfile(
      * @param elsewhere when one of these holds, a volume without copies has its data outside the
      *     cluster
      * @param pinned when one of these holds it attaches only beside its copy, which cannot move
+     * @param attachedTo where it names the node that it is attached to
      */
     public record Volume(
             @Schema.Required ApiResource resource,
@@ -216,7 +282,8 @@ public record StorageProfile(
             List<ProfileCondition> opaque,
             List<ProfileCondition> elsewhere,
             List<ProfileCondition> pinned,
-            Optional<Share> share) {
+            Optional<Share> share,
+            Optional<ValuePath> attachedTo) {
         public Volume {
             opaque = List.copyOf(opaque);
             elsewhere = List.copyOf(elsewhere);

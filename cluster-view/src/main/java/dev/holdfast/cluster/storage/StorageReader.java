@@ -5,9 +5,11 @@ import dev.holdfast.cluster.object.ListedCopy;
 import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.cluster.object.StorageFact;
 import dev.holdfast.kube.ApiResource;
+import dev.holdfast.view.StorageHabit;
 import dev.holdfast.view.StorageSystemState.Voter;
 import dev.holdfast.view.VolumeState.Copy;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +54,7 @@ public final class StorageReader implements CustomReader {
                 .ifPresent(copies -> facts.addAll(copies(profile.name(), copies, object, links)));
         profile.volume()
                 .filter(volume -> id.is(volume.resource()))
-                .ifPresent(volume -> facts.add(volume(profile.name(), volume, object)));
+                .ifPresent(volume -> facts.add(volume(profile, volume, object)));
         profile.nodes()
                 .filter(nodes -> id.is(nodes.resource()))
                 .ifPresent(nodes -> {
@@ -65,12 +67,19 @@ public final class StorageReader implements CustomReader {
                 .filter(rule -> ProfileCondition.all(rule.when(), object))
                 .forEach(rule ->
                         facts.add(new StorageFact.DeletesPodsOf(profile.name(), rule.owner())));
-        profile.liftsAlways()
-                .filter(setting -> setting.isOnIn(id, object))
-                .ifPresent(_ -> facts.add(new StorageFact.LiftsAlways(profile.name())));
-        profile.moves()
-                .filter(setting -> setting.isOnIn(id, object))
-                .ifPresent(_ -> facts.add(new StorageFact.MovesCopies(profile.name())));
+        profile.habits()
+                .forEach((habit, setting) -> {
+                    if (setting.isOnIn(id, object)) {
+                        facts.add(new StorageFact.Does(profile.name(), habit));
+                    }
+                });
+        profile.leastFree()
+                .filter(least -> least.setting().isOnIn(id, object))
+                .map(least -> least.percent().text(object))
+                .filter(text -> text.matches("[0-9]{1,3}"))
+                .ifPresent(text ->
+                        facts.add(
+                                new StorageFact.LeastFree(profile.name(), Integer.parseInt(text))));
         return facts;
     }
 
@@ -79,10 +88,7 @@ public final class StorageReader implements CustomReader {
         Optional<Map<String, Copy.State>> disks = nodes.disks().flatMap(rules -> rules.of(object));
         List<StorageFact> facts = new ArrayList<>();
         disks.ifPresent(states -> facts.add(new StorageFact.DisksOf(profile, node, states)));
-        if (ProfileCondition.any(nodes.closed(), object)
-                || disks.filter(states -> !states.containsValue(Copy.State.Current)).isPresent()) {
-            facts.add(new StorageFact.Closed(profile, node));
-        }
+        nodes.closed(profile, object).ifPresent(facts::add);
         return facts;
     }
 
@@ -155,16 +161,22 @@ public final class StorageReader implements CustomReader {
     }
 
     private static StorageFact volume(
-            String profile, StorageProfile.Volume volume, Map<?, ?> object) {
+            StorageProfile profile, StorageProfile.Volume volume, Map<?, ?> object) {
+        Map<StorageHabit, Boolean> habits = new EnumMap<>(StorageHabit.class);
+        profile.habits()
+                .forEach((habit, setting) ->
+                        setting.ofVolume(object).ifPresent(on -> habits.put(habit, on)));
         boolean opaque = ProfileCondition.any(volume.opaque(), object);
         return new StorageFact.VolumeOf(
-                profile,
+                profile.name(),
                 volume.key().text(object),
                 wanted(volume, object),
                 opaque,
                 ProfileCondition.any(volume.elsewhere(), object),
                 ProfileCondition.any(volume.pinned(), object),
-                volume.share().flatMap(share -> share.nodeOf(object)));
+                volume.share().flatMap(share -> share.nodeOf(object)),
+                volume.attachedTo().map(path -> path.text(object)).orElse(""),
+                Map.copyOf(habits));
     }
 
     private static OptionalInt wanted(StorageProfile.Volume volume, Map<?, ?> object) {

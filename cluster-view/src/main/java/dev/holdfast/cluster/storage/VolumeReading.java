@@ -123,6 +123,11 @@ record VolumeReading(
                         .filter(CopyStates::writesNow)
                         .findFirst()
                         .map(ListedCopy::node)
+                        .or(() ->
+                                said.stream()
+                                        .map(VolumeOf::attachedTo)
+                                        .filter(node -> !node.isEmpty())
+                                        .findFirst())
                         .map(nodeName)
                         .orElse("");
         var traits =
@@ -134,7 +139,8 @@ record VolumeReading(
                         said.stream()
                                 .flatMap(one -> one.share().stream())
                                 .findFirst()
-                                .map(nodeName));
+                                .map(nodeName),
+                        said.stream().findFirst().map(VolumeOf::habits).orElse(Map.of()));
         return traits.equals(VolumeState.Traits.NONE) ? VolumeState.Traits.NONE : traits;
     }
 

@@ -18,6 +18,7 @@ copies:
   items: volumes
   key: "{name}/{@item.volume_number|0}"
   node: "@object.node_name"
+  id: "@object.uuid"
   links: [{as: "@node", request: nodes, by: "@object.node_name"}]
   only: [{path: "@object.flags", hasNone: [NVME_INITIATOR, EBS_INITIATOR]}]
   states:

@@ -27,6 +27,8 @@ copies:
   disk: spec.diskID
   # A rebuild sets both, and each attachment the second.
   since: [spec.healthyAt, spec.lastHealthyAt]
+  filled: spec.healthyAt
+  id: "{metadata.name}/{spec.diskID|none}"
   usable: One
   # healthyAt is empty until the first attachment.
   unused: Rebuilding
@@ -44,6 +46,7 @@ volume:
     when: [{path: spec.accessMode, in: [rwx]}]
     except: [{path: spec.migratable, in: ["true"]}]
     node: status.currentNodeID
+  attachedTo: status.currentNodeID
 nodes:
   resource: {group: longhorn.io, version: v1beta2, plural: nodes, kind: Node, namespaced: true}
   node: metadata.name
@@ -56,27 +59,70 @@ nodes:
     # Nobody has looked at the disk.
     - state: Unknown
       when: [{path: "conditions[type=Ready].reason", in: [NodeNotReady, DiskServiceUnreachable]}]
+    # A block disk is read through the instance manager, which a drained node lacks.
+    - state: Unknown
+      when: [{path: "conditions[type=Ready].reason", in: [NoDiskInfo]}, {path: diskType, in: [block]}]
     - state: DiskFailed
       when: [{path: "conditions[type=Ready].status", in: ["False"]}]
     - state: Unknown
       when: [{path: "conditions[type=Ready].status", notIn: ["True"]}]
+    room:
+      specs: spec.disks
+      closed: [{path: allowScheduling, in: ["false"]}]
+      booked: [{path: "conditions[type=Schedulable].reason", in: [DiskPressure]}]
+      free: storageAvailable
+      size: storageMaximum
 # One on each node, without a DaemonSet. It runs the replicas there, and the engines of the volumes that are attached there.
 pods:
   namespace: longhorn-system
   prefix: instance-manager-
-  # The default is block-if-contains-last-replica. With the others Longhorn moves or stops the last copy itself.
+  # The default is block-if-contains-last-replica. See canDeleteInstanceManagerPDB in longhorn-manager.
   lifts:
     needs: [OtherCopies]
     always:
       resource: {group: longhorn.io, version: v1beta2, plural: settings, kind: Setting, namespaced: true}
       when:
       - {path: metadata.name, in: [node-drain-policy]}
-      - {path: value, in: [always-allow, allow-if-replica-is-stopped, block-for-eviction, block-for-eviction-if-contains-last-replica]}
+      - {path: value, in: [always-allow]}
+    detached:
+      resource: {group: longhorn.io, version: v1beta2, plural: settings, kind: Setting, namespaced: true}
+      when:
+      - {path: metadata.name, in: [node-drain-policy]}
+      - {path: value, in: [allow-if-replica-is-stopped]}
   moves:
     resource: {group: longhorn.io, version: v1beta2, plural: settings, kind: Setting, namespaced: true}
     when:
     - {path: metadata.name, in: [node-drain-policy]}
     - {path: value, in: [block-for-eviction, block-for-eviction-if-contains-last-replica]}
+  movesAll:
+    resource: {group: longhorn.io, version: v1beta2, plural: settings, kind: Setting, namespaced: true}
+    when:
+    - {path: metadata.name, in: [node-drain-policy]}
+    - {path: value, in: [block-for-eviction]}
+rebuilds:
+  detached:
+    resource: {group: longhorn.io, version: v1beta2, plural: settings, kind: Setting, namespaced: true}
+    when:
+    - {path: metadata.name, in: [offline-replica-rebuilding]}
+    - {path: value, startsWith: ["true", '{"v1":"true"']}
+    volumeOn: [{path: spec.offlineRebuilding, in: [enabled]}]
+    volumeOff: [{path: spec.offlineRebuilding, in: [disabled]}]
+  advice: switch on Longhorn's setting offline-replica-rebuilding
+  sameNode:
+    resource: {group: longhorn.io, version: v1beta2, plural: settings, kind: Setting, namespaced: true}
+    when:
+    - {path: metadata.name, in: [replica-soft-anti-affinity]}
+    - {path: value, in: ["true"]}
+    volumeOn: [{path: spec.replicaSoftAntiAffinity, in: [enabled]}]
+    volumeOff: [{path: spec.replicaSoftAntiAffinity, in: [disabled]}]
+  # A disk that is booked and not full takes a failed replica back (isFailedReplicaReusable).
+  leastFree:
+    setting:
+      resource: {group: longhorn.io, version: v1beta2, plural: settings, kind: Setting, namespaced: true}
+      when:
+      - {path: metadata.name, in: [storage-minimal-available-percentage]}
+    percent: value
+    otherwise: 25
 # The default is do-nothing (longhorn-manager, types/setting.go).
 failover:
   advice: >-

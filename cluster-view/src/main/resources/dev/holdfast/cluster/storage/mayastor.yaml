@@ -17,6 +17,7 @@ copies:
   items: state.replica_topology
   key: spec.uuid
   node: node
+  id: "@key"
   states:
   - state: Rebuilding
     when: [{path: rebuild-progress, is: Present}]

@@ -26,6 +26,7 @@ copies:
     current: runtime_state.ReplicaSetCurrMid
   links: [{as: "@node", request: nodes, by: "@key"}]
   node: "{@node.scheduler_node_name|@key}"
+  id: "@key"
   states:
   - state: Unknown
     when: [{path: "@whole", in: ["false"]}]

@@ -143,7 +143,7 @@ final class RestProfilesTest {
 
     private static VolumeState.Traits traits(String source) {
         return new VolumeState.Traits(
-                !source.equals("mayastor"), "", false, false, Optional.empty());
+                !source.equals("mayastor"), "", false, false, Optional.empty(), Map.of());
     }
 
     private static Copies copies(String profile, String driver, String handle) throws IOException {

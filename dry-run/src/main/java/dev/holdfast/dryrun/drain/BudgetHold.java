@@ -10,7 +10,8 @@ import java.util.Optional;
 /**
  * How PodDisruptionBudgets hold up the eviction of some pods. It says nothing about their data.
  *
- * @param budgets their names; several only for {@link Kind#SEVERAL}
+ * @param budgets their names; several only for {@link Kind#SEVERAL}, and none where an operator
+ *     refuses without a budget
  * @param pods those that are held up, as {@code namespace/name}
  * @param operator present if a rule says when an operator lifts the budget
  * @param stuck whether they go in turn, and the first cannot run on another node
@@ -51,6 +52,11 @@ public record BudgetHold(
                 .orElse(kind == Kind.IN_TURN && !stuck);
     }
 
+    /** Whether its operator lifts it after a cordon, so that nobody has anything to do. */
+    public boolean isLifted() {
+        return operator.isPresent() && ends();
+    }
+
     /** The budgets as {@code namespace/name}. */
     public List<String> keys() {
         return budgets.stream().map(name -> namespace + "/" + name).toList();
@@ -60,6 +66,10 @@ public record BudgetHold(
     public String text() {
         String names = Wording.names(keys());
         String held = Wording.names(pods);
+        if (budgets.isEmpty()) {
+            return "the eviction of %s is refused: %s"
+                    .formatted(held, operator.orElseThrow().unless().orElseThrow());
+        }
         if (operator.isPresent()) {
             return "PodDisruptionBudget %s keeps %s".formatted(names, held)
                     + operator.get()
@@ -92,10 +102,10 @@ public record BudgetHold(
 
     /** What to do about it. */
     public Remedy remedy() {
-        String budget = budgets.getFirst();
         if (operator.isPresent()) {
             return operator.get().remedy();
         }
+        String budget = budgets.getFirst();
         if (stuck) {
             return edit(new BudgetRemedy.EditBudget(namespace, budget));
         }

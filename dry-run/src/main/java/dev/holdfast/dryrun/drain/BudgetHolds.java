@@ -1,12 +1,16 @@
 package dev.holdfast.dryrun.drain;
 
 import dev.holdfast.dryrun.drain.BudgetHold.Kind;
+import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.eviction.DisruptionBudget;
 import dev.holdfast.eviction.DisruptionBudget.Count;
 import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.eviction.NodeDrain;
 import dev.holdfast.fit.NodeFit;
 import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.presets.facts.LiveMigration;
+import dev.holdfast.presets.format.PresetResources;
+import dev.holdfast.reason.Remedy;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import java.util.ArrayList;
@@ -18,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds how PodDisruptionBudgets hold up evictions. The rules are those of Kubernetes'
@@ -27,10 +32,12 @@ public final class BudgetHolds {
     private final ClusterView view;
     private final DisruptionBudgets budgets;
     private final OperatorBudgets operators;
+    private final PresetResources resources;
 
-    public BudgetHolds(Databases databases, DisruptionBudgets budgets) {
+    BudgetHolds(Situation situation, Databases databases) {
+        this.resources = situation.resources();
         this.view = databases.view();
-        this.budgets = budgets;
+        this.budgets = situation.budgets();
         this.operators = new OperatorBudgets(databases);
     }
 
@@ -39,7 +46,7 @@ public final class BudgetHolds {
     }
 
     /** What holds up a drain that meets these pods, the worst first. */
-    public List<BudgetHold> ofDrain(List<PodState> pods) {
+    List<BudgetHold> ofDrain(List<PodState> pods) {
         return of(pods.stream().filter(pod -> !NodeDrain.leaves(pod)).toList());
     }
 
@@ -63,16 +70,46 @@ public final class BudgetHolds {
     public List<BudgetHold> of(List<PodState> pods, Predicate<PodState> waits) {
         Map<List<DisruptionBudget>, List<PodState>> selected = new LinkedHashMap<>();
         pods.stream()
-                .filter(BudgetHolds::meetsBudgets)
+                .filter(pod -> meetsBudgets(pod) && !cannotMigrate(pod))
                 .forEach(pod ->
                         selected.computeIfAbsent(budgets.selecting(pod), _ -> new ArrayList<>())
                                 .add(pod));
         selected.remove(List.<DisruptionBudget>of());
         Set<String> nodes = nodes(pods);
-        return selected.entrySet().stream()
-                .flatMap(each -> hold(each.getKey(), each.getValue(), nodes, waits).stream())
+        return Stream.concat(
+                        pods.stream().filter(this::cannotMigrate).map(BudgetHolds::ofMachine),
+                        selected.entrySet().stream()
+                                .flatMap(each ->
+                                        hold(each.getKey(), each.getValue(), nodes, waits)
+                                                .stream()))
                 .sorted(Comparator.comparing(BudgetHold::kind))
                 .toList();
+    }
+
+    /** Whether KubeVirt keeps a pod, with or without a budget. */
+    public boolean cannotMigrate(PodState pod) {
+        return meetsBudgets(pod) && LiveMigration.isImpossible(resources, pod);
+    }
+
+    private static BudgetHold ofMachine(PodState pod) {
+        String machine = pod.owner().orElseThrow().name();
+        return new BudgetHold(
+                Kind.NEVER,
+                pod.namespace(),
+                List.of(),
+                List.of(pod.key()),
+                new Count(1, 1, 1, 0),
+                Optional.of(
+                        new OperatorBudgets.Outlook(
+                                "KubeVirt must migrate the machine "
+                                        + machine
+                                        + ", which is not LiveMigratable",
+                                new Remedy.InWords(
+                                        "stop the machine "
+                                                + machine
+                                                + ", or restart it with evictionStrategy: LiveMigrateIfPossible"))),
+                false,
+                false);
     }
 
     private static Set<String> nodes(List<PodState> pods) {

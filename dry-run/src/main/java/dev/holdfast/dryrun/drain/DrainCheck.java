@@ -138,7 +138,7 @@ public record DrainCheck(
                                 ? Exemption.overruling(answer)
                                 : answer,
                         Optional.empty(),
-                        new BudgetHolds(databases, situation.budgets()).of(List.of(pod)),
+                        new BudgetHolds(situation, databases).of(List.of(pod)),
                         Stream.of(
                                         databases.assumed(pod).stream(),
                                         DataVolume.assumptions(view, List.of(pod)).stream(),
@@ -154,7 +154,7 @@ public record DrainCheck(
      * copies of all volumes there. Pods with volumes that nobody knows make it unknown.
      */
     public static DrainCheck ofNode(Situation situation, Databases databases, String node) {
-        return new NodeChecks(situation, databases).of(node);
+        return together(situation, databases, List.of(node), false);
     }
 
     /**
@@ -164,14 +164,14 @@ public record DrainCheck(
      */
     public static DrainCheck together(
             Situation situation, Databases databases, List<String> nodes, boolean replace) {
-        return new NodeChecks(situation, databases)
-                .together(nodes.stream().distinct().sorted().toList(), replace);
+        return new NodeChecks(situation, databases, replace)
+                .together(nodes.stream().distinct().sorted().toList());
     }
 
     /** The same for every node on its own, by its name. */
     public static Map<String, DrainCheck> ofNodes(
             Situation situation, Databases databases, boolean replace) {
-        return new NodeChecks(situation, databases).all(replace);
+        return new NodeChecks(situation, databases, replace).all();
     }
 
     /**
@@ -194,7 +194,7 @@ public record DrainCheck(
                                         new UnknownNodes(situation, databases)
                                                 .of(List.of(node.name()))),
                         Optional.empty(),
-                        new BudgetHolds(databases, situation.budgets())
+                        new BudgetHolds(situation, databases)
                                 .of(known == null ? List.of() : List.of(known)),
                         unreadBudgets(situation).stream().toList(),
                         Lint.of(databases));
@@ -228,7 +228,14 @@ public record DrainCheck(
     public List<String> warnings() {
         return Stream.concat(
                         ofData().stream(),
-                        budgets.stream().map(hold -> hold.text() + "; " + hold.remedy().text()))
+                        inTheWay().stream().map(hold -> hold.text() + "; " + hold.remedy().text()))
+                .toList();
+    }
+
+    /** The budgets to warn of. Only the drain of a node has the cordon that lifts one. */
+    List<BudgetHold> inTheWay() {
+        return budgets.stream()
+                .filter(hold -> subject.kind() == Kind.POD || !hold.isLifted())
                 .toList();
     }
 

@@ -56,7 +56,10 @@ public record DrainCheckJson(
                 check.answer().reasons().stream().map(Reason::toString).toList(),
                 check.warnings(),
                 check.stranded(),
-                check.budgets().stream().map(Budget::of).toList(),
+                check.budgets().stream()
+                        .filter(hold -> !hold.budgets().isEmpty())
+                        .map(Budget::of)
+                        .toList(),
                 check.notes(),
                 check.findings().json(),
                 check.evidence().map(Evidence::toString),

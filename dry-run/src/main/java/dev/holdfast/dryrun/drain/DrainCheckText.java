@@ -2,6 +2,7 @@ package dev.holdfast.dryrun.drain;
 
 import dev.holdfast.dryrun.text.Lines;
 import dev.holdfast.policy.PolicyStatus;
+import dev.holdfast.presets.discovery.Evidence;
 import dev.holdfast.presets.discovery.ReportUse;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.Remedy;
@@ -41,9 +42,12 @@ public final class DrainCheckText {
                 .distinct()
                 .forEach(remedy -> add(remedy, lines));
         check.ofData().forEach(warning -> lines.add("  ", "warning: " + warning));
-        for (BudgetHold hold : check.budgets()) {
+        for (BudgetHold hold : check.inTheWay()) {
             lines.add("  ", "warning: " + hold.text());
-            add(hold.remedy(), lines);
+            if (check.answer().reasons().stream()
+                    .noneMatch(reason -> reason.remedies().contains(hold.remedy()))) {
+                add(hold.remedy(), lines);
+            }
         }
         check.notes().stream()
                 .filter(note -> verbose || !check.asides().contains(note))
@@ -53,7 +57,10 @@ public final class DrainCheckText {
             check.annotations().forEach(command -> lines.command("  " + command));
         }
         check.unasked().ifPresent(note -> lines.add("", note));
-        check.evidence().ifPresent(weakest -> lines.add("", weakest.text()));
+        // A yes without evidence holds whatever the workload needs.
+        check.evidence()
+                .filter(weakest -> verbose || !yes || weakest != Evidence.NONE)
+                .ifPresent(weakest -> lines.add("", weakest.text()));
         check.reports().stream()
                 .filter(report -> report.fresh() || !yes)
                 .forEach(report -> lines.add("", report.text()));

@@ -88,17 +88,14 @@ final class DrainEvidence {
     }
 
     private List<String> annotations(List<PodState> pods) {
-        return policies(pods).stream()
-                .filter(policy ->
-                        Optional.ofNullable(databases.known().get(policy))
-                                .filter(Databases.Known::isUnknownWorkload)
-                                .isPresent())
-                .flatMap(policy -> databases.view().policy(policy).stream())
-                .flatMap(policy -> StorageDrain.members(policy).stream())
-                .map(UnknownWorkload::annotate)
-                .distinct()
-                .sorted()
-                .toList();
+        return UnknownWorkload.annotations(
+                policies(pods).stream()
+                        .filter(policy ->
+                                Optional.ofNullable(databases.known().get(policy))
+                                        .filter(Databases.Known::isUnknownWorkload)
+                                        .isPresent())
+                        .flatMap(policy -> databases.view().policy(policy).stream())
+                        .flatMap(policy -> StorageDrain.members(policy).stream()));
     }
 
     private Set<String> policies(List<PodState> pods) {

@@ -136,10 +136,7 @@ public record DrainTable(List<Row> rows, boolean replace) {
                 .filter(members -> !members.isEmpty())
                 .ifPresent(members ->
                         drawbacks.add(Wording.names(members) + " would have no node to start on"));
-        // A budget that its operator lifts is normal.
-        check.budgets().stream()
-                .filter(hold -> hold.operator().isEmpty() || !hold.ends())
-                .forEach(hold -> drawbacks.add(hold.text()));
+        check.inTheWay().forEach(hold -> drawbacks.add(hold.text()));
         return drawbacks;
     }
 

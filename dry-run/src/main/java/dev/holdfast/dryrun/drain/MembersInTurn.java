@@ -29,23 +29,24 @@ import org.jspecify.annotations.Nullable;
  * How a node is emptied whose members may not go together: some leave one after the other, and each
  * runs elsewhere before the next one goes.
  *
+ * @param frees whether the node may go then
  * @param moved those members in their order, each on the node that it is likely to get; empty if
  *     that does not let the node go
  * @param refusals why members that could run elsewhere may not leave
  */
-public record MembersInTurn(List<PodState> moved, List<EvictionAnswer> refusals) {
+public record MembersInTurn(boolean frees, List<PodState> moved, List<EvictionAnswer> refusals) {
+    static final MembersInTurn NO_HELP = new MembersInTurn(false, List.of(), List.of());
+
     /**
      * Every database is judged as enforced.
      *
      * @param replace whether the node never comes back
      */
-    public static MembersInTurn of(
+    static MembersInTurn of(
             Situation situation, Databases databases, String name, boolean replace) {
         @Nullable NodeState node = situation.view().node(name);
-        if (node == null
-                || !node.ready()
-                || !new UnknownNodes(situation, databases).of(List.of(name)).allowed()) {
-            return new MembersInTurn(List.of(), List.of());
+        if (node == null || !node.ready()) {
+            return NO_HELP;
         }
         Instant now = situation.now();
         ClusterView view =
@@ -53,7 +54,7 @@ public record MembersInTurn(List<PodState> moved, List<EvictionAnswer> refusals)
                         .view()
                         .apply(new Change.NodePut(node.cordoned().with(NodeState.Drained.NOBODY)));
         List<PodState> left = new ArrayList<>(new NodePods(databases).members(name));
-        Optional<MembersInTurn> stuck = stuck(view, left, now);
+        Optional<MembersInTurn> stuck = stuck(view, left, situation);
         if (stuck.isPresent()) {
             return stuck.get();
         }
@@ -62,15 +63,15 @@ public record MembersInTurn(List<PodState> moved, List<EvictionAnswer> refusals)
                         view, StorageDrain::ofEverything, List.of(name), left, now, replace)
                 .allowed()) {
             List<EvictionAnswer> refusals = new ArrayList<>();
-            Optional<PodState> next = next(view, left, now, refusals);
+            Optional<PodState> next = next(view, left, situation, refusals);
             if (next.isEmpty()) {
-                return new MembersInTurn(List.of(), refusals);
+                return new MembersInTurn(false, List.of(), refusals);
             }
             left.removeIf(pod -> pod.key().equals(next.get().key()));
             moved.add(next.get());
             view = view.apply(new Change.PodPut(next.get()));
         }
-        return new MembersInTurn(moved, List.of());
+        return new MembersInTurn(true, moved, List.of());
     }
 
     /**
@@ -78,16 +79,16 @@ public record MembersInTurn(List<PodState> moved, List<EvictionAnswer> refusals)
      * each step looks at all volumes.
      */
     private static Optional<MembersInTurn> stuck(
-            ClusterView view, List<PodState> members, Instant now) {
+            ClusterView view, List<PodState> members, Situation situation) {
         for (List<PodState> pods : byDatabase(view, members).values()) {
             List<EvictionAnswer> refusals = new ArrayList<>();
             // The members of a needed database may make way.
             if (view.policiesOf(pods.getFirst()).stream()
                             .allMatch(policy ->
                                     DatabaseNeed.allOf(view, policy.policy().key()).isEmpty())
-                    && !NodeDrain.ofMembers(view, pods, now).allowed()
-                    && next(view, pods, now, refusals).isEmpty()) {
-                return Optional.of(new MembersInTurn(List.of(), refusals));
+                    && !NodeDrain.ofMembers(view, pods, situation.now()).allowed()
+                    && next(view, pods, situation, refusals).isEmpty()) {
+                return Optional.of(new MembersInTurn(false, List.of(), refusals));
             }
         }
         return Optional.empty();
@@ -103,7 +104,11 @@ public record MembersInTurn(List<PodState> moved, List<EvictionAnswer> refusals)
 
     /** The first member that may go alone and serves again elsewhere, as it would run there. */
     private static Optional<PodState> next(
-            ClusterView view, List<PodState> members, Instant now, List<EvictionAnswer> refusals) {
+            ClusterView view,
+            List<PodState> members,
+            Situation situation,
+            List<EvictionAnswer> refusals) {
+        Instant now = situation.now();
         Map<List<PolicyMembers>, List<PodState>> databases = byDatabase(view, members);
         // Those that are in the way come first, so that no other takes their room.
         Comparator<PodState> order =
@@ -115,7 +120,7 @@ public record MembersInTurn(List<PodState> moved, List<EvictionAnswer> refusals)
                                 .allowed());
         for (PodState pod :
                 members.stream().filter(MembersInTurn::comesBack).sorted(order).toList()) {
-            Optional<NodeState> to = nodeFor(view, pod, now);
+            Optional<NodeState> to = nodeFor(view, pod, situation);
             if (to.isPresent()) {
                 EvictionAnswer answer = Eviction.of(view, pod, now);
                 if (answer.allowed()) {
@@ -127,9 +132,10 @@ public record MembersInTurn(List<PodState> moved, List<EvictionAnswer> refusals)
         return Optional.empty();
     }
 
-    private static Optional<NodeState> nodeFor(ClusterView view, PodState pod, Instant now) {
+    private static Optional<NodeState> nodeFor(
+            ClusterView view, PodState pod, Situation situation) {
         NodeFit room = new NodeFit(view);
-        PodPlaces places = PodPlaces.of(view, room, pod, now);
+        PodPlaces places = PodPlaces.of(view, room, pod, situation.now());
         return places.likely()
                 .or(() ->
                         places.nodes().stream()
@@ -139,7 +145,14 @@ public record MembersInTurn(List<PodState> moved, List<EvictionAnswer> refusals)
                                                         .filter(it ->
                                                                 it.kind() == Obstacle.Kind.Full)
                                                         .isPresent()
-                                                && !room.victims(pod, one.node()).isEmpty())
+                                                && !room.victims(
+                                                                pod,
+                                                                one.node(),
+                                                                some ->
+                                                                        situation
+                                                                                .budgets()
+                                                                                .allow(view, some))
+                                                        .isEmpty())
                                 .map(PodPlaces.OfNode::node)
                                 .findFirst());
     }
@@ -150,10 +163,5 @@ public record MembersInTurn(List<PodState> moved, List<EvictionAnswer> refusals)
                 && !NodeDrain.leaves(pod)
                 && !pod.terminating()
                 && !pod.needs().storesOnNode();
-    }
-
-    /** What the cluster is like after them. */
-    public List<Change> changes() {
-        return moved.stream().<Change>map(Change.PodPut::new).toList();
     }
 }

@@ -3,9 +3,8 @@ package dev.holdfast.dryrun.drain;
 import dev.holdfast.dryrun.lint.Lint;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.eviction.EvictionAnswer;
-import dev.holdfast.eviction.JointDrain;
+import dev.holdfast.eviction.EvictionResult;
 import dev.holdfast.eviction.NodeDrain;
-import dev.holdfast.eviction.StorageDrain;
 import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.status.Wording;
@@ -21,7 +20,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** Makes the {@link DrainCheck} of one node, or of all. For one thread. */
 final class NodeChecks {
@@ -34,106 +32,91 @@ final class NodeChecks {
     private final Situation situation;
     private final Databases databases;
     private final ClusterView view;
-    private final StorageDrain copies;
+    private final boolean replace;
     private final Lint findings;
     private final DrainEvidence evidence;
 
     private final NodePods running;
-    private final UnknownNodes unknown;
-    private final BudgetHolds holds;
+    private final DrainAssessor assessor;
 
-    NodeChecks(Situation situation, Databases databases) {
+    NodeChecks(Situation situation, Databases databases, boolean replace) {
         this.situation = situation;
         this.databases = databases;
         this.view = databases.view();
         this.evidence = new DrainEvidence(databases, situation.now());
-        this.copies = StorageDrain.ofEverything(view);
+        this.replace = replace;
         this.findings = Lint.of(databases);
         this.running = new NodePods(databases);
-        this.holds = new BudgetHolds(databases, situation.budgets());
-        this.unknown = new UnknownNodes(situation, databases);
+        this.assessor = new DrainAssessor(situation, databases, replace);
     }
 
-    DrainCheck of(String node) {
-        return of(node, running.members(node), true);
-    }
-
-    DrainCheck together(List<String> nodes, boolean replace) {
-        if (nodes.size() == 1 && !replace) {
-            return of(nodes.getFirst());
-        }
-        List<PodState> members =
-                nodes.stream().flatMap(node -> running.members(node).stream()).toList();
+    DrainCheck together(List<String> nodes) {
         // Placing one member looks at every node.
-        boolean places = (long) members.size() * view.nodeCount() <= MOST_LOOKS;
-        EvictionAnswer answer =
-                NodeDrain.together(
-                        view, StorageDrain::ofEverything, nodes, members, situation.now(), replace);
-        return together(nodes, members, answer, replace, places);
+        boolean small =
+                nodes.size() == 1 || (long) members(nodes).size() * view.nodeCount() <= MOST_LOOKS;
+        return of(nodes, small, small);
     }
 
-    private DrainCheck together(
-            List<String> nodes,
-            List<PodState> members,
-            EvictionAnswer answer,
-            boolean replace,
-            boolean places) {
-        List<PodState> pods = nodes.stream().flatMap(node -> running.on(node).stream()).toList();
-        List<String> stopped =
-                nodes.stream().flatMap(node -> copies.neededBy(node).stream()).distinct().toList();
-        DrainCheck check =
-                new DrainCheck(
-                        new DrainCheck.Subject(
-                                replace ? DrainCheck.Kind.REPLACED_NODE : DrainCheck.Kind.NODE,
-                                nodes),
-                        answer.and(unknown.of(nodes)),
-                        stranded(nodes, members, places),
-                        holds.ofDrain(pods),
-                        notes(pods, members, stopped),
-                        findings);
-        return evidence.of(check, members, stopped);
-    }
-
-    Map<String, DrainCheck> all(boolean replace) {
-        Map<String, List<PodState>> members = new TreeMap<>();
-        for (int id = 0; id < view.nodeBound(); id++) {
-            @Nullable NodeState node = view.node(id);
-            if (node != null) {
-                members.put(node.name(), running.members(node.name()));
-            }
-        }
+    Map<String, DrainCheck> all() {
+        List<String> nodes = view.nodes().stream().map(NodeState::name).toList();
         long size = view.nodeCount() + running.count();
         boolean places =
-                members.values().stream().filter(NodeChecks::anyMoves).count() * size <= MOST_LOOKS;
+                nodes.stream().map(running::members).filter(NodeChecks::anyMoves).count() * size
+                        <= MOST_LOOKS;
         Map<String, DrainCheck> all = new TreeMap<>();
-        if (!replace) {
-            members.forEach((node, pods) -> all.put(node, of(node, pods, places)));
-            return all;
-        }
-        // It looks at every volume, so all nodes share one.
-        JointDrain none = JointDrain.none(view, copies, situation.now(), true);
-        members.forEach((node, pods) -> {
-            EvictionAnswer answer = none.with(List.of(node), pods).answer();
-            all.put(node, together(List.of(node), pods, answer, true, places));
-        });
+        nodes.forEach(node -> all.put(node, of(List.of(node), places, false)));
         return all;
+    }
+
+    private List<PodState> members(List<String> nodes) {
+        return nodes.stream().flatMap(node -> running.members(node).stream()).toList();
     }
 
     private static boolean anyMoves(List<PodState> members) {
         return !members.stream().allMatch(NodeDrain::leaves);
     }
 
-    private DrainCheck of(String node, List<PodState> members, boolean places) {
+    private DrainCheck of(List<String> nodes, boolean places, boolean withSteps) {
+        List<PodState> members = members(nodes);
+        DrainAssessor.Assessment found = assessor.of(nodes, members);
+        List<String> stopped =
+                nodes.stream()
+                        .flatMap(node -> assessor.copies().neededBy(node).stream())
+                        .distinct()
+                        .toList();
+        List<String> notes =
+                new ArrayList<>(
+                        notes(
+                                nodes.stream().flatMap(node -> running.on(node).stream()).toList(),
+                                members,
+                                stopped));
+        if (withSteps && found.verdict() == DrainAssessor.Verdict.AFTER_STEPS) {
+            notes.addFirst(
+                    "The data lets holdfast drain do it in steps: "
+                            + (nodes.size() == 1
+                                    ? found.steps().how(nodes.getFirst())
+                                    : "these nodes may go one after the other.")
+                            + " Its --dry-run also checks budgets and room.");
+        }
+        EvictionAnswer answer =
+                found.answer()
+                        .and(
+                                new EvictionAnswer(
+                                        EvictionResult.ALLOWED,
+                                        List.of(),
+                                        List.of(),
+                                        LostCopy.warnings(found.lostCopies())));
         DrainCheck check =
                 new DrainCheck(
-                        new DrainCheck.Subject(DrainCheck.Kind.NODE, node),
-                        NodeDrain.of(view, copies, node, members, situation.now())
-                                .and(unknown.of(List.of(node))),
-                        stranded(List.of(node), members, places),
-                        holds.ofDrain(running.on(node)),
-                        notes(running.on(node), members, copies.neededBy(node)),
+                        new DrainCheck.Subject(
+                                replace ? DrainCheck.Kind.REPLACED_NODE : DrainCheck.Kind.NODE,
+                                nodes),
+                        answer,
+                        stranded(nodes, members, places),
+                        found.budgets(_ -> true),
+                        notes,
                         findings);
-        return evidence.of(check, members, copies.neededBy(node));
+        return evidence.of(check, members, stopped);
     }
 
     private Optional<List<String>> stranded(

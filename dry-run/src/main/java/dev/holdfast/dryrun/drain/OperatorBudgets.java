@@ -6,26 +6,18 @@ import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.presets.recognition.RecognisedDatabase;
 import dev.holdfast.reason.BudgetRemedy;
 import dev.holdfast.reason.Remedy;
-import dev.holdfast.replica.DataVolume;
+import dev.holdfast.replica.MemberHistory;
 import dev.holdfast.replica.RoleHealth;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.BudgetCondition;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
+import dev.holdfast.view.StorageHabit;
 import dev.holdfast.view.StorageSystemState;
-import dev.holdfast.view.VolumeState;
-import dev.holdfast.view.VolumeState.Copies.Listed;
-import dev.holdfast.view.VolumeState.Copy;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,11 +28,7 @@ public final class OperatorBudgets {
     private final Databases databases;
     private final ClusterView view;
 
-    /**
-     * By node, the volumes with a copy there. It is made when a storage system's pod is asked
-     * about.
-     */
-    private @Nullable Map<String, List<VolumeState>> volumes;
+    private final StorageBudgets storage;
 
     /**
      * How one budget is lifted from one pod.
@@ -60,7 +48,7 @@ public final class OperatorBudgets {
         private static final Outlook LIFTS =
                 new Outlook(Optional.empty(), new BudgetRemedy.AwaitOperator());
 
-        private Outlook(String unless, Remedy remedy) {
+        Outlook(String unless, Remedy remedy) {
             this(Optional.of(unless), remedy);
         }
     }
@@ -68,6 +56,7 @@ public final class OperatorBudgets {
     public OperatorBudgets(Databases databases) {
         this.databases = databases;
         this.view = databases.view();
+        this.storage = new StorageBudgets(view);
     }
 
     /** Empty for a budget that no operator is known to lift. */
@@ -77,6 +66,9 @@ public final class OperatorBudgets {
                 return Optional.of(
                         new Rule(system.name(), system.budgets().get().needs(), false, List.of()));
             }
+        }
+        if (isOfPortworxNode(pod, budget)) {
+            return Optional.of(new Rule("Portworx", List.of(), false, List.of()));
         }
         if (NodeDrain.migrates(view, pod) && budget.name().startsWith("kubevirt-")) {
             return Optional.of(new Rule("KubeVirt", List.of(), false, List.of()));
@@ -97,6 +89,28 @@ public final class OperatorBudgets {
                 });
     }
 
+    /** With its smart upgrade, the operator keeps one budget for each node. */
+    private static boolean isOfPortworxNode(PodState pod, DisruptionBudget budget) {
+        return pod.isOwnedBy("StorageCluster")
+                && pod.node().map("px-"::concat).filter(budget.name()::equals).isPresent();
+    }
+
+    /**
+     * Whether budgets like this one may be lifted for only one node at a time. Copies that must all
+     * move may need any other node.
+     */
+    public boolean takesTurns(PodState pod, DisruptionBudget budget) {
+        return isOfPortworxNode(pod, budget)
+                || view.storageSystems().stream()
+                        .flatMap(system -> system.hosts().stream())
+                        .anyMatch(hosts ->
+                                hosts.has(pod) && hosts.habits().contains(StorageHabit.MOVES_ALL));
+    }
+
+    public StorageBudgets storage() {
+        return storage;
+    }
+
     /**
      * What happens once the nodes of a drain are cordoned.
      *
@@ -115,7 +129,9 @@ public final class OperatorBudgets {
                         (switch (condition) {
                                     case Standby -> withoutStandby(rule, pod, going);
                                     case AllMembers -> withMembersDown(rule, going, waits);
-                                    case OtherCopies -> withLastCopy(rule, pod, going);
+                                    case OtherCopies ->
+                                            storage.ofCopies(
+                                                    rule.keeper, pod.node().orElseThrow(), going);
                                     case Recovery ->
                                             Optional.of(
                                                     new Outlook(
@@ -125,11 +141,16 @@ public final class OperatorBudgets {
                                 })
                                 .stream())
                 .findFirst()
+                .or(() -> storage.ofAttached(pod))
                 .orElse(Outlook.LIFTS);
     }
 
     private Optional<Outlook> withoutStandby(Rule rule, PodState pod, Predicate<String> going) {
         if (rule.others.isEmpty()) {
+            List<PodState> ended = MemberHistory.endedSiblings(view, pod);
+            if (!ended.isEmpty()) {
+                return Optional.of(down(ended));
+            }
             return Optional.of(
                     new Outlook(
                             "it has no standby to switch over to",
@@ -147,7 +168,7 @@ public final class OperatorBudgets {
         }
         List<String> nodes =
                 serving.stream().flatMap(other -> other.node().stream()).distinct().toList();
-        if (nodes.stream().anyMatch(node -> isOpen(node) && !going.test(node))) {
+        if (nodes.stream().anyMatch(node -> storage.isOpen(node) && !going.test(node))) {
             return Optional.empty();
         }
         // A standby on the same node is evicted, and takes over once it runs elsewhere.
@@ -200,81 +221,5 @@ public final class OperatorBudgets {
                 && !pod.terminating()
                 && RoleHealth.isHealthy(view, pod)
                 && pod.node().map(view::node).filter(NodeState::ready).isPresent();
-    }
-
-    private boolean isOpen(String name) {
-        @Nullable NodeState node = view.node(name);
-        return node != null && node.ready() && node.schedulable();
-    }
-
-    private Optional<Outlook> withLastCopy(Rule rule, PodState pod, Predicate<String> going) {
-        String node = pod.node().orElseThrow();
-        return volumesOn(node, rule)
-                .filter(volume -> openCopies(volume).stream().allMatch(going))
-                .findFirst()
-                .map(volume -> {
-                    Listed listed = (Listed) volume.copies();
-                    String name =
-                            Objects.requireNonNullElse(view.claimOf(volume.name()), volume.name());
-                    Optional<String> cordoned =
-                            listed.current()
-                                    .filter(other ->
-                                            !going.test(other)
-                                                    && Optional.ofNullable(view.node(other))
-                                                            .filter(NodeState::ready)
-                                                            .isPresent())
-                                    .findFirst();
-                    boolean rebuilds =
-                            listed.copies().stream()
-                                    .anyMatch(copy ->
-                                            copy.state() == Copy.State.Rebuilding
-                                                    && !going.test(copy.node()));
-                    return new Outlook(
-                            "volume "
-                                    + name
-                                    + " has no current copy on another node that is not cordoned",
-                            cordoned.<Remedy>map(Remedy.Uncordon::new)
-                                    .orElse(
-                                            rebuilds
-                                                    ? new Remedy.WaitForCopies(List.of(name))
-                                                    : new Remedy.InWords(
-                                                            "give volume "
-                                                                    + name
-                                                                    + " a copy on another node")));
-                });
-    }
-
-    /**
-     * The volumes for which a storage system's rule keeps a node. A copy that is still being built
-     * has no data.
-     */
-    public Stream<VolumeState> volumesOn(String node, Rule rule) {
-        if (volumes == null) {
-            Map<String, List<VolumeState>> all = new HashMap<>();
-            view.forEachVolume(volume -> {
-                if (volume.copies() instanceof Listed listed && !DataVolume.isEmpty(view, volume)) {
-                    listed.copies().stream()
-                            .filter(copy -> copy.state() != Copy.State.Rebuilding)
-                            .map(Copy::node)
-                            .distinct()
-                            .forEach(name ->
-                                    all.computeIfAbsent(name, _ -> new ArrayList<>()).add(volume));
-                }
-            });
-            all.values().forEach(some -> some.sort(Comparator.comparing(VolumeState::name)));
-            volumes = all;
-        }
-        return volumes.getOrDefault(node, List.of()).stream()
-                .filter(volume -> ((Listed) volume.copies()).system().equals(rule.keeper));
-    }
-
-    /** The nodes with a current copy of one of these volumes that are not cordoned, sorted. */
-    public List<String> openCopies(VolumeState volume) {
-        return ((Listed) volume.copies())
-                .current()
-                .filter(this::isOpen)
-                .distinct()
-                .sorted()
-                .toList();
     }
 }

@@ -18,11 +18,11 @@ import java.util.Objects;
 import java.util.Set;
 
 /** The nodes whose drain is unknown because something was not read. */
-public final class UnknownNodes {
+final class UnknownNodes {
     private final List<Unread> ofAll;
     private final Map<String, Set<Unread>> causes = new HashMap<>();
 
-    public UnknownNodes(Situation situation, Databases databases) {
+    UnknownNodes(Situation situation, Databases databases) {
         ofAll = situation.unreadOfAllNodes();
         List<Unread> single =
                 situation.unread().stream().filter(each -> each.node().isPresent()).toList();
@@ -54,7 +54,7 @@ public final class UnknownNodes {
     }
 
     /** That answer without what concerns every node. */
-    public EvictionAnswer onlyOf(Collection<String> nodes) {
+    EvictionAnswer onlyOf(Collection<String> nodes) {
         return EvictionAnswer.ofUnread(
                 nodes.stream()
                         .flatMap(node -> causes.getOrDefault(node, Set.of()).stream())

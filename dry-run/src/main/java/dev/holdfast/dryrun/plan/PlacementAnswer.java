@@ -1,7 +1,8 @@
 package dev.holdfast.dryrun.plan;
 
-import dev.holdfast.dryrun.drain.BudgetHolds;
-import dev.holdfast.dryrun.drain.UnknownNodes;
+import dev.holdfast.dryrun.drain.BudgetHold;
+import dev.holdfast.dryrun.drain.DrainAssessor;
+import dev.holdfast.dryrun.drain.LostCopy;
 import dev.holdfast.dryrun.plan.PlacementReview.Conclusion;
 import dev.holdfast.dryrun.plan.PlacementReview.Member;
 import dev.holdfast.dryrun.plan.PlacementReview.Move;
@@ -10,7 +11,6 @@ import dev.holdfast.dryrun.plan.PlacementReview.Verdict;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.EvictionResult;
-import dev.holdfast.eviction.NodeDrain;
 import dev.holdfast.eviction.StorageDrain;
 import dev.holdfast.policy.document.Problem;
 import dev.holdfast.presets.discovery.Databases;
@@ -37,6 +37,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -237,27 +238,34 @@ final class PlacementAnswer {
                 doubted |= isUnjudged(databases, pod);
             }
         }
-        EvictionAnswer answer =
-                NodeDrain.together(
-                        view,
-                        left ->
-                                scope.isEverything()
-                                        ? StorageDrain.ofEverything(left)
-                                        : new StorageDrain(
-                                                left,
-                                                policy -> policies.contains(policy.policy().key())),
-                        nodes,
-                        going,
-                        situation.now(),
-                        false);
-        answer.losses().forEach(loss -> objections.note("In the drain, " + loss + "."));
-        new BudgetHolds(databases, situation.budgets())
-                .ofDrain(there.stream().filter(scope::has).toList())
-                .forEach(hold -> objections.note("In the drain, " + hold.text() + "."));
+        DrainAssessor.Assessment found =
+                new DrainAssessor(
+                                situation,
+                                databases,
+                                false,
+                                left ->
+                                        scope.isEverything()
+                                                ? StorageDrain.ofEverything(left)
+                                                : new StorageDrain(
+                                                        left,
+                                                        policy ->
+                                                                policies.contains(
+                                                                        policy.policy().key())))
+                        .of(nodes, going);
+        EvictionAnswer answer = found.data();
+        Stream.of(
+                        answer.losses(),
+                        scope.isEverything()
+                                ? LostCopy.warnings(found.lostCopies())
+                                : List.<String>of(),
+                        found.budgets(scope::has).stream()
+                                .filter(hold -> !hold.isLifted())
+                                .map(BudgetHold::text)
+                                .toList())
+                .flatMap(List::stream)
+                .forEach(text -> objections.note("In the drain, " + text + "."));
         objections.refuse("the drain", answer);
-        List<String> unread =
-                new UnknownNodes(situation, databases)
-                        .onlyOf(nodes).reasons().stream().map(Reason::message).toList();
+        List<String> unread = found.unread().reasons().stream().map(Reason::message).toList();
         unread.forEach(objections::doubt);
         doubted |= !unread.isEmpty();
 

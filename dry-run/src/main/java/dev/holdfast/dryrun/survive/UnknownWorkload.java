@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -35,6 +36,14 @@ public record UnknownWorkload(
         List<String> halfOrMore,
         List<OfBudget> budgets,
         List<String> commands) {
+    /**
+     * Images of software that keeps each part of its data on only some members. A majority of all
+     * may lack a part.
+     */
+    private static final Pattern SHARDED =
+            Pattern.compile(
+                    "(.*/)?(cp-)?(kafka|redpanda|bookkeeper|cassandra|scylla|elasticsearch|opensearch|tikv|cockroach|minio)([:@][^/]*)?");
+
     /**
      * What a PodDisruptionBudget of its pods says.
      *
@@ -77,7 +86,7 @@ public record UnknownWorkload(
                 members,
                 above(members, (size - 1) / 2),
                 said,
-                pods.stream().map(UnknownWorkload::annotate).distinct().sorted().toList());
+                annotations(pods.stream()));
     }
 
     private static Optional<String> zone(ClusterView view, PodState pod) {
@@ -100,9 +109,21 @@ public record UnknownWorkload(
                 .toList();
     }
 
-    /** The command that says that the workload of a pod needs a majority. */
-    public static String annotate(PodState pod) {
-        return Kubectl.annotate(pod.namespace(), pod.workload(), WellKnown.DATA + "=majority");
+    /**
+     * The commands that say that the workloads of some pods need a majority, sorted. None is
+     * offered where that would be wrong.
+     */
+    public static List<String> annotations(Stream<PodState> pods) {
+        return pods.filter(pod ->
+                        pod.software().containers().stream()
+                                .noneMatch(
+                                        container -> SHARDED.matcher(container.image()).matches()))
+                .map(pod ->
+                        Kubectl.annotate(
+                                pod.namespace(), pod.workload(), WellKnown.DATA + "=majority"))
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     /** For people, in whole sentences. The commands follow the last one. */
@@ -128,7 +149,10 @@ public record UnknownWorkload(
                                             + named(budget.exceededBy, ", ")
                                             + "."));
         }
-        sentences.add("If it needs a majority, say so:");
+        sentences.add(
+                commands.isEmpty()
+                        ? "Its software does not work by a majority of all members, so write a policy for it."
+                        : "If it needs a majority, say so:");
         return sentences;
     }
 
@@ -154,6 +178,6 @@ public record UnknownWorkload(
                         members.addAll(its);
                     }
                 });
-        return members.stream().map(UnknownWorkload::annotate).distinct().sorted().toList();
+        return annotations(members.stream());
     }
 }

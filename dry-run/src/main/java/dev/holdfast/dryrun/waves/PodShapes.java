@@ -2,6 +2,7 @@ package dev.holdfast.dryrun.waves;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.fit.NodeFit;
 import dev.holdfast.policy.DataLocality;
 import dev.holdfast.replica.DataVolume;
@@ -53,12 +54,14 @@ final class PodShapes {
 
     private final ClusterView view;
     private final NodeFit unchanged;
+    private final DisruptionBudgets budgets;
     private final Map<Place, int[]> places = new HashMap<>();
     private final Map<List<Object>, Shape> shapes = new HashMap<>();
     private final Map<String, Shape> byPod = new HashMap<>();
     private final Map<String, Boolean> withRoom = new HashMap<>();
 
-    PodShapes(ClusterView view) {
+    PodShapes(ClusterView view, DisruptionBudgets budgets) {
+        this.budgets = budgets;
         this.view = view;
         this.unchanged = new NodeFit(view);
     }
@@ -142,7 +145,12 @@ final class PodShapes {
     boolean preemptsElsewhere(PodState pod) {
         return otherNodes(pod)
                 .anyMatch(node ->
-                        unchanged.isApart(pod, node) && !unchanged.victims(pod, node).isEmpty());
+                        unchanged.isApart(pod, node)
+                                && !unchanged.victims(pod, node, this::mayBePreempted).isEmpty());
+    }
+
+    boolean mayBePreempted(List<PodState> victims) {
+        return budgets.allow(view, victims);
     }
 
     private Stream<NodeState> otherNodes(PodState pod) {

@@ -31,7 +31,7 @@ public final class StatelessWorkloads {
     private final Map<String, List<PodState>> ready = new TreeMap<>();
 
     public StatelessWorkloads(Situation situation, Databases databases) {
-        this(situation, new PodShapes(databases.view()));
+        this(situation, new PodShapes(databases.view(), situation.budgets()));
     }
 
     StatelessWorkloads(Situation situation, PodShapes shapes) {

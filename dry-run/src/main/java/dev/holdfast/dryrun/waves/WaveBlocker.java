@@ -1,12 +1,15 @@
 package dev.holdfast.dryrun.waves;
 
 import dev.holdfast.dryrun.drain.BudgetHold;
+import dev.holdfast.dryrun.drain.LostCopy;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.EvictionResult;
 import dev.holdfast.reason.BudgetRemedy;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.Remedy;
 import dev.holdfast.reason.StorageRemedy;
+import dev.holdfast.view.StorageSystemState;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -47,6 +50,10 @@ public sealed interface WaveBlocker {
                 || remedy instanceof Remedy.RenewReport
                 || remedy instanceof Remedy.WaitForCopies
                 || remedy instanceof StorageRemedy.AwaitMove
+                || remedy instanceof StorageRemedy.AwaitRebuild
+                || remedy instanceof StorageRemedy.RepairStorage
+                || (remedy instanceof StorageRemedy.OpenNode none
+                        && none.closed().containsValue(StorageSystemState.Closed.UNREADY))
                 || remedy instanceof StorageRemedy.CheckVolumes
                 || remedy instanceof Remedy.WaitForNodes
                 || remedy instanceof Remedy.ReadAgain
@@ -152,6 +159,28 @@ public sealed interface WaveBlocker {
         @Override
         public boolean passes() {
             return holds.stream().map(BudgetHold::remedy).allMatch(WaveBlocker::isWait);
+        }
+    }
+
+    /** Volumes would lose copies that nothing rebuilds. */
+    record Degraded(List<String> reasons, List<Remedy> remedies) implements WaveBlocker {
+        static Degraded of(List<LostCopy> copies, boolean last) {
+            List<Remedy> remedies =
+                    new ArrayList<>(copies.stream().map(LostCopy::why).distinct().toList());
+            if (!last) {
+                remedies.add(
+                        new Remedy.InWords(
+                                "if those volumes may lose a copy with each such node, down to their last, give holdfast drain --skip-recovery"));
+            }
+            return new Degraded(LostCopy.reasons(copies, last), remedies);
+        }
+
+        /** As for any claim without a pod, nothing says whether a detached volume is needed. */
+        @Override
+        public String cause() {
+            return remedies.getFirst() instanceof StorageRemedy.RebuildDetached
+                    ? "unknown"
+                    : "data";
         }
     }
 

@@ -6,7 +6,6 @@ import dev.holdfast.dryrun.drain.OperatorBudgets;
 import dev.holdfast.eviction.DisruptionBudget;
 import dev.holdfast.eviction.DisruptionBudget.Count;
 import dev.holdfast.eviction.DisruptionBudgets;
-import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.BudgetCondition;
 import dev.holdfast.view.ClusterView;
@@ -47,9 +46,12 @@ final class WaveBudgets {
     /**
      * @param waits tests whether a pod stays down until its node is back
      */
-    WaveBudgets(Databases databases, DisruptionBudgets budgets, Predicate<PodState> waits) {
-        ClusterView view = databases.view();
-        this.holds = new BudgetHolds(databases, budgets);
+    WaveBudgets(
+            ClusterView view,
+            BudgetHolds holds,
+            DisruptionBudgets budgets,
+            Predicate<PodState> waits) {
+        this.holds = holds;
         this.waits = waits;
         for (List<DisruptionBudget> ofNamespace : budgets.byNamespace().values()) {
             for (DisruptionBudget budget : ofNamespace) {
@@ -59,14 +61,25 @@ final class WaveBudgets {
                     if (counted.count.mayBeDown() == 0 && pod.node().isPresent()) {
                         holds.operators()
                                 .rule(pod, budget)
-                                .ifPresent(rule -> add(rule, pod, budget.key()));
+                                .ifPresent(rule -> add(rule, pod, budget));
                     }
                 }
             }
         }
     }
 
-    private void add(OperatorBudgets.Rule rule, PodState pod, String budget) {
+    private void add(OperatorBudgets.Rule rule, PodState pod, DisruptionBudget kept) {
+        String budget = kept.key();
+        if (holds.operators().takesTurns(pod, kept)) {
+            add(
+                    pod,
+                    new Share(
+                            "turn of " + rule.keeper(),
+                            budget,
+                            1,
+                            1,
+                            Optional.of("is lifted for one node at a time")));
+        }
         int others = rule.others().size();
         if (rule.needs().contains(BudgetCondition.Standby) && others > 0) {
             Optional<String> text =
@@ -83,8 +96,8 @@ final class WaveBudgets {
             String node = pod.node().orElseThrow();
             // Volumes on the same nodes limit a wave alike.
             holds.operators()
-                    .volumesOn(node, rule)
-                    .map(holds.operators()::openCopies)
+                    .storage()
+                    .openCopies(rule.keeper(), node)
                     .distinct()
                     .filter(nodes -> nodes.contains(node))
                     .forEach(nodes ->
@@ -147,7 +160,8 @@ final class WaveBudgets {
     List<BudgetHold> holds(List<PodState> evicted) {
         boolean held =
                 shares(evicted).stream().anyMatch(share -> share.pods > share.allowed)
-                        || evicted.stream().anyMatch(pod -> of(pod).size() > 1);
+                        || evicted.stream()
+                                .anyMatch(pod -> of(pod).size() > 1 || holds.cannotMigrate(pod));
         return held ? holds.of(evicted, waits) : List.of();
     }
 

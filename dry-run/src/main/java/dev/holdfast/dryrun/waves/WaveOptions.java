@@ -9,8 +9,10 @@ import java.util.List;
  * @param max the most nodes in one wave
  * @param replace whether they never come back, so that the data on their disks is lost
  * @param advises whether to find {@link Waves#slower}, which takes a second search
+ * @param mayDegrade whether a restart may cost copies that nothing rebuilds
  */
-public record WaveOptions(List<String> nodes, int max, boolean replace, boolean advises) {
+public record WaveOptions(
+        List<String> nodes, int max, boolean replace, boolean advises, boolean mayDegrade) {
 
     /** The {@link #max} that limits nothing. */
     public static final int UNLIMITED = Integer.MAX_VALUE;
@@ -24,6 +26,10 @@ public record WaveOptions(List<String> nodes, int max, boolean replace, boolean 
 
     /** For an answer that people read. */
     public WaveOptions(List<String> nodes, int max, boolean replace) {
-        this(nodes, max, replace, true);
+        this(nodes, max, replace, true, true);
+    }
+
+    WaveOptions only(String node) {
+        return new WaveOptions(List.of(node), 1, replace, false, mayDegrade);
     }
 }

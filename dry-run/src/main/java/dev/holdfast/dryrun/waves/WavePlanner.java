@@ -3,18 +3,18 @@ package dev.holdfast.dryrun.waves;
 import static java.util.Objects.requireNonNull;
 
 import dev.holdfast.dryrun.drain.BudgetHold;
+import dev.holdfast.dryrun.drain.DrainAssessor;
 import dev.holdfast.dryrun.drain.DrainCheck;
+import dev.holdfast.dryrun.drain.DrainSteps;
+import dev.holdfast.dryrun.drain.LostCopy;
 import dev.holdfast.dryrun.drain.NodePods;
-import dev.holdfast.dryrun.drain.UnknownNodes;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.dryrun.waves.Waves.Blocked;
 import dev.holdfast.dryrun.waves.Waves.Wave;
 import dev.holdfast.eviction.DisruptionBudget;
 import dev.holdfast.eviction.Eviction;
 import dev.holdfast.eviction.EvictionAnswer;
-import dev.holdfast.eviction.JointDrain;
 import dev.holdfast.eviction.NodeDrain;
-import dev.holdfast.eviction.StorageDrain;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.policy.Replication;
 import dev.holdfast.presets.discovery.Databases;
@@ -52,11 +52,11 @@ final class WavePlanner {
     private final ClusterView view;
     private final NodePods pods;
     private final WaveBudgets budgets;
-    private final UnknownNodes unknownNodes;
-    private final StorageDrain copies;
+    private final DrainAssessor assessor;
 
     private final WaveDraft.Rules rules;
     private final Map<String, Long> openNodes;
+    private final List<LostCopy> lost = new ArrayList<>();
 
     /** By its name, what keeps a node from going alone. */
     private final Map<String, Optional<WaveBlocker>> alone = new TreeMap<>();
@@ -68,16 +68,14 @@ final class WavePlanner {
         this.view = databases.view();
         this.pods = new NodePods(databases);
         this.openNodes = countOpen(view.nodes().stream());
-        this.unknownNodes = new UnknownNodes(situation, databases);
+        this.assessor = new DrainAssessor(situation, databases, options.replace());
 
-        this.copies = StorageDrain.ofEverything(view);
-
-        PodShapes shapes = new PodShapes(view);
+        PodShapes shapes = new PodShapes(view, situation.budgets());
         LackOfRoom lacks = new LackOfRoom(situation, shapes);
-        this.budgets = new WaveBudgets(databases, situation.budgets(), lacks::waits);
+        this.budgets = new WaveBudgets(view, assessor.holds(), situation.budgets(), lacks::waits);
         this.rules =
                 new WaveDraft.Rules(
-                        JointDrain.none(view, copies, situation.now(), options.replace()),
+                        assessor.none(),
                         shapes,
                         lacks,
                         new ClusterServices(view),
@@ -91,7 +89,8 @@ final class WavePlanner {
                 options.nodes().stream()
                         .map(this::candidate)
                         .filter(node -> heldUp(node).isEmpty() || !isBlocked(node))
-                        .toList();
+                        .collect(Collectors.toCollection(ArrayList::new));
+        keepCopies(nodes);
         List<WaveDraft> drafts =
                 new ArrayList<>(new WaveSearch(rules, this::isBlocked).fewest(nodes));
         drafts.sort(Comparator.comparingInt(WaveDraft::leaders));
@@ -112,6 +111,30 @@ final class WavePlanner {
                 unknown,
                 notes(members, waves),
                 members.stream().map(databases::evidence).reduce(Evidence::and));
+    }
+
+    DrainSteps steps(String node) {
+        return assessor.of(List.of(node)).steps();
+    }
+
+    /** Takes out the nodes that must stay for a copy that nothing rebuilds. */
+    private void keepCopies(List<CandidateNode> nodes) {
+        Map<String, CandidateNode> byName =
+                nodes.stream().collect(Collectors.toMap(CandidateNode::name, node -> node));
+        assessor
+                .of(nodes.stream().map(CandidateNode::name).toList(), List.of())
+                .lostCopies()
+                .stream()
+                .filter(copy -> !isBlocked(requireNonNull(byName.get(copy.node()))))
+                .forEach(lost::add);
+        // A new node may take the copies of a replaced one.
+        boolean onlyLast = options.replace() || options.mayDegrade();
+        Map<String, List<LostCopy>> kept =
+                (onlyLast ? LostCopy.lastOf(lost, options.replace()) : lost)
+                        .stream().collect(Collectors.groupingBy(LostCopy::node));
+        kept.forEach((node, copies) ->
+                alone.put(node, Optional.of(WaveBlocker.Degraded.of(copies, onlyLast))));
+        nodes.removeIf(node -> kept.containsKey(node.name()));
     }
 
     private CandidateNode candidate(String name) {
@@ -187,9 +210,7 @@ final class WavePlanner {
                         node.name(),
                         _ -> {
                             EvictionAnswer answer =
-                                    rules.none()
-                                            .with(List.of(node.name()), node.members())
-                                            .answer();
+                                    assessor.of(List.of(node.name()), node.members()).data();
                             return answer.allowed()
                                     ? heldUp(node).or(() -> new WaveDraft(rules).add(List.of(node)))
                                     : Optional.of(
@@ -208,7 +229,7 @@ final class WavePlanner {
 
     /** What keeps a node from every wave, and filling one does not find. */
     private Optional<WaveBlocker> heldUp(CandidateNode node) {
-        EvictionAnswer unread = unknownNodes.onlyOf(List.of(node.name()));
+        EvictionAnswer unread = assessor.of(List.of(node.name()), node.members()).unread();
         return unread.allowed()
                 ? budgets.endless(node.evicted())
                 : Optional.of(new WaveBlocker.Data(unread, false));
@@ -232,7 +253,15 @@ final class WavePlanner {
     }
 
     private Wave wave(WaveDraft draft, Optional<WaveBlocker> border) {
-        Set<String> warnings = new LinkedHashSet<>(draft.warnings());
+        Set<String> names =
+                draft.nodes().stream().map(CandidateNode::name).collect(Collectors.toSet());
+        Set<String> warnings =
+                new LinkedHashSet<>(
+                        LostCopy.warnings(
+                                lost.stream()
+                                        .filter(copy -> names.contains(copy.node()))
+                                        .toList()));
+        warnings.addAll(draft.warnings());
         draft.nodes()
                 .forEach(node ->
                         budgets.holds(node.evicted()).stream()
@@ -240,7 +269,7 @@ final class WavePlanner {
                                 .map(BudgetHold::text)
                                 .forEach(warnings::add));
         return new Wave(
-                draft.nodes().stream().map(CandidateNode::name).sorted().toList(),
+                names.stream().sorted().toList(),
                 draft.nodes().stream()
                         .map(CandidateNode::zone)
                         .filter(zone -> !zone.isEmpty())

@@ -751,4 +751,23 @@ final class WavesTest {
         }
         return fewest[fewest.length - 1];
     }
+
+    @Test
+    void whereDrainCheckSaysNoItTellsOfTheStepsThatADrainTakes() throws Unanswerable {
+        SmallCluster cluster =
+                withRole("replication: {factor: 3}")
+                        .nodes("a1", "a2", "b1")
+                        .db("db-0@a1", "db-1@a1", "db-2@b1")
+                        .zonal("db-0", "a")
+                        .zonal("db-1", "a")
+                        .zonal("db-2", "b");
+
+        assertThat(questions(cluster).drain("a1").answer().allowed()).isFalse();
+        assertThat(questions(cluster).drain("a1").notes().getFirst())
+                .contains("in steps", "left it in turn");
+        assertThat(questions(cluster).drain(List.of("a1", "b1"), false).notes().getFirst())
+                .contains("one after the other");
+        assertThat(questions(cluster.change(NodeState::cordoned, "a2")).drain("a1").notes())
+                .noneMatch(note -> note.contains("in steps"));
+    }
 }

@@ -12,6 +12,8 @@ import dev.holdfast.harness.longhorn.LonghornObjects;
 import dev.holdfast.harness.longhorn.SimulatedLonghorn;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -131,5 +133,49 @@ final class LonghornKT {
                         "db-0",
                         pod -> bare.equals(pod.getSpec().getNodeName()),
                         "is on the node that got the driver");
+    }
+
+    /** The command wipes nothing, so Longhorn looks as it does before it has noticed. */
+    @Test
+    void theCopiesOfAReplacedNodeAreLostForLaterCommandsUntilSomebodyVouches() {
+        SimulatedLonghorn longhorn = cluster.addLonghorn("longhorn", 2);
+        String namespace = start(SINGLE, 1);
+        List<String> copies = awaitCopies(longhorn, namespace, 2);
+        cluster.in(namespace).kubectl("delete", "dpp", "--all").orThrow();
+        cluster.in(namespace).kubectl("delete", "statefulset", "db").orThrow();
+        cluster.await(() -> cluster.in(namespace).pods().isEmpty(), "the pod is gone");
+        cluster.await(
+                () ->
+                        cluster.kubectl("get", "volumes.longhorn.io", "-A", "-o=json")
+                                .output()
+                                .contains("detached"),
+                "the volume is detached");
+        String other = copies.getLast();
+
+        var first =
+                holdfast.run("drain", copies.getFirst(), "--replace", "--timeout=1m", "--", "true");
+
+        assertThat(first.exitCode()).as(first.out() + first.err()).isZero();
+        assertThat(
+                        cluster.client()
+                                .leases()
+                                .inNamespace("kube-system")
+                                .withName("holdfast-drain")
+                                .require()
+                                .getSpec()
+                                .getHolderIdentity())
+                .isEmpty();
+        assertThat(holdfast.run("drain-check", other, "--replace").exitCode())
+                .isEqualTo(ExitCode.CANNOT_TELL);
+        assertThat(holdfast.run("dump").out()).contains("holdfast.dev/wiped");
+        var second =
+                holdfast.run(
+                        "drain", other, "--replace", "--start-over", "--timeout=1s", "--", "true");
+        assertThat(second.exitCode()).isEqualTo(ExitCode.NO);
+
+        Matcher vouch = Pattern.compile("vouch for it: kubectl (.*)").matcher(second.err());
+        assertThat(vouch.find()).as(second.err()).isTrue();
+        cluster.kubectl(vouch.group(1).split(" ")).orThrow();
+        assertThat(holdfast.run("drain-check", other, "--replace").exitCode()).isZero();
     }
 }

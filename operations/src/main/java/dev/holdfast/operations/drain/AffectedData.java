@@ -7,12 +7,16 @@ import dev.holdfast.eviction.StorageDrain;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.DatabaseNeed;
+import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
+import dev.holdfast.view.StorageSystemState;
 import dev.holdfast.view.VolumeState;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -73,6 +77,39 @@ record AffectedData(
                     .forEach(volume -> volumes.add(volume.name()));
         }
         return new AffectedData(names, members, reports, volumes);
+    }
+
+    /**
+     * The other Ready nodes with one of these members or copies, or with a vote in their storage
+     * systems or the control plane.
+     */
+    Set<String> countedOn(ClusterView view) {
+        Stream<String> voters =
+                view.storageSystems().stream()
+                        .flatMap(system -> system.voters().stream())
+                        .map(StorageSystemState.Voter::node);
+        Stream<String> ofDatabases =
+                Stream.concat(
+                                members.stream().flatMap(List::stream),
+                                nodes.stream()
+                                        .flatMap(node -> view.podsOn(node).stream())
+                                        .flatMap(pod -> view.policiesOf(pod).stream())
+                                        .map(policy -> policy.policy().key())
+                                        .distinct()
+                                        .flatMap(key -> view.policy(key).stream())
+                                        .flatMap(policy -> StorageDrain.members(policy).stream()))
+                        .flatMap(pod -> pod.node().stream());
+        return Stream.of(
+                        voters,
+                        ofDatabases,
+                        volumes.stream().flatMap(volume -> current(view, volume).stream()))
+                .flatMap(some -> some)
+                .filter(name ->
+                        !nodes.contains(name)
+                                && Optional.ofNullable(view.node(name))
+                                        .filter(NodeState::ready)
+                                        .isPresent())
+                .collect(Collectors.toSet());
     }
 
     /** With pods that have come since. */

@@ -11,6 +11,8 @@ import dev.holdfast.operations.drain.DrainProgress.Event;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
+import dev.holdfast.view.StorageHabit;
+import dev.holdfast.view.StorageSystemState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -74,18 +76,22 @@ final class Drain {
     void run() throws CommandFailed {
         context.marks().survey();
         try {
-            waves(resume());
+            Questions first = resume();
+            DrainForecast.tell(context, first, remaining, foretold);
+            waves(first);
             record(List.of(), List.of());
             ParallelRequests.each(selected, context.marks()::clear);
             context.journal().write(history.kept(selected));
         } catch (CommandFailed e) {
-            throw e.followedBy(farewell(context.marks(), options));
+            throw e.followedBy(context.memory().lines())
+                    .followedBy(farewell(context.marks(), options));
         } catch (RuntimeException e) {
             // Whoever meets a bug must still learn which nodes are cordoned.
             farewell(context.marks(), options)
                     .forEach(line -> progress.say(Event.note, List.of(), line));
             throw e;
         }
+        context.memory().lines().forEach(line -> progress.say(Event.note, List.of(), line));
         List<String> foreign = context.marks().cordonedByOthers();
         progress.say(
                 Event.done,
@@ -127,16 +133,13 @@ final class Drain {
     private Questions resume() throws CommandFailed {
         selected.stream().filter(name -> !history.isDone(name)).forEach(remaining::add);
         Questions first = context.look(about(List.of()));
-        DrainForecast.tell(
-                context,
-                first,
-                remaining,
-                history.adopted(selected).stream().allMatch(entry -> entry.wave().isEmpty()));
+        context.memory().resume(history, options.replaces());
         List<String> lacking =
                 KubectlFlags.lacking(
                         remaining.stream().flatMap(node -> cluster.pods(node).stream()).toList(),
                         options);
         if (!lacking.isEmpty()) {
+            DrainForecast.tell(context, first, remaining, foretold);
             throw CommandFailed.ofLines(ExitCode.NO, lacking);
         }
         progress.about(
@@ -162,7 +165,8 @@ final class Drain {
                 "Still cordoned by an unfinished drain, and not chosen now: %s");
 
         List<DrainNode> open = open();
-        if (cluster.nodes().values().stream().anyMatch(node -> node.mark().isPresent())) {
+        if (history.own().isPresent()
+                || cluster.nodes().values().stream().anyMatch(node -> node.mark().isPresent())) {
             // What an earlier drain has left may have been waited for.
             first = context.look(about(List.of()));
         }
@@ -269,15 +273,27 @@ final class Drain {
                 state = context.look(about(List.of()));
                 continue;
             }
+            // A storage system may move the copies that are in the way to nodes that are only just
+            // back.
+            List<StorageSystemState.Hosts> movers =
+                    view.storageSystems().stream()
+                            .flatMap(system -> system.hosts().stream())
+                            .filter(hosts ->
+                                    hosts.habits().contains(StorageHabit.MOVES_LAST)
+                                            && remaining.size() < selected.size())
+                            .toList();
             // What came up during the drain is likely its own doing, such as a pod that starts
             // slowly.
             Duration limit =
                     next.passing().stream().anyMatch(onceFree::contains)
+                                    || movers.stream().anyMatch(this::awaitsDisks)
                             ? options.timeout()
                             : options.patience();
             // An operator may open its budget a moment after its database is whole again.
             boolean hopeless =
-                    next.passing().isEmpty() && next.held().stream().noneMatch(onceFree::contains);
+                    movers.isEmpty()
+                            && next.passing().isEmpty()
+                            && next.held().stream().noneMatch(onceFree::contains);
             if (hopeless || context.isOver(blockedSince, limit)) {
                 throw blocked(next.blocked());
             }
@@ -293,6 +309,14 @@ final class Drain {
             asked = cluster.now();
             state = context.look(about(List.of()));
         }
+    }
+
+    private boolean awaitsDisks(StorageSystemState.Hosts hosts) {
+        return selected.stream()
+                .anyMatch(node ->
+                        !remaining.contains(node)
+                                && cluster.nodes().containsKey(node)
+                                && hosts.closed().get(node) == StorageSystemState.Closed.UNREADY);
     }
 
     private CommandFailed blocked(NavigableMap<String, String> reasons) {
@@ -324,7 +348,8 @@ final class Drain {
                         members(
                                 state,
                                 nodes,
-                                next.prepared().stream().allMatch(it -> it.inTurn().isEmpty())),
+                                next.prepared().stream()
+                                        .allMatch(it -> it.turns().moved().isEmpty())),
                         List.of());
         waits.awaitStatus(state, nodes);
         finish(nodes);

@@ -28,9 +28,15 @@ record DrainContext(
     private static final Duration SHORTEST_RETRY = Duration.ofMillis(200);
     private static final Duration LONGEST_RETRY = Duration.ofSeconds(3);
 
-    /** The cluster as it is now, with the risks that the options accept. */
+    /**
+     * The cluster as it is now, without wiped copies, and with the risks that the options accept.
+     */
     Questions look(Predicate<PodState> about) throws CommandFailed {
-        return cluster.look(about).accepting(options.consent());
+        return memory().corrected(cluster.look(about).accepting(options.consent()));
+    }
+
+    DrainMemory memory() {
+        return new DrainMemory(cluster, journal);
     }
 
     /** How long ago that was. */

@@ -1,6 +1,8 @@
 package dev.holdfast.operations.drain;
 
 import dev.holdfast.dryrun.Questions;
+import dev.holdfast.dryrun.drain.DrainAssessor;
+import dev.holdfast.dryrun.drain.LostCopy;
 import dev.holdfast.dryrun.survive.UnknownWorkload;
 import dev.holdfast.dryrun.waves.Waves;
 import dev.holdfast.dryrun.waves.WavesText;
@@ -13,19 +15,21 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Names the nodes that a drain cannot take, before it cordons one. */
+/**
+ * Names the nodes that a drain cannot take and the copies that it loses, before it cordons a node.
+ * An unfinished wave is over by then, so the drain's own cordons are not in the way.
+ */
 final class DrainForecast {
     private DrainForecast() {}
 
     /**
-     * @param alsoPassing whether to name those that waiting may help; after a stop in a wave these
-     *     are most
+     * @param foretold gets the warnings
      */
     static void tell(
             DrainContext context,
             Questions state,
             Collection<String> remaining,
-            boolean alsoPassing) {
+            Set<String> foretold) {
         List<String> nodes =
                 remaining.stream()
                         .filter(node -> state.situation().view().nodeId(node) >= 0)
@@ -58,7 +62,16 @@ final class DrainForecast {
                     .toList()
                     .forEach(blocked::add);
         }
-        blocked.removeIf(one -> !alsoPassing && one.blocker().passes());
+        List<String> going = new ArrayList<>(nodes);
+        blocked.forEach(one -> going.remove(one.node()));
+        LostCopy.warnings(
+                        new DrainAssessor(state.situation(), state.databases(), options.replaces())
+                                .of(going, List.of())
+                                .lostCopies())
+                .stream()
+                .filter(foretold::add)
+                .forEach(warning ->
+                        context.progress().say(Event.note, List.of(), "Warning: " + warning));
         for (WavesText.Alike alike : WavesText.blocked(blocked)) {
             Stream.of(
                             Stream.of(alike.title()),

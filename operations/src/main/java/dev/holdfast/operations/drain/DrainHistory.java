@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -126,6 +127,35 @@ final class DrainHistory {
                 .flatMap(name -> Stream.ofNullable(nodes.get(name)))
                 .filter(DrainNode::isInWave)
                 .toList();
+    }
+
+    /**
+     * The nodes for which the drain that this one goes on with has started a command, and about
+     * when. The map is the caller's.
+     *
+     * @param alsoOwn false for only those of another command
+     */
+    Map<String, Instant> commanded(boolean alsoOwn) {
+        Map<String, Instant> all = new TreeMap<>();
+        // A node that was deleted or recreated has no mark.
+        own().filter(_ -> alsoOwn || !goesOn())
+                .ifPresent(entry ->
+                        entry.wave().stream()
+                                .filter(name ->
+                                        Optional.ofNullable(nodes.get(name))
+                                                .filter(node ->
+                                                        !node.created().isAfter(entry.newest()))
+                                                .isEmpty())
+                                .forEach(name -> all.put(name, entry.at())));
+        nodes.forEach((name, node) ->
+                node.mark()
+                        .filter(mark ->
+                                mark.tried()
+                                        && (mark.work().equals(options.work())
+                                                ? alsoOwn
+                                                : counts(mark)))
+                        .ifPresent(mark -> all.put(name, mark.at())));
+        return all;
     }
 
     /** Whether the command of a node in a wave has run, so that only its return is left. */

@@ -1,8 +1,10 @@
 package dev.holdfast.operations.drain;
 
+import dev.holdfast.eviction.WipedNode;
 import dev.holdfast.exit.CommandFailed;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /** What must outlast a crash and the nodes themselves. One drain at a time holds it. */
 interface DrainJournal {
@@ -27,6 +29,15 @@ interface DrainJournal {
     List<Entry> entries() throws CommandFailed;
 
     void write(List<Entry> entries) throws CommandFailed;
+
+    /**
+     * The copies that drains have wiped. Empty where an older release wrote the journal, and until
+     * {@link #remember}.
+     */
+    Optional<List<WipedNode>> wiped();
+
+    /** Stores them. They outlast the drain. */
+    void remember(List<WipedNode> wiped) throws CommandFailed;
 
     /**
      * Checks that this drain still holds it.

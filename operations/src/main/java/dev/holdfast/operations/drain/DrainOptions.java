@@ -2,6 +2,7 @@ package dev.holdfast.operations.drain;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.holdfast.dryrun.waves.WaveOptions;
 import dev.holdfast.presets.facts.DrainConsent;
 import java.time.Duration;
 import java.util.List;
@@ -49,6 +50,10 @@ public record DrainOptions(
 
     DrainConsent consent() {
         return new DrainConsent(has(Flag.ACCEPT_PAUSE), has(Flag.DELETE_EMPTYDIR_DATA), lossOf);
+    }
+
+    WaveOptions ofWaves(List<String> nodes, boolean advises) {
+        return new WaveOptions(nodes, max, replaces(), advises, has(Flag.SKIP_RECOVERY));
     }
 
     boolean replaces() {

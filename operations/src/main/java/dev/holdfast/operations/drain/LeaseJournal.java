@@ -3,23 +3,19 @@ package dev.holdfast.operations.drain;
 import static java.net.HttpURLConnection.HTTP_CONFLICT;
 import static java.net.HttpURLConnection.HTTP_NOT_FOUND;
 
+import dev.holdfast.cluster.object.DrainLease;
 import dev.holdfast.cluster.object.Field;
+import dev.holdfast.cluster.object.MalformedObjectException;
+import dev.holdfast.eviction.WipedNode;
 import dev.holdfast.exit.CommandFailed;
 import dev.holdfast.exit.ExitCode;
 import dev.holdfast.policy.WellKnown;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
-import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -30,10 +26,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.zip.GZIPInputStream;
-import java.util.zip.GZIPOutputStream;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The journal as an annotation of a Lease, which also keeps two drains apart. Each write holds for
@@ -43,9 +35,12 @@ final class LeaseJournal implements DrainJournal, AutoCloseable {
     static final String NAMESPACE = WellKnown.DRAIN_LEASE_NAMESPACE;
     static final String NAME = WellKnown.DRAIN_LEASE;
 
-    private static final String LEASES =
-            "/apis/coordination.k8s.io/v1/namespaces/" + NAMESPACE + "/leases";
-    private static final String LEASE = LEASES + "/" + NAME;
+    private static final String LEASES = DrainLease.LEASES;
+    private static final String LEASE = DrainLease.PATH;
+
+    /** The API server allows 256 KiB for all annotations, and the entries need some. */
+    private static final int LONGEST_RECORD = 192 << 10;
+
     private static final Duration LASTS = Duration.ofSeconds(20);
     private static final Duration RENEWAL = Duration.ofSeconds(4);
     private static final Duration LAST_WRITE = Duration.ofSeconds(3);
@@ -53,7 +48,6 @@ final class LeaseJournal implements DrainJournal, AutoCloseable {
     private static final DateTimeFormatter MICRO_TIME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSS'Z'", Locale.ROOT)
                     .withZone(ZoneId.of("UTC"));
-    private static final JsonMapper JSON = new JsonMapper();
 
     private final PatientApi api;
     private final String host = host();
@@ -62,6 +56,7 @@ final class LeaseJournal implements DrainJournal, AutoCloseable {
     private final ScheduledExecutorService renewer =
             Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().factory());
     private volatile List<Entry> entries = List.of();
+    private volatile Optional<List<WipedNode>> wiped = Optional.empty();
     private volatile boolean held;
 
     /**
@@ -129,6 +124,7 @@ final class LeaseJournal implements DrainJournal, AutoCloseable {
                     || hasEnded(holder)
                     || Instant.now().isAfter(changed.plus(LASTS))) {
                 entries = exists ? decode(found.body()) : List.of();
+                wiped = exists ? wiped(found.body()) : Optional.of(List.of());
                 PatientApi.Answer answer =
                         exists
                                 ? api.send("PUT", LEASE, lease(identity, version))
@@ -188,6 +184,32 @@ final class LeaseJournal implements DrainJournal, AutoCloseable {
     }
 
     @Override
+    public Optional<List<WipedNode>> wiped() {
+        return wiped;
+    }
+
+    private static Optional<List<WipedNode>> wiped(Field lease) throws CommandFailed {
+        try {
+            return DrainLease.wiped(lease);
+        } catch (MalformedObjectException e) {
+            throw new CommandFailed(
+                    ExitCode.CANNOT_TELL, DrainLease.ID + " cannot be read: " + e.getMessage());
+        }
+    }
+
+    @Override
+    public void remember(List<WipedNode> next) throws CommandFailed {
+        if (DrainLease.encode(next).length() > LONGEST_RECORD) {
+            throw new CommandFailed(
+                    ExitCode.NO,
+                    "the wave has too many copies to record in the Lease %s/%s; replace fewer nodes at a time, with --parallel and --max"
+                            .formatted(NAMESPACE, NAME));
+        }
+        wiped = Optional.of(List.copyOf(next));
+        confirm();
+    }
+
+    @Override
     public synchronized void confirm() throws CommandFailed {
         while (true) {
             PatientApi.Answer found = api.get(LEASE);
@@ -241,7 +263,7 @@ final class LeaseJournal implements DrainJournal, AutoCloseable {
                 }
                 String version = version(found.body());
                 answer =
-                        entries.isEmpty()
+                        entries.isEmpty() && wiped.orElse(List.of()).isEmpty()
                                 ? api.once(
                                         "DELETE",
                                         LEASE,
@@ -276,7 +298,11 @@ final class LeaseJournal implements DrainJournal, AutoCloseable {
                         "resourceVersion",
                         version,
                         "annotations",
-                        Map.of(WellKnown.DRAIN, encode(entries))),
+                        Map.of(
+                                WellKnown.DRAIN,
+                                DrainLease.encode(entries),
+                                WellKnown.WIPED,
+                                wiped.map(DrainLease::encode).orElse(""))),
                 "spec",
                 Map.of(
                         "holderIdentity",
@@ -287,30 +313,12 @@ final class LeaseJournal implements DrainJournal, AutoCloseable {
                         MICRO_TIME.format(Instant.now())));
     }
 
-    /**
-     * Compressed: the annotations of an object may have 256 KiB, and a wave thousands of members.
-     */
-    static String encode(List<Entry> entries) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (OutputStream zipped = new GZIPOutputStream(bytes)) {
-            zipped.write(JSON.writeValueAsBytes(entries));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return Base64.getEncoder().encodeToString(bytes.toByteArray());
-    }
-
     private static List<Entry> decode(Field lease) {
         return decode(lease.at("metadata").at("annotations").at(WellKnown.DRAIN).text());
     }
 
     /** What cannot be read is left out. The marks of the nodes still tell how far a drain came. */
     static List<Entry> decode(String text) {
-        try (InputStream zipped =
-                new GZIPInputStream(new ByteArrayInputStream(Base64.getDecoder().decode(text)))) {
-            return List.of(JSON.readValue(zipped, Entry[].class));
-        } catch (IOException | IllegalArgumentException | JacksonException _) {
-            return List.of();
-        }
+        return DrainLease.decode(text, Entry[].class).orElse(List.of());
     }
 }

@@ -90,10 +90,10 @@ final class NodeWaits {
         }
     }
 
-    /** How many nodes of each zone take pods. */
+    /** How many nodes of each zone take pods. The watch may be behind the drain's own uncordon. */
     Map<String, Long> openNodes() {
         return cluster.nodes().values().stream()
-                .filter(DrainNode::serves)
+                .filter(node -> node.serves() || (node.ready() && node.hasOurCordon()))
                 .collect(Collectors.groupingBy(DrainNode::zone, Collectors.counting()));
     }
 

@@ -1,5 +1,7 @@
 package dev.holdfast.operations.drain;
 
+import dev.holdfast.eviction.VolumeRepair;
+import dev.holdfast.reason.StorageRemedy;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.VolumeState;
@@ -8,6 +10,7 @@ import dev.holdfast.view.VolumeState.Copy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -84,21 +87,39 @@ record VolumeBaseline(Map<String, Integer> copies) {
      *
      * @param late whether a pod without a node is no longer expected to get one
      * @param replaced whether the disks of the wave are gone
+     * @param mayDegrade whether to do without the copies that nothing rebuilds
      */
-    List<String> awaited(ClusterView view, boolean late, boolean replaced) {
+    List<String> awaited(ClusterView view, boolean late, boolean replaced, boolean mayDegrade) {
         List<String> lacking = new ArrayList<>();
         copies.forEach((name, before) -> {
             @Nullable VolumeState volume = view.volume(name);
+            Optional<VolumeRepair> repair = VolumeRepair.of(view, volume);
+            Optional<StorageRemedy.NoRebuild> obstacle = repair.flatMap(VolumeRepair::obstacle);
+            boolean rebuilt =
+                    view.usersOf(name).stream().anyMatch(pod -> pod.node().isPresent() || !late)
+                            || repair.filter(its -> its.needsNoPod() || its.isRebuilding())
+                                    .isPresent();
             if (volume != null
                     && !DataVolume.isEmpty(view, volume)
-                    && view.usersOf(name).stream()
-                            .anyMatch(pod -> pod.node().isPresent() || !late)) {
+                    && rebuilt
+                    && !(mayDegrade && obstacle.isPresent())) {
                 lack(view, volume, before, replaced)
                         .ifPresent(text ->
-                                lacking.add("claim " + view.claimOf(name) + " has " + text));
+                                lacking.add(
+                                        "claim "
+                                                + Objects.requireNonNullElse(
+                                                        view.claimOf(name), name)
+                                                + " has "
+                                                + text
+                                                + because(obstacle)));
             }
         });
         return lacking;
+    }
+
+    /** What follows the count of a volume's copies. */
+    static String because(Optional<StorageRemedy.NoRebuild> obstacle) {
+        return obstacle.map(why -> ", and " + why.cause() + ": " + why.action()).orElse("");
     }
 
     private static Optional<String> lack(

@@ -11,6 +11,7 @@ import dev.holdfast.operations.drain.NodeStep.Stage;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.PodState;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -32,6 +33,9 @@ final class Wave {
     /** A command that runs for longer is told of. */
     private static final Duration SLOW = Duration.ofMinutes(1);
 
+    /** So often a storage system that cannot be watched is asked whether it has noticed a wipe. */
+    private static final Duration ASK = Duration.ofSeconds(5);
+
     private static final Set<String> TAINTS_OF_OUTAGE =
             Set.of("node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable");
 
@@ -43,6 +47,7 @@ final class Wave {
     private final WaveApproval permit;
     private final NodeSteps steps;
     private final WaveEvictions evictions;
+    private Instant asked = Instant.EPOCH;
 
     Wave(DrainContext context, WaveApproval permit, StatelessWorkloads workloads) {
         this.context = context;
@@ -79,6 +84,7 @@ final class Wave {
             start();
             collect();
             watch();
+            remember();
             uncordon();
             if (steps.haveFailed()) {
                 putBack();
@@ -138,6 +144,9 @@ final class Wave {
             } else {
                 started.add(step);
             }
+        }
+        if (options.replaces()) {
+            context.memory().wiping(names(started));
         }
         if (!options.command().isEmpty()) {
             progress.about(Event.command, names(started), "Running the command for %s");
@@ -231,6 +240,16 @@ final class Wave {
                                         state == NodeReturn.State.STILL_UP
                                                 ? options.timeToGoDown().orElse(options.timeout())
                                                 : options.timeout())));
+    }
+
+    private void remember() throws CommandFailed {
+        context.memory().returned(names(steps.in(Stage.BACK))::contains);
+        if (context.isOver(asked, ASK)) {
+            asked = cluster.now();
+            context.memory().ask();
+        } else {
+            context.memory().glance();
+        }
     }
 
     /** Together if they can: all members that wait for the zone would start on its first node. */

@@ -1,12 +1,12 @@
 package dev.holdfast.operations.drain;
 
 import dev.holdfast.dryrun.Questions;
-import dev.holdfast.dryrun.Unanswerable;
-import dev.holdfast.dryrun.drain.DrainCheck;
-import dev.holdfast.dryrun.drain.MembersInTurn;
+import dev.holdfast.dryrun.drain.DrainAssessor;
+import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.NodeDrain;
+import dev.holdfast.eviction.NodeLeases;
+import dev.holdfast.eviction.SilentNodes;
 import dev.holdfast.exit.CommandFailed;
-import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
@@ -15,6 +15,7 @@ import dev.holdfast.view.VolumeState.Copies;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -29,6 +30,10 @@ final class WaveApproval {
 
     private final DrainContext context;
     private Questions seen;
+    private final NodeLeases leases = new NodeLeases();
+
+    /** Ready nodes that the wave counts on, and whose kubelets do not renew their Leases. */
+    private List<String> silent = List.of();
 
     /** Whether the last call has judged a state that still holds. */
     private boolean judged;
@@ -99,12 +104,26 @@ final class WaveApproval {
         }
         Set<String> names = Set.copyOf(nodes);
         seen = context.look(pod -> pod.node().filter(names::contains).isPresent());
-        refusal = refusal(seen, nodes, context.options().replaces());
+        AffectedData affected = AffectedData.of(seen, nodes);
+        silent =
+                List.copyOf(
+                        leases.among(
+                                        affected.countedOn(seen.databases().view()),
+                                        context.cluster().now(),
+                                        this::renewals)
+                                .all());
+        refusal =
+                objection(seen, nodes)
+                        .or(() ->
+                                silent.isEmpty()
+                                        ? Optional.empty()
+                                        : objection(withSilentDead(), nodes)
+                                                .map(_ -> SilentNodes.needing(silent)))
+                        .map(answer -> Reason.withFixes(answer.reasons()));
         // To judge a large cluster takes seconds, and so does --ask.
         judged =
                 pods.stream().allMatch(this::wasSeen)
-                        && !AffectedData.of(seen, nodes)
-                                .hasSuffered(seen.situation().view(), context.cluster().view());
+                        && !affected.hasSuffered(seen.situation().view(), context.cluster().view());
         nextQuestion = context.cluster().now().plusSeconds(1).plus(context.since(start));
         return judged ? refusal : refusal.or(() -> Optional.of(CHANGED));
     }
@@ -114,14 +133,9 @@ final class WaveApproval {
         if (!judged || nodes.size() > 1) {
             return List.of();
         }
-        return MembersInTurn.of(
-                        seen.situation(),
-                        seen.databases(),
-                        nodes.getFirst(),
-                        context.options().replaces())
-                .moved()
+        return assess(withSilentDead(), nodes)
+                .flatMap(DrainAssessor.Assessment::firstInTurn)
                 .stream()
-                .limit(1)
                 .flatMap(first -> pods.stream().filter(pod -> pod.key().equals(first.key())))
                 .toList();
     }
@@ -138,25 +152,40 @@ final class WaveApproval {
         return known != null && known.uid().equals(pod.uid()) && known.node().equals(pod.node());
     }
 
-    private static Optional<String> refusal(
-            Questions cluster, List<String> nodes, boolean replace) {
-        return check(cluster, nodes, replace)
-                .filter(check -> check.verdict() != Result.HOLD)
-                .map(check -> Reason.withFixes(check.answer().reasons()));
+    private Map<String, Instant> renewals(List<String> nodes) throws CommandFailed {
+        return ParallelRequests.each(
+                        nodes,
+                        node ->
+                                context.cluster()
+                                        .heartbeat(node)
+                                        .map(time -> Map.entry(node, Instant.parse(time))))
+                .stream()
+                .flatMap(Optional::stream)
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
-    /** The answer about those of some nodes that are there; empty when none is. */
-    static Optional<DrainCheck> check(Questions cluster, List<String> nodes, boolean replace) {
-        List<String> present =
-                nodes.stream()
-                        .filter(node -> cluster.situation().view().nodeId(node) >= 0)
-                        .toList();
-        try {
-            return present.isEmpty()
-                    ? Optional.empty()
-                    : Optional.of(cluster.drain(present, replace));
-        } catch (Unanswerable e) {
-            throw new IllegalStateException(e);
-        }
+    private Questions withSilentDead() {
+        return seen.supposing(SilentNodes.deaths(seen.situation().view(), silent));
+    }
+
+    private Optional<EvictionAnswer> objection(Questions state, List<String> nodes) {
+        return assess(state, nodes)
+                .map(DrainAssessor.Assessment::answer)
+                .filter(answer -> !answer.allowed());
+    }
+
+    /** About those of some nodes that are there; empty when none is. */
+    private Optional<DrainAssessor.Assessment> assess(Questions state, List<String> nodes) {
+        return Optional.of(
+                        nodes.stream()
+                                .filter(node -> state.situation().view().nodeId(node) >= 0)
+                                .toList())
+                .filter(present -> !present.isEmpty())
+                .map(
+                        new DrainAssessor(
+                                        state.situation(),
+                                        state.databases(),
+                                        context.options().replaces())
+                                ::of);
     }
 }

@@ -71,7 +71,10 @@ final class WaveEvictions {
             List<PodState> left = pods.getOrDefault(step.name, List.of());
             List<PodState> staying =
                     left.stream()
-                            .filter(pod -> !pod.terminating() && !step.evicted.contains(pod.uid()))
+                            .filter(pod ->
+                                    !pod.terminating()
+                                            && !step.evicted.contains(pod.uid())
+                                            && !servesOthers(step, pod, left))
                             .toList();
             List<String> lacking = KubectlFlags.lacking(staying, options);
             if (left.isEmpty() || (staying.isEmpty() && step.isDeadAndReplaced())) {
@@ -84,7 +87,12 @@ final class WaveEvictions {
                 steps.tell(
                         step,
                         "these pods are terminating: "
-                                + Wording.names(left.stream().map(PodState::key).sorted().toList())
+                                + Wording.names(
+                                        left.stream()
+                                                .filter(pod -> !servesOthers(step, pod, left))
+                                                .map(PodState::key)
+                                                .sorted()
+                                                .toList())
                                 + (cluster.nodes().getOrDefault(step.name, step.node).ready()
                                         ? ""
                                         : ". The node is not Ready, so no kubelet ends them. Repair it, leave it out, or give --replace"));
@@ -97,6 +105,23 @@ final class WaveEvictions {
         if (!due.isEmpty() && !steps.haveFailed()) {
             evict(asking, due);
         }
+    }
+
+    /** A storage system's pod goes last: the others need their volumes until they have ended. */
+    private boolean servesOthers(NodeStep step, PodState pod, List<PodState> left) {
+        return isOfStorage(pod)
+                && cluster.nodes().getOrDefault(step.name, step.node).ready()
+                && left.stream()
+                        .anyMatch(other ->
+                                !other.claims().isEmpty()
+                                        && !other.finished()
+                                        && !isOfStorage(other));
+    }
+
+    private boolean isOfStorage(PodState pod) {
+        return cluster.view().storageSystems().stream()
+                .flatMap(system -> system.hosts().stream())
+                .anyMatch(hosts -> hosts.has(pod));
     }
 
     /** Only a list says that a node is empty: the watch may be behind. */

@@ -3,11 +3,13 @@ package dev.holdfast.operations.drain;
 import dev.holdfast.dryrun.Questions;
 import dev.holdfast.eviction.AcceptedPauses;
 import dev.holdfast.eviction.MemberLag;
+import dev.holdfast.eviction.VolumeRepair;
 import dev.holdfast.exit.CommandFailed;
 import dev.holdfast.exit.ExitCode;
 import dev.holdfast.operations.drain.DrainProgress.Event;
 import dev.holdfast.reason.HoldfastCommand;
 import dev.holdfast.reason.Kubectl;
+import dev.holdfast.reason.StorageRemedy;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
@@ -96,7 +98,8 @@ final class WaveRecovery {
                         volumes.awaited(
                                 state.situation().view(),
                                 context.isOver(start, context.grace()),
-                                context.options().replaces());
+                                context.options().replaces(),
+                                mayDegrade());
                 if (lacking.isEmpty()) {
                     return withoutHolds(state, holding);
                 }
@@ -175,17 +178,41 @@ final class WaveRecovery {
                 continue;
             }
             for (MemberLag lag : role.awaited(view)) {
-                if (isGivenUp(view, role, lag.member())) {
+                Optional<StorageRemedy.NoRebuild> obstacle = obstacle(view, role, lag);
+                if (isGivenUp(view, role, lag.member()) || (obstacle.isPresent() && mayDegrade())) {
                     continue;
                 }
                 Optional<String> stuck =
                         Optional.ofNullable(view.pod(role.namespace(), lag.member()))
                                 .filter(PodState::isPending)
                                 .flatMap(pod -> stuck(view, pod, role));
-                awaited.add(new Awaited(role.namespace(), lag, stuck));
+                awaited.add(
+                        new Awaited(
+                                role.namespace(),
+                                new MemberLag(
+                                        lag.member(),
+                                        lag.kind(),
+                                        lag.text() + VolumeBaseline.because(obstacle)),
+                                stuck));
             }
         }
         return awaited;
+    }
+
+    private boolean mayDegrade() {
+        return context.options().has(DrainOptions.Flag.SKIP_RECOVERY);
+    }
+
+    private static Optional<StorageRemedy.NoRebuild> obstacle(
+            ClusterView view, RoleBaseline role, MemberLag lag) {
+        return Stream.ofNullable(view.pod(role.namespace(), lag.member()))
+                .filter(_ -> lag.kind() == MemberLag.Kind.COPIES)
+                .flatMap(pod -> DataVolume.allOf(view, pod).stream())
+                .flatMap(data ->
+                        VolumeRepair.of(view, data.volume())
+                                .flatMap(VolumeRepair::obstacle)
+                                .stream())
+                .findFirst();
     }
 
     /**
@@ -219,10 +246,11 @@ final class WaveRecovery {
         return true;
     }
 
-    private static Optional<String> stuck(ClusterView view, PodState pod, RoleBaseline role) {
-        // A zonal disk only waits for the first new node of its zone.
+    private Optional<String> stuck(ClusterView view, PodState pod, RoleBaseline role) {
+        // A zonal disk only waits for the first new node of its zone. A pod starts on a wiped
+        // volume whose node is back, which only the watched view shows.
         boolean lost =
-                DataVolume.allOf(view, pod).stream()
+                DataVolume.allOf(cluster.view(), pod).stream()
                         .flatMap(data -> Stream.ofNullable(data.volume()))
                         .anyMatch(volume ->
                                 !volume.affinity().isEmpty()

@@ -10,6 +10,7 @@ import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.PodState;
+import dev.holdfast.view.StorageHabit;
 import dev.holdfast.view.StorageSystemState;
 import dev.holdfast.view.VolumeState;
 import dev.holdfast.view.VolumeState.Copy;
@@ -79,7 +80,13 @@ final class CopiesTest extends Drains {
     private void lastCopyMovesAfterACordon() {
         copiesOn("a1");
         state.put(new Change.PodPut(PodState.pending("storage", "serves-b1").runningOn("b1")));
-        var moves = new StorageSystemState.Moves("storage", "serves-", Set.of());
+        var moves =
+                new StorageSystemState.Hosts(
+                        "storage",
+                        "serves-",
+                        Map.of(),
+                        Set.of(StorageHabit.MOVES_LAST),
+                        Optional.empty());
         state.put(
                 new Change.StorageSystemPut(
                         new StorageSystemState(
@@ -139,8 +146,8 @@ final class CopiesTest extends Drains {
 
         VolumeBaseline baseline = VolumeBaseline.during(silent, Set.of("a1"));
 
-        assertThat(baseline.awaited(silent, false, false)).isEmpty();
-        assertThat(baseline.awaited(rebuilding, false, false))
+        assertThat(baseline.awaited(silent, false, false, false)).isEmpty();
+        assertThat(baseline.awaited(rebuilding, false, false, false))
                 .containsExactly("claim ns/data-db-0 has 1 of 2 current copies");
     }
 }

@@ -3,6 +3,7 @@ package dev.holdfast.operations.drain;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.holdfast.dryrun.OutputFormat;
 import dev.holdfast.exit.CommandFailed;
 import dev.holdfast.exit.ExitCode;
 import dev.holdfast.operations.drain.DrainOptions.Flag;
@@ -22,6 +23,7 @@ abstract class Drains {
     FakeCluster cluster = new FakeCluster(pinned(ONE_EACH));
     List<String> command = List.of("reboot");
     Set<String> lossOf = Set.of();
+    int restartSeconds = 90;
     int max = Integer.MAX_VALUE;
     int parallel = Integer.MAX_VALUE;
 
@@ -40,18 +42,28 @@ abstract class Drains {
         drain(nodes.toString(), nodes, flags);
     }
 
+    private DrainOptions options(String selection, Flag... flags) {
+        return new DrainOptions(
+                selection,
+                command,
+                max,
+                parallel,
+                Duration.ofMinutes(10),
+                Duration.ofMinutes(1),
+                Duration.ofSeconds(command.isEmpty() ? 0 : restartSeconds),
+                Set.of(flags),
+                lossOf);
+    }
+
+    /** The exit code of {@code --dry-run}. */
+    int dryRun(List<String> nodes, Flag... flags) throws CommandFailed {
+        PrintWriter to = new PrintWriter(out);
+        return new DrainDryRun(options("", flags), OutputFormat.table, to, to)
+                .print(cluster.look(_ -> true), nodes, List.of(), List.of(), _ -> true);
+    }
+
     void drain(String selection, List<String> nodes, Flag... flags) throws CommandFailed {
-        DrainOptions options =
-                new DrainOptions(
-                        selection,
-                        command,
-                        max,
-                        parallel,
-                        Duration.ofMinutes(10),
-                        Duration.ofMinutes(1),
-                        Duration.ofSeconds(command.isEmpty() ? 0 : 90),
-                        Set.of(flags),
-                        lossOf);
+        DrainOptions options = options(selection, flags);
         DrainProgress progress = new DrainProgress(new PrintWriter(out), false, cluster::now);
         new Drain(
                         new DrainContext(

@@ -1,8 +1,11 @@
 package dev.holdfast.operations.drain;
 
+import dev.holdfast.cluster.object.DrainLease;
 import dev.holdfast.dryrun.Questions;
 import dev.holdfast.dryrun.situation.Situation;
+import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.eviction.NodeDrain;
+import dev.holdfast.eviction.WipedNode;
 import dev.holdfast.exit.CommandFailed;
 import dev.holdfast.exit.ExitCode;
 import dev.holdfast.placement.Placement;
@@ -19,6 +22,7 @@ import dev.holdfast.view.PodNeeds;
 import dev.holdfast.view.PodState;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -58,6 +62,7 @@ final class FakeCluster implements DrainCluster, DrainJournal, NodeCommands {
 
     final Set<String> silent = new HashSet<>();
     List<Entry> entries = List.of();
+    Optional<List<WipedNode>> wiped = Optional.of(List.of());
     Function<PodState, Optional<String>> guard = _ -> Optional.empty();
     Function<String, Optional<Ending>> command =
             node -> {
@@ -82,6 +87,11 @@ final class FakeCluster implements DrainCluster, DrainJournal, NodeCommands {
 
     /** Is called when a drain reads members and copies again. */
     Consumer<AffectedData> onConfirm = _ -> {};
+
+    /** Is called for each second that passes. */
+    Runnable onSecond = () -> {};
+
+    DisruptionBudgets budgets = DisruptionBudgets.NONE;
 
     /** How many more writes succeed. */
     int writes = Integer.MAX_VALUE;
@@ -229,7 +239,12 @@ final class FakeCluster implements DrainCluster, DrainJournal, NodeCommands {
 
     @Override
     public synchronized void pause(Duration time) {
-        now = now.plus(Collections.max(List.of(time, Duration.ofSeconds(1))));
+        Instant end = now.plus(Collections.max(List.of(time, Duration.ofSeconds(1))));
+        while (now.getEpochSecond() < end.getEpochSecond()) {
+            now = now.plusSeconds(1);
+            onSecond.run();
+        }
+        now = end;
         if (elapsed().toDays() > 400) {
             throw new AssertionError("the drain hangs");
         }
@@ -274,7 +289,8 @@ final class FakeCluster implements DrainCluster, DrainJournal, NodeCommands {
     @Override
     public synchronized Questions look(Predicate<PodState> about) {
         return new Questions(
-                new Situation(state.view(), List.of(), PresetResources.NONE, now, true, List.of()),
+                new Situation(state.view(), List.of(), PresetResources.NONE, now, true, List.of())
+                        .with(budgets),
                 () -> 0);
     }
 
@@ -330,7 +346,12 @@ final class FakeCluster implements DrainCluster, DrainJournal, NodeCommands {
 
     @Override
     public synchronized Optional<String> heartbeat(String node) {
-        return Optional.of(silent.contains(node) ? "old" : "at " + now.getEpochSecond() / 10);
+        return Optional.of(
+                (silent.contains(node)
+                                ? Answers.NOW.minusSeconds(25)
+                                : now.minusSeconds(now.getEpochSecond() % 10)
+                                        .truncatedTo(ChronoUnit.SECONDS))
+                        .toString());
     }
 
     private void count() {
@@ -353,7 +374,10 @@ final class FakeCluster implements DrainCluster, DrainJournal, NodeCommands {
             throw new CommandFailed(ExitCode.UNAVAILABLE, pod.key() + " cannot be evicted");
         }
         Optional<String> refusal = guard.apply(pod);
-        if (refusal.isEmpty() && !node(pod.node().orElseThrow()).ready()) {
+        if (refusal.isEmpty() && !pod.namespace().equals("ns")) {
+            evictions.add(pod.name());
+            state.put(new Change.PodGone(pod.namespace(), pod.name()));
+        } else if (refusal.isEmpty() && !node(pod.node().orElseThrow()).ready()) {
             evictions.add(pod.name());
             state.change(pod.name(), it -> it.terminating = true);
         } else if (refusal.isEmpty()) {
@@ -388,8 +412,19 @@ final class FakeCluster implements DrainCluster, DrainJournal, NodeCommands {
     @Override
     public synchronized void write(List<Entry> next) {
         count();
-        entries = LeaseJournal.decode(LeaseJournal.encode(next));
+        entries = LeaseJournal.decode(DrainLease.encode(next));
         onWrite.accept(entries);
+    }
+
+    @Override
+    public Optional<List<WipedNode>> wiped() {
+        return wiped;
+    }
+
+    @Override
+    public synchronized void remember(List<WipedNode> next) {
+        count();
+        wiped = DrainLease.decode(DrainLease.encode(next), WipedNode[].class);
     }
 
     @Override

@@ -37,6 +37,14 @@ public final class LiveMigration {
                 : Optional.empty();
     }
 
+    /** Whether KubeVirt refuses every eviction of a pod: its machine must migrate, and cannot. */
+    public static boolean isImpossible(PresetResources resources, PodState pod) {
+        return machine(resources, pod)
+                .filter(its ->
+                        STRATEGY.text(its).equals("LiveMigrate") && !ABLE.text(its).equals("True"))
+                .isPresent();
+    }
+
     /** The names of the pods of a namespace whose machines migrate. */
     static Set<String> pods(ClusterView view, String namespace, PresetResources resources) {
         return view.pods(namespace).stream()

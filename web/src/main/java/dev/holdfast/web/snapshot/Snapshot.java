@@ -4,6 +4,7 @@ import dev.holdfast.dryrun.Questions;
 import dev.holdfast.dryrun.situation.NamespaceScope;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.eviction.DisruptionBudgets;
+import dev.holdfast.eviction.WipedNode;
 import dev.holdfast.presets.discovery.Evidence;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -80,8 +81,12 @@ public record Snapshot(Questions questions, String about, NamespaceScope coverag
     }
 
     /** The same cluster with these PodDisruptionBudgets. */
-    public Snapshot with(DisruptionBudgets budgets) {
-        return new Snapshot(questions.about(questions.situation().with(budgets)), about, coverage);
+    public Snapshot with(DisruptionBudgets budgets, List<WipedNode> wiped) {
+        Situation read = questions.situation();
+        return new Snapshot(
+                questions.about(read.with(budgets).with(WipedNode.corrections(read.view(), wiped))),
+                about,
+                coverage);
     }
 
     /** When it was read, for people. */

@@ -1,7 +1,5 @@
-package dev.holdfast.guard;
+package dev.holdfast.eviction;
 
-import dev.holdfast.eviction.SilentNodes;
-import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -16,9 +14,9 @@ import org.jspecify.annotations.Nullable;
  * when an eviction depends on its node, and not again while its last renewal is recent. Any thread
  * may ask.
  */
-final class NodeLeases {
+public final class NodeLeases {
     /** How soon a Lease is read again while an eviction waits for its renewal. */
-    static final Duration LOOK_AGAIN = Duration.ofSeconds(1);
+    public static final Duration LOOK_AGAIN = Duration.ofSeconds(1);
 
     /** The 10 s between two renewals, and the time that a renewal may take. */
     private static final Duration PERIOD = Duration.ofSeconds(12);
@@ -26,7 +24,6 @@ final class NodeLeases {
     /** A Ready node with an older Lease does not use Leases: it reports its status instead. */
     private static final Duration UNUSED = Duration.ofMinutes(10);
 
-    private final CurrentState current;
     private final Map<String, Seen> leases = new ConcurrentHashMap<>();
 
     /**
@@ -44,23 +41,26 @@ final class NodeLeases {
      * @param all those whose Leases look old
      * @param overdue those of them that did not renew while Holdfast waited for one period
      */
-    record Found(Set<String> all, Set<String> overdue) {
-        static final Found NONE = new Found(Set.of(), Set.of());
+    public record Found(Set<String> all, Set<String> overdue) {
+        public static final Found NONE = new Found(Set.of(), Set.of());
     }
 
-    NodeLeases(CurrentState current) {
-        this.current = current;
+    /** Tells when the Leases of some nodes were renewed. It leaves out those that have none. */
+    @FunctionalInterface
+    public interface Reader<E extends Exception> {
+        Map<String, Instant> renewals(List<String> nodes) throws E;
     }
 
     /** Those of these Ready nodes that may be dead. */
-    Found among(Set<String> nodes, Instant now) throws IOException {
+    public <E extends Exception> Found among(Set<String> nodes, Instant now, Reader<E> reader)
+            throws E {
         List<String> unsure =
                 nodes.stream().filter(node -> !isAlive(leases.get(node), now)).toList();
         if (!unsure.isEmpty()) {
             leases.values().removeIf(seen -> seen.last.plus(UNUSED).isBefore(now));
         }
         Found found = new Found(new TreeSet<>(), new TreeSet<>());
-        current.each(unsure, current::leaseRenewed)
+        reader.renewals(unsure)
                 .forEach((node, renewed) -> {
                     Seen seen = leases.compute(node, (_, before) -> next(before, renewed, now));
                     if (!isAlive(seen, now) && renewed.plus(UNUSED).isAfter(now)) {

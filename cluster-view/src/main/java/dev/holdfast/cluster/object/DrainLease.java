@@ -1,0 +1,87 @@
+package dev.holdfast.cluster.object;
+
+import dev.holdfast.eviction.WipedNode;
+import dev.holdfast.policy.WellKnown;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The annotations of the Lease of {@code holdfast drain}. They are compressed: those of an object
+ * may have 256 KiB, and a wave thousands of members and copies.
+ */
+public final class DrainLease {
+    public static final ObjectId ID =
+            new ObjectId(
+                    "coordination.k8s.io",
+                    "Lease",
+                    WellKnown.DRAIN_LEASE_NAMESPACE,
+                    WellKnown.DRAIN_LEASE);
+
+    /** Where the API server has the Leases of its namespace. */
+    public static final String LEASES =
+            "/apis/coordination.k8s.io/v1/namespaces/"
+                    + WellKnown.DRAIN_LEASE_NAMESPACE
+                    + "/leases";
+
+    public static final String PATH = LEASES + "/" + WellKnown.DRAIN_LEASE;
+
+    private static final int MOST_BYTES = 32 << 20;
+
+    private DrainLease() {}
+
+    /** JSON, gzip and Base64. */
+    public static String encode(List<?> records) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (OutputStream zipped = new GZIPOutputStream(bytes)) {
+            zipped.write(JsonMapper.shared().writeValueAsBytes(records));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return Base64.getEncoder().encodeToString(bytes.toByteArray());
+    }
+
+    /** Empty if the text is damaged. */
+    public static <T> Optional<List<T>> decode(String text, Class<T[]> type) {
+        try (InputStream zipped =
+                new GZIPInputStream(new ByteArrayInputStream(Base64.getDecoder().decode(text)))) {
+            return Optional.ofNullable(
+                            JsonMapper.shared().readValue(zipped.readNBytes(MOST_BYTES), type))
+                    .map(Arrays::asList)
+                    .filter(all -> all.stream().allMatch(Objects::nonNull));
+        } catch (IOException | IllegalArgumentException | JacksonException _) {
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * What drains have wiped; empty for the Lease of a release that did not record it.
+     *
+     * @throws MalformedObjectException when the record is damaged
+     */
+    public static Optional<List<WipedNode>> wiped(Field lease) {
+        return lease.at("metadata")
+                .at("annotations")
+                .at(WellKnown.WIPED)
+                .nonEmptyText()
+                .map(text ->
+                        decode(text, WipedNode[].class)
+                                .orElseThrow(() ->
+                                        new MalformedObjectException(
+                                                "metadata.annotations",
+                                                WellKnown.WIPED
+                                                        + " is damaged. Check the volumes of the nodes that were last replaced, and then delete the Lease")));
+    }
+}

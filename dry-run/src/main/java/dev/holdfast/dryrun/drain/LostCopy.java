@@ -1,0 +1,97 @@
+package dev.holdfast.dryrun.drain;
+
+import dev.holdfast.eviction.VolumeRepair;
+import dev.holdfast.reason.StorageRemedy;
+import dev.holdfast.status.Wording;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+
+/** A copy that the drain of its node costs, and that its storage system would not rebuild. */
+public record LostCopy(String node, VolumeRepair volume, StorageRemedy.NoRebuild why) {
+    /**
+     * One copy of each volume that would lose all, on few nodes. These nodes must stay.
+     *
+     * @param replace whether new nodes may come that take copies
+     */
+    public static List<LostCopy> lastOf(List<LostCopy> all, boolean replace) {
+        Map<String, List<LostCopy>> byVolume =
+                all.stream()
+                        .filter(copy ->
+                                !replace || copy.why instanceof StorageRemedy.RebuildDetached)
+                        .collect(
+                                Collectors.groupingBy(
+                                        copy -> copy.volume.claim(),
+                                        TreeMap::new,
+                                        Collectors.toList()));
+        Set<String> kept = new HashSet<>();
+        List<LostCopy> last = new ArrayList<>();
+        for (List<LostCopy> its : byVolume.values()) {
+            VolumeRepair volume = its.getFirst().volume;
+            List<String> lost = its.stream().map(LostCopy::node).toList();
+            if (volume.listed()
+                    .current()
+                    .filter(host -> volume.listed().runs(volume.view(), host))
+                    .allMatch(lost::contains)) {
+                last.add(
+                        Collections.max(
+                                its,
+                                Comparator.comparing((LostCopy copy) -> kept.contains(copy.node))
+                                        .thenComparing(LostCopy::node)));
+                kept.add(last.getLast().node);
+            }
+        }
+        return last;
+    }
+
+    /** For people: a clause for each node and cause, with what to do. */
+    public static List<String> warnings(List<LostCopy> all) {
+        return clauses(all, (first, claims) -> first.text(claims) + "; " + first.why.action());
+    }
+
+    /** The same as reasons why a node stays, without what to do. */
+    public static List<String> reasons(List<LostCopy> all, boolean last) {
+        return clauses(
+                all,
+                (first, claims) ->
+                        last
+                                ? "%s would have the last copy of %s once the other nodes are done: %s"
+                                        .formatted(first.node, claims, first.why.cause())
+                                : first.text(claims));
+    }
+
+    private String text(String claims) {
+        return "%s would lose the copy on %s, which is not rebuilt: %s"
+                .formatted(claims, node, why.cause());
+    }
+
+    private static List<String> clauses(
+            List<LostCopy> all, BiFunction<LostCopy, String, String> clause) {
+        return all.stream()
+                .collect(
+                        Collectors.groupingBy(
+                                copy -> List.of(copy.node, copy.why),
+                                LinkedHashMap::new,
+                                Collectors.toList()))
+                .values()
+                .stream()
+                .map(alike ->
+                        clause.apply(
+                                alike.getFirst(),
+                                (alike.size() == 1 ? "claim " : "claims ")
+                                        + Wording.names(
+                                                alike.stream()
+                                                        .map(copy -> copy.volume.claim())
+                                                        .sorted()
+                                                        .toList())))
+                .toList();
+    }
+}

@@ -1,0 +1,152 @@
+package dev.holdfast.operations.drain;
+
+import dev.holdfast.dryrun.Questions;
+import dev.holdfast.eviction.WipedNode;
+import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.status.Wording;
+import dev.holdfast.view.Change;
+import dev.holdfast.view.ClusterView;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Keeps the journal's record of {@linkplain WipedNode wiped copies} up to date. */
+record DrainMemory(DrainCluster cluster, DrainJournal journal) {
+    private List<WipedNode> all() {
+        return journal.wiped().orElse(List.of());
+    }
+
+    /** Records the copies of nodes whose commands are about to start. */
+    void wiping(List<String> nodes) throws CommandFailed {
+        store(
+                Stream.concat(
+                        all().stream().filter(old -> !nodes.contains(old.node())),
+                        nodes.stream()
+                                .map(node -> WipedNode.of(cluster.view(), node, cluster.now()))));
+    }
+
+    /** Takes note of what storage systems have noticed, without a request unless that is new. */
+    void glance() throws CommandFailed {
+        store(all().stream().map(node -> node.seeing(cluster.view())));
+    }
+
+    /** The same after storage systems that cannot be watched were asked. */
+    void ask() throws CommandFailed {
+        if (!all().isEmpty()) {
+            read(Stream.empty());
+            glance();
+        }
+    }
+
+    /** From now on, a rebuild on one of these nodes counts. */
+    void returned(Predicate<String> nodes) throws CommandFailed {
+        List<WipedNode> back =
+                all().stream().filter(node -> !node.back() && nodes.test(node.node())).toList();
+        if (!back.isEmpty()) {
+            // The watch may be behind a rebuild that ended before the wipe.
+            read(back.stream());
+            store(
+                    all().stream()
+                            .map(node ->
+                                    back.contains(node) ? node.returned(cluster.view()) : node));
+        }
+    }
+
+    private void read(Stream<WipedNode> nodes) throws CommandFailed {
+        cluster.confirm(
+                new AffectedData(
+                        Set.of(),
+                        List.of(),
+                        Set.of(),
+                        nodes.flatMap(node -> node.copies().stream())
+                                .map(WipedNode.Lost::volume)
+                                .collect(Collectors.toSet())));
+    }
+
+    /**
+     * Takes over from earlier drains. One without --replace, or of a release without this record,
+     * has left only its marks and its wave.
+     */
+    void resume(DrainHistory history, boolean replaces) throws CommandFailed {
+        if (replaces) {
+            Map<String, Instant> unrecorded = history.commanded(journal.wiped().isEmpty());
+            all().forEach(known -> unrecorded.remove(known.node()));
+            journal.remember(
+                    Stream.concat(
+                                    all().stream(),
+                                    unrecorded.entrySet().stream()
+                                            .map(each -> inherited(each.getKey(), each.getValue())))
+                            .toList());
+        }
+        returned(name -> !isInWave(name));
+    }
+
+    private boolean isInWave(String node) {
+        return Optional.ofNullable(cluster.nodes().get(node))
+                .filter(DrainNode::isInWave)
+                .isPresent();
+    }
+
+    /** A node that is done may have new copies by now. Only their times tell. */
+    private WipedNode inherited(String node, Instant at) {
+        WipedNode now = WipedNode.of(cluster.view(), node, at);
+        return isInWave(node)
+                ? now
+                : new WipedNode(
+                        node,
+                        now.at(),
+                        false,
+                        now.copies().stream()
+                                .filter(copy ->
+                                        (copy.local() || copy.filled() > 0)
+                                                && copy.filled() < now.at())
+                                .toList());
+    }
+
+    /** A state in which the wiped copies are lost. */
+    Questions corrected(Questions state) throws CommandFailed {
+        ClusterView view = state.situation().view();
+        // A volume that could not be read must not be forgotten.
+        if (state.situation().unreadOfAllNodes().isEmpty()) {
+            store(all().stream().map(node -> node.withoutDeleted(view).seeing(view)));
+        }
+        List<Change> corrections = WipedNode.corrections(view, all());
+        return corrections.isEmpty() ? state : state.supposing(corrections);
+    }
+
+    private void store(Stream<WipedNode> nodes) throws CommandFailed {
+        List<WipedNode> next = nodes.filter(node -> !node.copies().isEmpty()).toList();
+        if (!all().equals(next)) {
+            journal.remember(next);
+        }
+    }
+
+    /**
+     * For people: a line for each node that is there, and whose copies only this record calls lost.
+     */
+    List<String> lines() {
+        ClusterView view = cluster.view();
+        return all().stream()
+                .filter(node -> view.nodeId(node.node()) >= 0)
+                .map(node ->
+                        "These claims count as lost on %s until they are rebuilt: %s. Only if you know that the node has their data, vouch for it: %s"
+                                .formatted(
+                                        node.node(),
+                                        Wording.names(
+                                                node.copies().stream()
+                                                        .map(copy ->
+                                                                Objects.requireNonNullElse(
+                                                                        view.claimOf(copy.volume()),
+                                                                        copy.volume()))
+                                                        .distinct()
+                                                        .toList()),
+                                        node.vouching()))
+                .toList();
+    }
+}

@@ -1,0 +1,139 @@
+package dev.holdfast.operations.drain;
+
+import dev.holdfast.cluster.ViewAssembly;
+import dev.holdfast.cluster.object.BudgetReader;
+import dev.holdfast.cluster.object.ObjectId;
+import dev.holdfast.cluster.object.ObjectReader;
+import dev.holdfast.cluster.storage.StorageProfile;
+import dev.holdfast.cluster.storage.StorageProfiles;
+import dev.holdfast.cluster.storage.StorageReader;
+import dev.holdfast.harness.longhorn.LonghornModel;
+import dev.holdfast.harness.longhorn.LonghornObjects;
+import dev.holdfast.testkit.SmallCluster;
+import dev.holdfast.view.Change;
+import dev.holdfast.view.PodState;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The model of Longhorn in a {@link FakeCluster}. A drain learns of it through the real profile,
+ * and some seconds late.
+ */
+final class LateLonghorn {
+    private static final int LAG_SECONDS = 3;
+    private static final List<StorageProfile> PROFILE =
+            StorageProfiles.builtIn().stream().filter(it -> it.name().equals("longhorn")).toList();
+    private static final ObjectReader READER = new ObjectReader(new StorageReader(PROFILE));
+
+    final FakeCluster cluster;
+    final LonghornModel model;
+    private final ViewAssembly assembly;
+    private Map<ObjectId, Map<String, Object>> published = Map.of();
+
+    LateLonghorn(List<String> nodes) {
+        this.cluster = new FakeCluster(new SmallCluster().nodes(nodes.toArray(String[]::new)));
+        this.model = new LonghornModel(cluster::now);
+        this.assembly = new ViewAssembly(PROFILE, cluster.state::put);
+        cluster.guard =
+                pod ->
+                        pod.node()
+                                .filter(node ->
+                                        pod.name().startsWith(LonghornObjects.MANAGER)
+                                                && model.keepsBudget(node))
+                                .map(_ -> "its budget keeps it");
+        cluster.onSecond = this::second;
+        second();
+    }
+
+    /** A detached volume with data, and a claim of the same name. */
+    void volume(String name, List<String> nodes) {
+        model.create(name, nodes);
+        model.attach(name, nodes.getFirst());
+        model.detach(name);
+        cluster.state.claim(name, Map.of(), Optional.of(name));
+    }
+
+    /** Gives a volume a pod and a policy of the same name. */
+    void use(String volume, String node) {
+        cluster.state
+                .policy(
+                        volume,
+                        "{selector: {matchLabels: {app: %s}}, roles: [{replication: {factor: 1}}]}"
+                                .formatted(volume))
+                .pod(volume, Optional.of(node), Map.of("app", volume), List.of(volume))
+                .change(
+                        volume,
+                        pod -> pod.owner = Optional.of(new PodState.Owner("ReplicaSet", volume)));
+    }
+
+    /** Lets time pass until Holdfast can see all that was set up. */
+    void settle() {
+        cluster.pause(Duration.ofSeconds(LAG_SECONDS));
+    }
+
+    /** A command that empties the disk at once. Longhorn gets it back a minute later. */
+    void wipe(String node) {
+        model.loseDisk(node);
+        cluster.after(60, () -> model.addDiskAnew(node));
+    }
+
+    private void second() {
+        for (DrainNode node : cluster.nodes.values()) {
+            model.node(node.name(), node.zone(), node.ready(), node.unschedulable());
+            String manager = LonghornObjects.MANAGER + node.name();
+            boolean runs = cluster.view().pod(LonghornObjects.NAMESPACE, manager) != null;
+            if (!runs && node.serves()) {
+                cluster.state.put(
+                        new Change.PodPut(
+                                PodState.pending(LonghornObjects.NAMESPACE, manager)
+                                        .runningOn(node.name())
+                                        .with(pod -> {
+                                            pod.uid = manager + cluster.now();
+                                            pod.labels = Map.of("longhorn.io/node", node.name());
+                                            pod.owner =
+                                                    Optional.of(
+                                                            new PodState.Owner(
+                                                                    "InstanceManager", manager));
+                                        })));
+            }
+            model.manager(node.name(), runs || node.serves());
+        }
+        for (PodState pod : cluster.view().pods("ns")) {
+            pod.node()
+                    .ifPresentOrElse(
+                            node -> model.attach(pod.name(), node), () -> model.detach(pod.name()));
+        }
+        model.tick();
+        if (cluster.now().getEpochSecond() % LAG_SECONDS == 0) {
+            publish();
+        }
+    }
+
+    private void publish() {
+        Map<ObjectId, Map<String, Object>> now = new TreeMap<>();
+        Stream.concat(
+                        LonghornObjects.of(model).stream(),
+                        model.volumes().stream()
+                                .map(name ->
+                                        LonghornObjects.persistentVolume(
+                                                name, "disk", "1Gi", "ns", name)))
+                .forEach(object -> now.put(ObjectId.of(object), object));
+        published.keySet().stream().filter(id -> !now.containsKey(id)).forEach(assembly::remove);
+        now.forEach((id, object) -> {
+            if (!object.equals(published.get(id))) {
+                READER.read(object).ifPresent(fact -> assembly.put(id, fact));
+            }
+        });
+        published = now;
+        cluster.budgets =
+                BudgetReader.among(
+                        model.nodes().stream()
+                                .filter(model::keepsBudget)
+                                .map(LonghornObjects::budget)
+                                .toList());
+    }
+}

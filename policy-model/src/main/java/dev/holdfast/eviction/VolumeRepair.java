@@ -1,0 +1,201 @@
+package dev.holdfast.eviction;
+
+import dev.holdfast.reason.Remedy;
+import dev.holdfast.reason.StorageRemedy;
+import dev.holdfast.reason.StorageRemedy.NoRebuild;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.NodeState;
+import dev.holdfast.view.StorageHabit;
+import dev.holdfast.view.StorageSystemState;
+import dev.holdfast.view.StorageSystemState.Closed;
+import dev.holdfast.view.StorageSystemState.Hosts;
+import dev.holdfast.view.VolumeState;
+import dev.holdfast.view.VolumeState.Copies.Listed;
+import dev.holdfast.view.VolumeState.Copy;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a storage system will do about the copies of one volume. Disks that take copies are taken to
+ * have room.
+ */
+public record VolumeRepair(ClusterView view, VolumeState volume, Listed listed) {
+    private static final Hosts UNKNOWN = new Hosts("", "", Map.of(), Set.of(), Optional.empty());
+
+    /** Empty unless its storage system lists its copies. */
+    public static Optional<VolumeRepair> of(ClusterView view, @Nullable VolumeState volume) {
+        return volume != null && volume.copies() instanceof Listed listed
+                ? Optional.of(new VolumeRepair(view, volume, listed))
+                : Optional.empty();
+    }
+
+    /** The key of its claim, or else its own name. */
+    public String claim() {
+        return Objects.requireNonNullElse(view.claimOf(volume.name()), volume.name());
+    }
+
+    private Hosts hosts() {
+        return Optional.ofNullable(view.storageSystemOf(volume))
+                .flatMap(StorageSystemState::hosts)
+                .orElse(UNKNOWN);
+    }
+
+    public boolean does(StorageHabit habit) {
+        return hosts().does(habit, listed);
+    }
+
+    /** The nodes that would take one more copy now, in no order. */
+    public Stream<String> targets() {
+        boolean shares = does(StorageHabit.SHARES_NODES);
+        return listed.traits().pinned()
+                ? Stream.empty()
+                : hosts().targets(view)
+                        .filter(node -> !node.lacksStorageOf(volume))
+                        .map(NodeState::name)
+                        .filter(node -> shares || listed.serving().noneMatch(node::equals));
+    }
+
+    /** Whether a copy is being filled, on a host that runs. */
+    public boolean isRebuilding() {
+        return listed.copies().stream()
+                        .anyMatch(copy ->
+                                copy.state() == Copy.State.Rebuilding
+                                        && listed.runs(view, copy.node()))
+                && !awaitsAttachment();
+    }
+
+    /** Whether a lost copy is known to be rebuilt although no pod runs with the volume. */
+    public boolean needsNoPod() {
+        return !listed.traits().writer().isEmpty() || does(StorageHabit.REBUILDS_DETACHED);
+    }
+
+    private boolean isDetached() {
+        return listed.traits().writer().isEmpty() && view.usersOf(volume.name()).isEmpty();
+    }
+
+    private boolean awaitsAttachment() {
+        return hosts().toRebuildDetached().isPresent() && isDetached() && !needsNoPod();
+    }
+
+    private Optional<NoRebuild> ofDetached() {
+        return hosts().toRebuildDetached()
+                .filter(_ -> awaitsAttachment())
+                .map(setting -> new StorageRemedy.RebuildDetached(listed.system(), setting));
+    }
+
+    /** Why the copies that it lacks now are not rebuilt. */
+    public Optional<NoRebuild> obstacle() {
+        List<String> lost =
+                listed.withData().filter(node -> listed.serving().noneMatch(node::equals)).toList();
+        boolean closed =
+                !lost.isEmpty()
+                        && lost.stream().allMatch(this::takesNothingBack)
+                        && !isRebuilding()
+                        && targets().findAny().isEmpty();
+        return ofDetached().or(() -> closed ? Optional.of(noTarget(_ -> false)) : Optional.empty());
+    }
+
+    /**
+     * Why a copy that the drain of its node costs would not be rebuilt. That of a detached volume
+     * outlasts a restart.
+     *
+     * @param drained tests the nodes of the whole drain, which share the targets
+     * @param replace whether their disks are lost
+     */
+    public Optional<NoRebuild> obstacleWithout(
+            String node, Predicate<String> drained, boolean replace) {
+        if (!listed.has(node, Copy.State.Current)
+                || listed.living(view) < 2
+                || listed.living(view) > listed.wanted()
+                || does(StorageHabit.MOVES_ALL)) {
+            return Optional.empty();
+        }
+        if (replace ? awaitsAttachment() : isDetached()) {
+            return ofDetached().filter(_ -> replace);
+        }
+        if (replace ? hosts().closed().get(node) != Closed.OFF : !takesNothingBack(node)) {
+            return Optional.empty();
+        }
+        long homeless =
+                listed.current()
+                        .filter(other ->
+                                drained.test(other)
+                                        && takesNothingBack(other)
+                                        && other.compareTo(node) <= 0)
+                        .count();
+        return hasTargets(homeless, _ -> false)
+                ? Optional.empty()
+                : Optional.of(noTarget(node::equals));
+    }
+
+    /** Whether so many further copies find a node besides those that go. */
+    public boolean hasTargets(long copies, Predicate<String> going) {
+        long nodes = Math.clamp(copies, 0, does(StorageHabit.SHARES_NODES) ? 1 : Long.MAX_VALUE);
+        return targets().filter(going.negate()).limit(nodes).count() == nodes;
+    }
+
+    private boolean takesNothingBack(String node) {
+        @Nullable Closed closed = hosts().closed().get(node);
+        return closed == Closed.OFF || closed == Closed.FULL;
+    }
+
+    /** For a volume without {@link #targets}, once it has lost the copies on some nodes. */
+    public StorageRemedy.OpenNode noTarget(Predicate<String> lost) {
+        Map<String, Closed> closed = new TreeMap<>(hosts().closed());
+        listed.serving().filter(lost.negate()).forEach(closed::remove);
+        return new StorageRemedy.OpenNode(listed.system(), closed);
+    }
+
+    /** For the first copy that only a drain knows to be lost. */
+    public Optional<Remedy> ofWiped() {
+        return listed.copies().stream()
+                .filter(copy -> copy.past().wiped() > 0)
+                .findFirst()
+                .map(copy ->
+                        new StorageRemedy.AwaitRebuild(
+                                claim(), copy.node(), copy.past().wiped(), obstacle()));
+    }
+
+    /**
+     * What brings back a copy that it should have besides that on a node; empty if somebody has to
+     * ask for one.
+     */
+    public Optional<Remedy> remedy(String node) {
+        Remedy wait = new Remedy.WaitForCopies(List.of("claim " + claim()));
+        if (isRebuilding()) {
+            return Optional.of(wait);
+        }
+        return ofWiped()
+                .or(() ->
+                        listed.withData()
+                                .filter(other ->
+                                        !other.equals(node)
+                                                && listed.mayHaveCurrent(other)
+                                                && listed.runs(view, other))
+                                .findFirst()
+                                .map(other ->
+                                        new StorageRemedy.RepairStorage(
+                                                listed.system(), other, claim())))
+                .or(() ->
+                        obstacle()
+                                .filter(_ ->
+                                        listed.living(view) > 0
+                                                && listed.living(view) < listed.wanted()))
+                .or(() -> Optional.of(wait).filter(_ -> isDue()));
+    }
+
+    /** Whether a rebuild that needs no pod is still to begin. */
+    private boolean isDue() {
+        return view.usersOf(volume.name()).isEmpty()
+                && needsNoPod()
+                && listed.serving().count() < listed.wanted()
+                && listed.living(view) > 0;
+    }
+}

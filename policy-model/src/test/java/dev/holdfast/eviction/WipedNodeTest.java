@@ -1,0 +1,130 @@
+package dev.holdfast.eviction;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.policy.Amount;
+import dev.holdfast.policy.WellKnown;
+import dev.holdfast.replica.DataVolume;
+import dev.holdfast.testkit.Answers;
+import dev.holdfast.testkit.SmallCluster;
+import dev.holdfast.view.Change;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.VolumeState;
+import dev.holdfast.view.VolumeState.Copy;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What proves that a copy on the replaced node a1 has data again. */
+final class WipedNodeTest {
+    private static final String VOLUME = "pv-data-db-0";
+    private final SmallCluster cluster =
+            new SmallCluster()
+                    .nodes("a1", "b1")
+                    .db("db-0@b1")
+                    .replicated("db-0", Amount.Word.One, "a1", "b1");
+
+    /** Such as {@code Current:1:5}: the state, the id and the end of the last rebuild. */
+    private void say(String word) {
+        String[] parts = word.split(":", -1);
+        VolumeState.Copies copies =
+                word.equals("silent")
+                        ? new VolumeState.Copies.Unknown("no answer")
+                        : new VolumeState.Copies.Listed(
+                                List.of(
+                                        // Each attachment gives a new time since when it is
+                                        // current.
+                                        new Copy(
+                                                "a1",
+                                                Copy.State.valueOf(parts[0]),
+                                                Long.MAX_VALUE,
+                                                new Copy.Past(
+                                                        Integer.parseInt(parts[1]),
+                                                        Long.parseLong(parts[2]),
+                                                        0)),
+                                        new Copy("b1", Copy.State.Current)),
+                                2,
+                                Amount.Word.One,
+                                "storage");
+        cluster.put(
+                new Change.VolumePut(
+                        requireNonNull(cluster.view().volume(VOLUME)).withCopies(copies)));
+    }
+
+    private boolean isLost(WipedNode wiped) {
+        return !WipedNode.corrections(cluster.view(), List.of(wiped)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Current:1:5 back Current:1:5, true",
+        "Current:1:5 back Unknown:1:5 Current:1:5, true",
+        "Current:1:5 back silent Current:1:5, true",
+        "Current:1:5 Current:1:6 back Current:1:6, true",
+        "Rebuilding:1:0 Current:1:6 back Current:1:6, true",
+        "Stale:1:5 Rebuilding:1:0 Current:1:6 back Current:1:6, true",
+        "Current:1:5 Current:1:6, true",
+        "Current:1:5 DiskFailed:1:5 Current:1:5 back Current:1:5, true",
+        "Current:1:5 back Unknown:2:5 Current:1:5, true",
+        "silent back Current:1:5 Current:1:5, true",
+        "silent back Current:1:5 Current:1:6, false",
+        "Current:1:5 back Current:1:6, false",
+        "Stale:0:0 Rebuilding:0:0 Current:0:0 back Current:0:0, false",
+        "Current:1:5 Rebuilding:1:0 Current:1:6 Current:1:6 back Current:1:6, false",
+        "Current:1:5 back Current:2:5, false",
+        "Current:0:0 back Rebuilding:0:0 Current:0:0, false",
+        "Current:0:0 Rebuilding:0:0 Current:0:0 back Current:0:0, false",
+        "Current:1:5 back DiskFailed:1:5 Current:1:5, false"
+    })
+    void aCopyCountsAgainOnlyIfItIsNewOrWasFilledAfterTheWipe(String story, boolean lost) {
+        List<String> words = List.of(story.split(" "));
+        say(words.getFirst());
+        WipedNode wiped = WipedNode.of(cluster.view(), "a1", Answers.NOW);
+        for (String word : words) {
+            wiped = wiped.seeing(cluster.view());
+            if (word.equals("back")) {
+                wiped = wiped.returned(cluster.view());
+            } else {
+                say(word);
+            }
+        }
+
+        assertThat(isLost(wiped)).isEqualTo(lost);
+        assertThat(wiped.seeing(cluster.view()).copies()).hasSize(lost ? 1 : 0);
+    }
+
+    @Test
+    void aPersonVouchesForOneReplacementOnly() {
+        cluster.node("a1", Map.of(WellKnown.COPIES_INTACT, "7"));
+
+        assertThat(isLost(WipedNode.of(cluster.view(), "a1", Instant.ofEpochSecond(7)))).isFalse();
+        assertThat(isLost(WipedNode.of(cluster.view(), "a1", Instant.ofEpochSecond(8)))).isTrue();
+    }
+
+    @Test
+    void aVolumeIsForgottenOnlyWhenItIsKnownToBeDeleted() {
+        WipedNode wiped = WipedNode.of(cluster.view(), "a1", Answers.NOW);
+
+        assertThat(wiped.returned(ClusterView.EMPTY).copies()).hasSize(1);
+        assertThat(wiped.withoutDeleted(ClusterView.EMPTY).copies()).isEmpty();
+    }
+
+    @Test
+    void aLocalVolumeIsLostAndStillAtRiskOnItsNode() {
+        cluster.db("db-1").local("db-1", "a1");
+        WipedNode.corrections(
+                        cluster.view(), List.of(WipedNode.of(cluster.view(), "a1", Answers.NOW)))
+                .forEach(cluster::put);
+        DataVolume data = DataVolume.allOf(cluster.view(), cluster.pod("db-1")).getFirst();
+
+        assertThat(data.hasLostItsNode(cluster.view())).isTrue();
+        assertThat(
+                        DataVolume.liesOnlyOn(
+                                cluster.view(), requireNonNull(data.volume()), "a1"::equals))
+                .isTrue();
+    }
+}
