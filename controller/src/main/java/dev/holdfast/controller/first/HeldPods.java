@@ -20,6 +20,7 @@ final class HeldPods implements FirstPods.Writes {
     private static final Logger LOG = LoggerFactory.getLogger(HeldPods.class);
 
     private static final String NO_NODE = "holdfast-retry";
+    private static final String RETRY = "holdfast.dev/retry";
 
     private final KubernetesClient client;
 
@@ -33,7 +34,9 @@ final class HeldPods implements FirstPods.Writes {
         String key = policy.isPresent() ? WellKnown.PLACED_BY : WellKnown.AWAITS_POLICY;
         try {
             PodPatch patch = new PodPatch(PodRef.of(pod)).annotation(key, policy);
-            return (mayWaitForRoom(pod) && nominate(pod) ? patch.nominatedNode("") : patch)
+            return (mayWaitForRoom(pod) && nominate(pod)
+                                            ? patch.nominatedNode("").label(RETRY, Optional.empty())
+                                            : patch)
                                     .apply(client)
                             == PodPatch.Outcome.WRITTEN
                     ? Outcome.WRITTEN
@@ -59,12 +62,15 @@ final class HeldPods implements FirstPods.Writes {
     }
 
     /**
-     * kube-scheduler takes the end of a nomination for room that has come free. False if the API
-     * server refuses it.
+     * kube-scheduler takes the end of a nomination for room that has come free, and a change of
+     * labels for a new chance against an anti-affinity. False if the API server refuses it.
      */
     private boolean nominate(PodState pod) {
         try {
-            return new PodPatch(PodRef.of(pod)).nominatedNode(NO_NODE).apply(client)
+            return new PodPatch(PodRef.of(pod))
+                            .nominatedNode(NO_NODE)
+                            .label(RETRY, Optional.of("true"))
+                            .apply(client)
                     == PodPatch.Outcome.WRITTEN;
         } catch (KubernetesClientException e) {
             if (ApiFailure.of(e) != ApiFailure.TEMPORARY) {

@@ -43,7 +43,8 @@ final class Scenarios {
                             trial.start(deployment("web", 1).in("a"));
                             trial.start(database("db", 1).in("a").apartFrom("web").priority(5));
                         },
-                        Locality),
+                        Locality,
+                        Enforce),
                 Scenario.of(
                         "a database preempts for its host port",
                         trial -> {
