@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -129,7 +128,8 @@ public record DataVolume(
         // The command of a drain may have failed before it wiped anything.
         @Nullable String wiped = volume.attributes().get(WellKnown.WIPED);
         if (wiped != null) {
-            return Stream.ofNullable(view.node(wiped)).toList();
+            @Nullable NodeState node = view.node(wiped);
+            return node == null ? List.of() : List.of(node);
         }
         if (!(volume.copies() instanceof VolumeState.Copies.FromAffinity)
                 || volume.affinity().isEmpty()) {

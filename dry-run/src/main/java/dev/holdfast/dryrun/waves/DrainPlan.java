@@ -18,6 +18,8 @@ import java.util.TreeMap;
  */
 public record DrainPlan(Waves waves, Map<String, DrainSteps> steps, List<String> passing) {
     /**
+     * Finds them.
+     *
      * @param whole false if only the first wave matters. The search for steps is slow
      */
     public static DrainPlan of(

@@ -27,6 +27,7 @@ import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.RoleMembers;
+import dev.holdfast.view.StorageHabit;
 import dev.holdfast.view.Topology;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -93,7 +94,7 @@ final class WavePlanner {
         keepCopies(nodes);
         List<WaveDraft> drafts =
                 new ArrayList<>(new WaveSearch(rules, this::isBlocked).fewest(nodes));
-        drafts.sort(Comparator.comparingInt(WaveDraft::leaders));
+        drafts.sort(Comparator.comparing(this::usesUpTargets).thenComparingInt(WaveDraft::leaders));
         List<Wave> waves = explained(drafts);
         List<CandidateNode> going =
                 drafts.stream().flatMap(draft -> draft.nodes().stream()).toList();
@@ -111,6 +112,19 @@ final class WavePlanner {
                 unknown,
                 notes(members, waves),
                 members.stream().map(databases::evidence).reduce(Evidence::and));
+    }
+
+    /**
+     * Copies that must move from a closed node never come back, and fill the nodes that later waves
+     * need.
+     */
+    private boolean usesUpTargets(WaveDraft draft) {
+        return view.storageSystems().stream()
+                .flatMap(system -> system.hosts().stream())
+                .filter(hosts -> hosts.habits().contains(StorageHabit.MOVES_ALL))
+                .anyMatch(hosts ->
+                        draft.nodes().stream()
+                                .anyMatch(node -> hosts.closed().containsKey(node.name())));
     }
 
     DrainSteps steps(String node) {

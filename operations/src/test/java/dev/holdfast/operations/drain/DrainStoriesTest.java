@@ -22,12 +22,17 @@ import org.junit.jupiter.params.provider.MethodSource;
  * write.
  */
 final class DrainStoriesTest extends Drains {
+    /** Copies that must all move, beside a node that takes none. */
+    private static final long[] RARE = {461, 495, 628};
+
     private final Random random = new Random(0);
     private final List<Flag> flags = new ArrayList<>();
 
     static LongStream seeds() {
         long first = Long.getLong("holdfast.seed", 1);
-        return LongStream.range(first, first + Long.getLong("holdfast.stories", 100));
+        return LongStream.concat(
+                LongStream.range(first, first + Long.getLong("holdfast.stories", 100)),
+                LongStream.of(RARE));
     }
 
     private <T> List<T> some(List<T> all, int count) {
