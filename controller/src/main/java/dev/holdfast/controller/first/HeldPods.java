@@ -51,14 +51,14 @@ final class HeldPods implements FirstPods.Writes {
 
     /**
      * A pod that fits nowhere never came to filter, so no annotation makes kube-scheduler try it
-     * again.
+     * again. Its last message may be outdated: a sibling can take the last room at this moment.
      */
     private static boolean mayWaitForRoom(PodState pod) {
         return pod.isPending()
                 && pod.reservedNode().orElse(NO_NODE).equals(NO_NODE)
-                && (pod.unschedulable().isEmpty()
-                        ? pod.needs().mayPreempt()
-                        : !pod.unschedulable().contains(ReasonCode.AWAITS_POLICY.code()));
+                && (pod.needs().mayPreempt()
+                        || (!pod.unschedulable().isEmpty()
+                                && !pod.unschedulable().contains(ReasonCode.AWAITS_POLICY.code())));
     }
 
     /**

@@ -38,6 +38,13 @@ final class Scenarios {
                         },
                         Locality),
                 Scenario.of(
+                        "the first member takes the last room, and the second preempts",
+                        trial -> {
+                            trial.start(deployment("web", 8).cores(5));
+                            trial.start(database("db", 2).cores(5).priority(5));
+                        },
+                        Warn),
+                Scenario.of(
                         "a database preempts for its anti-affinity",
                         trial -> {
                             trial.start(deployment("web", 1).in("a"));
