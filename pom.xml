@@ -39,7 +39,7 @@
 
   <properties>
     <!-- The version of all modules. A test holds the chart to it. -->
-    <revision>0.4.0-SNAPSHOT</revision>
+    <revision>0.5.0-SNAPSHOT</revision>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- Fixed, so that two builds of one commit give equal jars. -->
@@ -51,7 +51,13 @@
     <bouncycastle.version>1.87</bouncycastle.version>
     <jmh.version>1.37</jmh.version>
     <!-- Arguments of the JVM that runs tests. Huge pages save page faults; only Linux knows that option. -->
-    <test.jvm.arguments>--enable-native-access=ALL-UNNAMED -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</test.jvm.arguments>
+    <test.jvm.arguments>--enable-native-access=ALL-UNNAMED -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off ${test.effort} ${test.agent}</test.jvm.arguments>
+    <!-- Without the profile "all": a few seeds of each property, no unit tests with the JUnit tag "slow", and only the main calls over sockets. -->
+    <test.effort>-Dholdfast.brief=true</test.effort>
+    <test.excluded.tags>slow</test.excluded.tags>
+    <it.classes>**/DemoIT.java, **/ReviewEndpointIT.java, **/MainCallsIT.java</it.classes>
+    <!-- For scripts/coverage. -->
+    <test.agent />
     <!-- Tests end before the second compiler has paid for itself; benchmarks do not. -->
     <test.jvm.compilers>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m</test.jvm.compilers>
     <!-- Long proofs have the JUnit tag "full". -->
@@ -432,7 +438,7 @@
               <rules>
                 <requireJavaVersion>
                   <version>[25,)</version>
-                  <message>Holdfast builds with Maven running on JDK 25: use ./verify or ./holdfast, which find one, or set JAVA_HOME to it.</message>
+                  <message>Holdfast builds with Maven running on JDK 25 or newer: use ./verify or ./holdfast, which find or install one, or set JAVA_HOME to it.</message>
                 </requireJavaVersion>
                 <requireUpperBoundDeps />
                 <dependencyConvergence />
@@ -454,43 +460,7 @@
         <configuration>
           <showWarnings>true</showWarnings>
           <parameters>true</parameters>
-          <compilerArgs>
-            <arg>-Xlint:all,-classfile,-processing</arg>
-            <arg>-Werror</arg>
-            <arg>-XDcompilePolicy=simple</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
-            <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-            <arg>-Xplugin:ErrorProne ${errorprone.flags}</arg>
-          </compilerArgs>
-          <annotationProcessorPaths>
-            <path>
-              <groupId>com.google.errorprone</groupId>
-              <artifactId>error_prone_core</artifactId>
-              <version>${errorprone.version}</version>
-            </path>
-            <path>
-              <groupId>com.uber.nullaway</groupId>
-              <artifactId>nullaway</artifactId>
-              <version>${nullaway.version}</version>
-            </path>
-          </annotationProcessorPaths>
         </configuration>
-        <executions>
-          <execution>
-            <id>default-testCompile</id>
-            <configuration>
-              <compilerArgs combine.self="override">
-                <arg>-Xlint:all,-classfile,-processing</arg>
-                <arg>-Werror</arg>
-                <arg>-XDcompilePolicy=simple</arg>
-                <arg>--should-stop=ifError=FLOW</arg>
-                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                <!-- Its warnings, too, would take a tenth of the whole build. -->
-                <arg>-Xplugin:ErrorProne -XepDisableAllWarnings ${errorprone.flags}</arg>
-              </compilerArgs>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
@@ -498,6 +468,7 @@
         <configuration>
           <argLine>${test.jvm.arguments} ${test.jvm.compilers}</argLine>
           <trimStackTrace>false</trimStackTrace>
+          <excludedGroups>${test.excluded.tags}</excludedGroups>
           <includes>
             <include>**/*Test.java</include>
           </includes>
@@ -517,8 +488,7 @@
           <runOrder>alphabetical</runOrder>
           <trimStackTrace>false</trimStackTrace>
           <includes>
-            <include>**/*IT.java</include>
-            <include>**/*KT.java</include>
+            <include>${it.classes}</include>
           </includes>
         </configuration>
         <executions>
@@ -543,14 +513,6 @@
             <removeUnusedImports />
           </java>
         </configuration>
-        <executions>
-          <execution>
-            <phase>verify</phase>
-            <goals>
-              <goal>check</goal>
-            </goals>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>
@@ -569,26 +531,78 @@
       </properties>
     </profile>
     <profile>
-      <!-- For the quick tests: without Error Prone. Its classes have directories of their own, so that a later build checks all. -->
-      <id>quick</id>
+      <id>named-unit-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
       <properties>
-        <classes.directory>${project.build.directory}/quick</classes.directory>
-        <test.classes.directory>${project.build.directory}/quick-tests</test.classes.directory>
+        <test.excluded.tags />
+      </properties>
+    </profile>
+    <profile>
+      <!-- All short tests with all their seeds, the formatter, Error Prone and NullAway. Its classes have directories of their own, so that none escapes the checks. -->
+      <id>all</id>
+      <properties>
+        <classes.directory>${project.build.directory}/checked</classes.directory>
+        <test.classes.directory>${project.build.directory}/checked-tests</test.classes.directory>
+        <test.effort />
+        <test.excluded.tags />
+        <it.classes>**/*IT.java, **/*KT.java</it.classes>
       </properties>
       <build>
         <plugins>
           <plugin>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
-              <compilerArgs combine.self="override" />
-              <annotationProcessorPaths combine.self="override" />
+              <compilerArgs>
+                <arg>-Xlint:all,-classfile,-processing</arg>
+                <arg>-Werror</arg>
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                <arg>-Xplugin:ErrorProne ${errorprone.flags}</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${errorprone.version}</version>
+                </path>
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>${nullaway.version}</version>
+                </path>
+              </annotationProcessorPaths>
             </configuration>
             <executions>
               <execution>
                 <id>default-testCompile</id>
                 <configuration>
-                  <compilerArgs combine.self="override" />
+                  <compilerArgs combine.self="override">
+                    <arg>-Xlint:all,-classfile,-processing</arg>
+                    <arg>-Werror</arg>
+                    <arg>-XDcompilePolicy=simple</arg>
+                    <arg>--should-stop=ifError=FLOW</arg>
+                    <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                    <!-- Its warnings, too, would take a tenth of the whole build. -->
+                    <arg>-Xplugin:ErrorProne -XepDisableAllWarnings ${errorprone.flags}</arg>
+                  </compilerArgs>
                 </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <phase>verify</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
               </execution>
             </executions>
           </plugin>
@@ -596,20 +610,15 @@
       </build>
     </profile>
     <profile>
-      <!-- What ./holdfast builds: the program alone, without checks and tests. Its classes have a directory of their own, so that a later build checks all. -->
+      <!-- What ./holdfast builds: the program alone, without tests. -->
       <id>program</id>
       <properties>
-        <classes.directory>${project.build.directory}/program</classes.directory>
         <skipTests>true</skipTests>
       </properties>
       <build>
         <plugins>
           <plugin>
             <artifactId>maven-compiler-plugin</artifactId>
-            <configuration>
-              <compilerArgs combine.self="override" />
-              <annotationProcessorPaths combine.self="override" />
-            </configuration>
             <executions>
               <execution>
                 <id>default-testCompile</id>

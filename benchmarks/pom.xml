@@ -70,6 +70,7 @@
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
+          <generatedSourcesDirectory>${classes.directory}-generated</generatedSourcesDirectory>
           <annotationProcessorPaths combine.children="append">
             <path>
               <groupId>org.openjdk.jmh</groupId>

@@ -1,5 +1,6 @@
 package dev.holdfast.app;
 
+import dev.holdfast.testkit.Effort;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,6 +37,10 @@ public record FieldCase(Path folder, JsonNode fields) {
     /** The files of each cluster that some case asks about. */
     public static Stream<List<String>> clusters() throws IOException {
         return all().map(FieldCase::cluster).distinct();
+    }
+
+    static List<List<String>> someClusters() throws IOException {
+        return Effort.some(clusters().toList());
     }
 
     private List<String> cluster() {

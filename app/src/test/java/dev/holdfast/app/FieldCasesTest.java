@@ -2,6 +2,7 @@ package dev.holdfast.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.testkit.Effort;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,11 +40,13 @@ final class FieldCasesTest {
         } else {
             survivesRight(one, run);
         }
-        Run fromDump = fromDump(command);
-        assertThat(fromDump.out())
-                .as("%s from its dump %s", one, fromDump.err())
-                .isEqualTo(run.out());
-        assertThat(fromDump.exitCode()).as("%s from its dump", one).isEqualTo(run.exitCode());
+        if (Effort.IS_WHOLE) {
+            Run fromDump = fromDump(command);
+            assertThat(fromDump.out())
+                    .as("%s from its dump %s", one, fromDump.err())
+                    .isEqualTo(run.out());
+            assertThat(fromDump.exitCode()).as("%s from its dump", one).isEqualTo(run.exitCode());
+        }
     }
 
     private static Run run(List<String> command) {

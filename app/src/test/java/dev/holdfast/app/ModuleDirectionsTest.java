@@ -18,6 +18,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
@@ -26,12 +27,13 @@ import org.junit.jupiter.params.provider.FieldSource;
  * Which module may depend on which. What {@link Module} does not list is denied: a new module, a
  * new package of {@code policy-model} and a new dependency between modules all need a line there.
  */
+@Tag("slow")
 final class ModuleDirectionsTest {
     private static final JavaClasses OURS =
             new ClassFileImporter()
                     .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-                    // Where ./verify --quick has them.
-                    .withImportOption(location -> !location.contains("/quick-tests/"))
+                    // Where ./verify --all has them.
+                    .withImportOption(location -> !location.contains("/checked-tests/"))
                     .withImportOption(location -> !location.contains("-tests.jar"))
                     .importPackages("dev.holdfast");
 

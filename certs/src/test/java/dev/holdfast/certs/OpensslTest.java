@@ -12,10 +12,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Our chains as OpenSSL sees them; it checks what a root permits, which the JDK does not. */
+@Tag("slow")
 final class OpensslTest {
     private final Instant now = Instant.now();
 

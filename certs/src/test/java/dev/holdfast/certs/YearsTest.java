@@ -15,9 +15,11 @@ import java.util.Date;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Five years of certificates, two days at a time. */
+@Tag("slow")
 final class YearsTest {
     private static final String NAME = "holdfast.holdfast.svc";
     private static final Instant START = Instant.parse("2026-03-01T12:00:00Z");

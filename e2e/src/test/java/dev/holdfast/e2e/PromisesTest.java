@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The table of promises in CONTRIBUTING names tests that {@code ./verify} runs. */
+/** The table of promises in CONTRIBUTING names tests that {@code ./verify --all} runs. */
 final class PromisesTest {
     private static final Path SOURCES = Path.of("src/test/java");
 

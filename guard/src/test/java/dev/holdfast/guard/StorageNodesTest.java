@@ -21,12 +21,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Nodes with copies of volumes are drained at once, each with an instance of its own that saw the
  * cluster before all of it. Every order of the steps is tried.
  */
+@Tag("slow")
 class StorageNodesTest {
     private static final String THREE = "replication: {factor: 3}";
 

@@ -3,6 +3,7 @@ package dev.holdfast.guard;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdfast.testkit.Effort;
 import dev.holdfast.view.ClusterView;
 import java.io.IOException;
 import java.util.List;
@@ -34,8 +35,8 @@ record Story(
             Actor... actors) {
         explore(
                 actors.length > 2
-                        ? Integer.getInteger("holdfast.switches", 2)
-                        : Integer.getInteger("holdfast.switches-of-two", 20),
+                        ? Integer.getInteger("holdfast.switches", Effort.of(1, 2))
+                        : Integer.getInteger("holdfast.switches-of-two", Effort.of(3, 20)),
                 states,
                 old,
                 holds,

@@ -19,9 +19,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The choice of a volume's place, in every order of the steps, and in single stories. */
+@Tag("slow")
 class VolumeChoiceTest {
     private static final ClusterView THREE = three().view();
 

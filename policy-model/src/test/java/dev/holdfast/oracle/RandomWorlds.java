@@ -1,5 +1,6 @@
 package dev.holdfast.oracle;
 
+import dev.holdfast.testkit.Effort;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
@@ -22,7 +23,8 @@ final class RandomWorlds {
      * The seeds that a test tries; {@code holdfast.worlds} says how many, and this is its share.
      */
     static LongStream seeds(int share) {
-        return LongStream.range(0, (long) share * Integer.getInteger("holdfast.worlds", 100));
+        return LongStream.range(
+                0, (long) share * Integer.getInteger("holdfast.worlds", Effort.of(30, 100)));
     }
 
     /** All nodes are fine, no member has a node yet, and nothing is unknown. */

@@ -1,10 +1,7 @@
 package dev.holdfast.harness;
 
-import java.io.BufferedReader;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -36,7 +33,8 @@ record Binaries(Path directory) {
     /** System property that names the build script. */
     static final String SCRIPT_PROPERTY = "holdfast.binaries.script";
 
-    private static final Duration BUILD_LIMIT = Duration.ofMinutes(45);
+    /** With this environment, a script that installs a program only looks for it. */
+    static final Map<String, String> INSTALL_NOTHING = Map.of("HOLDFAST_INSTALL", "no");
 
     /** What a search for the programs came to. */
     sealed interface Search {
@@ -58,10 +56,7 @@ record Binaries(Path directory) {
         return directory.resolve(name).toString();
     }
 
-    /**
-     * Searches once per JVM; the first search on a machine may build for some minutes and shows its
-     * progress.
-     */
+    /** Searches once per JVM, and builds nothing. */
     static Search search() {
         return Once.RESULT;
     }
@@ -81,7 +76,7 @@ record Binaries(Path directory) {
             }
         }
         return script(properties, workingDirectory)
-                .map(Binaries::build)
+                .map(Binaries::built)
                 .orElseGet(() ->
                         new Search.Missing(
                                 remedy("no build script test-harness/binaries/build found")));
@@ -107,46 +102,17 @@ record Binaries(Path directory) {
                 .findFirst();
     }
 
-    private static Search build(Path script) {
-        try {
-            ProcessBuilder builder = new ProcessBuilder("sh", script.toString());
-            // The build sets it for the programs of a control plane, not for their compiler.
-            builder.environment().remove("GOMAXPROCS");
-            Process process = builder.start();
-            process.getOutputStream().close();
-            // Line by line through System.err: a test runner's own channel must not be inherited by
-            // the script.
-            Thread progress =
-                    Thread.ofVirtual()
-                            .start(() ->
-                                    process.errorReader().lines().forEach(System.err::println));
-            String printed;
-            try (BufferedReader reader = process.inputReader()) {
-                printed = String.join("", reader.lines().toList());
-            }
-            boolean ended = Commands.endsWithin(process, BUILD_LIMIT);
-            progress.join(Duration.ofSeconds(1));
-            if (ended && process.exitValue() == 0) {
-                return new Search.Found(new Binaries(Path.of(printed.strip())));
-            }
-            process.destroyForcibly();
-            return new Search.Missing(
-                    remedy(
-                            script
-                                    + (ended
-                                            ? " ended with status " + process.exitValue()
-                                            : " did not end")));
-        } catch (IOException e) {
-            return new Search.Missing(remedy("cannot run " + script + ": " + e.getMessage()));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return new Search.Missing(remedy("interrupted while running " + script));
-        }
+    private static Search built(Path script) {
+        CommandResult found =
+                Commands.run(Await.PATIENCE, INSTALL_NOTHING, List.of("sh", script.toString()));
+        return found.exitCode() == 0
+                ? new Search.Found(new Binaries(Path.of(found.output().strip())))
+                : new Search.Missing(remedy(script + " ended with status " + found.exitCode()));
     }
 
     private static String remedy(String cause) {
         return cause
-                + "; to run these tests install Go 1.26 or newer, or set KUBEBUILDER_ASSETS to a directory with "
+                + "; to run these tests install Go 1.26 or newer and run test-harness/binaries/build, or set KUBEBUILDER_ASSETS to a directory with "
                 + String.join(", ", NAMES);
     }
 

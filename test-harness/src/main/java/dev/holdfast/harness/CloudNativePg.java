@@ -17,9 +17,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -42,7 +40,6 @@ public final class CloudNativePg {
     static final String IMAGE = "nodes.test/cloudnative-pg:1";
 
     private static final String DEPLOYMENT = "deployment/cnpg-controller-manager";
-    private static final Duration BUILD_LIMIT = Duration.ofMinutes(30);
 
     private final Cluster cluster;
     private final Path directory;
@@ -56,7 +53,8 @@ public final class CloudNativePg {
     public static CloudNativePg forCluster(Cluster cluster) {
         Path script =
                 Binaries.inClone(Path.of(""), "test-harness/cloudnative-pg/build").orElseThrow();
-        CommandResult built = Commands.run(BUILD_LIMIT, Map.of(), List.of(script.toString()));
+        CommandResult built =
+                Commands.run(Await.PATIENCE, Binaries.INSTALL_NOTHING, List.of(script.toString()));
         assumeTrue(built.exitCode() == 0, built.errors());
         return new CloudNativePg(cluster, Path.of(built.output().strip()));
     }

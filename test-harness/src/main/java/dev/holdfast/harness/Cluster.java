@@ -410,6 +410,14 @@ public final class Cluster {
         runner.simulated().pods().restartEnded();
     }
 
+    /**
+     * The instances that have ended without an order since the last call, each with the end of its
+     * log.
+     */
+    public List<String> takeCrashes() {
+        return runner.takeCrashes();
+    }
+
     /** Closes the API server's connections to Services. Each new one goes to a random ready pod. */
     public void cutServiceConnections() {
         runner.simulated().services().cutConnections();

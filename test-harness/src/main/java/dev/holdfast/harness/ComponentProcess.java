@@ -27,6 +27,11 @@ final class ComponentProcess {
     private final Watchdog watchdog;
     private @Nullable Process process;
 
+    /** Whether the end of {@link #process} was ordered, or is noted already. */
+    private boolean endIsKnown;
+
+    private Optional<String> crash = Optional.empty();
+
     /**
      * @param name names it in messages and names its log
      * @param health answers 200 once it serves
@@ -78,6 +83,7 @@ final class ComponentProcess {
             watchdog.add(started.pid());
             started.getOutputStream().close();
             process = started;
+            endIsKnown = false;
         } catch (IOException e) {
             throw new UncheckedIOException("cannot start " + name, e);
         }
@@ -98,7 +104,30 @@ final class ComponentProcess {
     }
 
     synchronized boolean isRunning() {
-        return process != null && process.isAlive();
+        if (process == null || process.isAlive()) {
+            return process != null;
+        }
+        if (!endIsKnown) {
+            endIsKnown = true;
+            crash =
+                    Optional.of(
+                            "%s ended with status %d, and no test had ordered that; its log ends:%n%s"
+                                    .formatted(name, process.exitValue(), tail()));
+        }
+        return false;
+    }
+
+    /** Tells once that it has ended by itself. */
+    synchronized Optional<String> takeCrash() {
+        var _ = isRunning();
+        Optional<String> found = crash;
+        crash = Optional.empty();
+        return found;
+    }
+
+    private void orderEnd() {
+        var _ = isRunning();
+        endIsKnown = true;
     }
 
     synchronized Optional<ProcessHandle> handle() {
@@ -107,6 +136,7 @@ final class ComponentProcess {
 
     /** SIGTERM without waiting. */
     synchronized void terminate() {
+        orderEnd();
         if (process != null) {
             process.destroy();
         }
@@ -114,6 +144,7 @@ final class ComponentProcess {
 
     /** SIGTERM, and SIGKILL after {@code grace}; returns when it is gone. */
     synchronized void stop(Duration grace) {
+        orderEnd();
         Process running = process;
         if (running == null) {
             return;
@@ -128,6 +159,7 @@ final class ComponentProcess {
 
     /** SIGKILL; returns when it is gone. */
     synchronized void kill() {
+        orderEnd();
         Process running = process;
         if (running != null) {
             kill(running);

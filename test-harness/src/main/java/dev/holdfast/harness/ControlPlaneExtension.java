@@ -1,9 +1,12 @@
 package dev.holdfast.harness;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.AfterAllCallback;
+import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
@@ -20,6 +23,7 @@ import org.junit.platform.commons.support.AnnotationSupport;
 final class ControlPlaneExtension
         implements ExecutionCondition,
                 BeforeAllCallback,
+                AfterEachCallback,
                 AfterAllCallback,
                 TestWatcher,
                 ParameterResolver {
@@ -33,6 +37,9 @@ final class ControlPlaneExtension
 
     @Override
     public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
+        if (!OS.LINUX.isCurrentOs()) {
+            return skipped("it needs Linux, where each pod gets a loopback address of its own");
+        }
         return switch (annotation(context).nodes()) {
             case SIMULATED, STRICT ->
                     Binaries.search() instanceof Binaries.Search.Missing(String remedy)
@@ -52,6 +59,16 @@ final class ControlPlaneExtension
     @Override
     public void beforeAll(ExtensionContext context) {
         var _ = shared(context);
+    }
+
+    /** Tests start again what has ended, which would hide a crash. */
+    @Override
+    public void afterEach(ExtensionContext context) {
+        List<String> crashes =
+                running(context).map(shared -> shared.cluster.takeCrashes()).orElse(List.of());
+        if (!crashes.isEmpty()) {
+            throw new AssertionError(String.join("\n", crashes));
+        }
     }
 
     @Override

@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -30,6 +31,11 @@ public final class LocalPod {
     private final Probe kubelet;
     private final Recent<Boolean> readiness = new Recent<>();
     private volatile List<ComponentProcess> running = List.of();
+
+    /**
+     * All processes that it ever had, but for kube-schedulers: they end when they lose their Lease.
+     */
+    private final List<ComponentProcess> instances = new CopyOnWriteArrayList<>();
 
     /**
      * @param processes makes a container's process, with its volumes as they are now
@@ -80,6 +86,9 @@ public final class LocalPod {
                 .orElseGet(() -> {
                     ComponentProcess process = processes.apply(container);
                     process.start();
+                    if (!container.getName().equals("kube-scheduler")) {
+                        instances.add(process);
+                    }
                     return process;
                 });
     }
@@ -196,6 +205,10 @@ public final class LocalPod {
 
     void terminate() {
         running.forEach(ComponentProcess::terminate);
+    }
+
+    List<String> takeCrashes() {
+        return instances.stream().flatMap(process -> process.takeCrash().stream()).toList();
     }
 
     String tails() {

@@ -127,6 +127,10 @@ final class LocalPods implements AutoCloseable {
         all.forEach(LocalPod::launch);
     }
 
+    List<String> takeCrashes() {
+        return all.stream().flatMap(pod -> pod.takeCrashes().stream()).toList();
+    }
+
     /** The ends of all logs. */
     String tails() {
         return all.stream().map(LocalPod::tails).collect(Collectors.joining());

@@ -200,6 +200,12 @@ final class LocalRunner implements AutoCloseable {
         throw new ControlPlaneException("this is only for simulated nodes");
     }
 
+    List<String> takeCrashes() {
+        return machines instanceof SimulatedMachines simulated
+                ? simulated.pods().takeCrashes()
+                : List.of();
+    }
+
     RealMachines real() {
         if (machines instanceof RealMachines real) {
             return real;

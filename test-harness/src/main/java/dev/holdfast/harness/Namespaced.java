@@ -30,6 +30,23 @@ public final class Namespaced {
         cluster.apply(documents, "-n", namespace);
     }
 
+    /**
+     * Deletes a pod, and waits until it is gone. kubectl 1.33 waits for ever if a successor has the
+     * name by the time its watch begins.
+     */
+    public void deletePod(String name, String... options) {
+        String uid = pod(name).getMetadata().getUid();
+        kubectl(
+                        Stream.concat(
+                                        Stream.of("delete", "pod", name, "--wait=false"),
+                                        Stream.of(options))
+                                .toArray(String[]::new))
+                .orThrow();
+        awaitPods(
+                pods -> pods.stream().noneMatch(pod -> pod.getMetadata().getUid().equals(uid)),
+                name + " is gone");
+    }
+
     /** All pods, by name. */
     public List<Pod> pods() {
         return cluster.client().pods().inNamespace(namespace).list().getItems();

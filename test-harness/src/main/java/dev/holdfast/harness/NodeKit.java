@@ -1,10 +1,8 @@
 package dev.holdfast.harness;
 
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /**
  * What real nodes are made of.
@@ -14,7 +12,7 @@ import java.util.Map;
  * @param binaries with kubelet and kube-proxy
  */
 record NodeKit(Path scripts, Path system, Binaries binaries) {
-    private static final Duration BUILD_LIMIT = Duration.ofMinutes(30);
+
     private static final int CANNOT_RUN_HERE = 3;
 
     /** What a search came to. */
@@ -45,7 +43,9 @@ record NodeKit(Path scripts, Path system, Binaries binaries) {
         for (String script : List.of("build", "../binaries/old-kubernetes")) {
             CommandResult result =
                     Commands.run(
-                            BUILD_LIMIT, Map.of(), List.of(scripts.resolve(script).toString()));
+                            Await.PATIENCE,
+                            Binaries.INSTALL_NOTHING,
+                            List.of(scripts.resolve(script).toString()));
             if (result.exitCode() == CANNOT_RUN_HERE) {
                 return new Search.Missing(result.errors().strip());
             }

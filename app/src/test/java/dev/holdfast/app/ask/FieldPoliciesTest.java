@@ -58,7 +58,7 @@ final class FieldPoliciesTest {
     }
 
     @ParameterizedTest(name = "{0}")
-    @MethodSource("dev.holdfast.app.FieldCase#clusters")
+    @MethodSource("dev.holdfast.app.FieldCase#someClusters")
     void policiesPassLintAndAreAsCarefulAsThePresets(List<String> cluster) throws Exception {
         Questions presets = byPresets(cluster);
         Init init;

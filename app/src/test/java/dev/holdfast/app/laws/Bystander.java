@@ -3,7 +3,11 @@ package dev.holdfast.app.laws;
 import static java.util.Objects.requireNonNull;
 
 import dev.holdfast.eviction.Eviction;
+import dev.holdfast.placement.Placement;
+import dev.holdfast.placement.PlacementDecision;
+import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.status.Survival;
+import dev.holdfast.testkit.Answers;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
@@ -11,6 +15,7 @@ import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.Software;
 import dev.holdfast.view.StatefulSetState;
+import dev.holdfast.whatif.WhatIf;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -91,7 +96,10 @@ public enum Bystander {
                         .noneMatch(value -> value.matches(".*(arbiter|witness|sentinel).*"));
     }
 
-    /** The mode, the goals and the eviction of some pods, by the name of each. */
+    /**
+     * The mode, the goals and the eviction of some pods, by the name of each; and the places of the
+     * first.
+     */
     public static Map<String, String> verdicts(
             ClusterView view, Collection<PodState> pods, Instant now) {
         Map<String, String> verdicts = new TreeMap<>();
@@ -109,8 +117,33 @@ public enum Bystander {
                                                                 + " "
                                                                 + goal.margin().orElse(0))));
             }
+            if (verdicts.isEmpty()) {
+                said.add(places(view, pod, now));
+            }
             verdicts.put(pod.key(), said.toString());
         }
         return verdicts;
+    }
+
+    /**
+     * What filter and prioritize would say of each node to the pod's successor, without the names
+     * of the nodes.
+     */
+    private static List<String> places(ClusterView view, PodState pod, Instant now) {
+        PodState next = WhatIf.waiting(pod);
+        PlacementDecision decision =
+                Placement.decide(view.apply(new Change.PodPut(next)), next, now);
+        byte[] scores = Answers.scores(view, decision);
+        return view.nodes().stream()
+                .map(node -> view.nodeId(node.name()))
+                .map(id ->
+                        decision.refusal(id).map(ReasonCode::code).orElse("")
+                                + " "
+                                + scores[id]
+                                + (pod.node().map(view::nodeId).equals(Optional.of(id))
+                                        ? " its own"
+                                        : ""))
+                .sorted()
+                .toList();
     }
 }

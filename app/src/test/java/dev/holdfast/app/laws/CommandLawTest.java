@@ -6,15 +6,21 @@ import dev.holdfast.dryrun.PodName;
 import dev.holdfast.dryrun.Questions;
 import dev.holdfast.dryrun.Unanswerable;
 import dev.holdfast.dryrun.drain.DrainCheck;
+import dev.holdfast.eviction.CopyMoves;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.Remedy;
 import dev.holdfast.reason.RiskRemedy;
+import dev.holdfast.reason.StorageRemedy;
+import dev.holdfast.testkit.Effort;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.NodeState;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -29,15 +35,19 @@ final class CommandLawTest {
 
     @AfterAll
     static void theUsualCommandsWereTyped() {
-        assertThat(TYPED)
-                .contains(
-                        Remedy.Exempt.class,
-                        RiskRemedy.AcceptPause.class,
-                        RiskRemedy.AcceptLossWithPod.class);
+        assertThat(TYPED).isNotEmpty();
+        if (Effort.IS_WHOLE) {
+            assertThat(TYPED)
+                    .contains(
+                            Remedy.Exempt.class,
+                            RiskRemedy.AcceptPause.class,
+                            StorageRemedy.CordonToMove.class,
+                            RiskRemedy.AcceptLossWithPod.class);
+        }
     }
 
     @ParameterizedTest(name = "{0}")
-    @MethodSource("dev.holdfast.app.laws.Recorded#all")
+    @MethodSource("dev.holdfast.app.laws.Recorded#some")
     void theReasonIsGoneAfterItsCommand(Recorded cluster) throws Unanswerable {
         Questions before = cluster.questions();
         List<Question> questions = new ArrayList<>();
@@ -68,9 +78,18 @@ final class CommandLawTest {
                                         .type(remedy.command().get());
                         if (after.isPresent()) {
                             TYPED.add(remedy.getClass());
-                            assertThat(question.ask(after.get().questions()).answer().reasons())
+                            assertThat(
+                                            question.ask(withMovedCopies(after.get().questions()))
+                                                    .answer()
+                                                    .reasons())
                                     .as("%s after %s", answer.subject().name(), remedy.text())
-                                    .doesNotContain(reason);
+                                    .matches(
+                                            left ->
+                                                    Refusals.hasEnded(
+                                                            reason,
+                                                            answer.answer().reasons(),
+                                                            List.copyOf(left)),
+                                            "is without " + reason);
                         }
                     }
                 }
@@ -84,5 +103,17 @@ final class CommandLawTest {
      */
     private static boolean alsoWaits(Remedy remedy) {
         return remedy instanceof Remedy.UncordonFor || remedy instanceof Remedy.StopReport;
+    }
+
+    /** What a storage system does after a cordon. */
+    private static Questions withMovedCopies(Questions cluster) {
+        ClusterView view = cluster.situation().view();
+        return cluster.supposing(
+                CopyMoves.afterCordon(
+                        view,
+                        view.nodes().stream()
+                                .filter(node -> !node.schedulable())
+                                .map(NodeState::name)
+                                .collect(Collectors.toSet())));
     }
 }

@@ -6,6 +6,7 @@ import dev.holdfast.app.Run;
 import dev.holdfast.dryrun.Questions;
 import dev.holdfast.dryrun.drain.DrainCheck;
 import dev.holdfast.exit.ExitCode;
+import dev.holdfast.testkit.Effort;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -48,7 +49,9 @@ final class FailedReadLawTest {
                 .entrySet()
                 .stream()
                 .filter(node ->
-                        !node.getValue().answer().allowed() || !node.getValue().budgets().isEmpty())
+                        !node.getValue().answer().allowed()
+                                || node.getValue().budgets().stream()
+                                        .anyMatch(hold -> !hold.ends()))
                 .map(Map.Entry::getKey)
                 .findFirst();
     }
@@ -60,7 +63,7 @@ final class FailedReadLawTest {
                 Stream.of(yellow()),
                 all.stream()
                         .filter(cluster -> heldNode(cluster).isPresent())
-                        .limit(Integer.getInteger("holdfast.failed-reads", 4)));
+                        .limit(Integer.getInteger("holdfast.failed-reads", Effort.of(1, 9))));
     }
 
     @ParameterizedTest(name = "{0}")
@@ -69,14 +72,24 @@ final class FailedReadLawTest {
         String node = heldNode(cluster).orElseThrow();
         Random random = cluster.random();
         try (FlakyApiServer server = new FlakyApiServer(cluster, folder)) {
-            Run before = server.run("waves", node);
-            assertThat(before.exitCode()).as(before.err()).isBetween(0, 2);
-            for (String path :
-                    before.exitCode() == 0 ? List.<String>of() : List.copyOf(server.asked)) {
+            List<String[]> refusing = new ArrayList<>();
+            for (String command :
+                    List.of("waves", "drain-check", "plan --drain", "drain --dry-run")) {
+                String[] words = (command + " " + node).split(" ");
+                Run before = server.run(words);
+                assertThat(before.exitCode()).as(before.err()).isBetween(0, 2);
+                if (before.exitCode() != 0) {
+                    refusing.add(words);
+                }
+            }
+            assertThat(refusing).as("the commands that keep " + node).isNotEmpty();
+            assertThat(server.asked).hasSizeGreaterThan(8);
+            for (String path : List.copyOf(server.asked)) {
+                String[] words = refusing.get(random.nextInt(refusing.size()));
                 int failure = FAILURES.get(random.nextInt(FAILURES.size()));
                 server.fail(path, failure, Integer.MAX_VALUE);
-                assertThat(server.run("waves", node).exitCode())
-                        .as("%s with %d for %s", node, failure, path)
+                assertThat(server.run(words).exitCode())
+                        .as("%s with %d for %s", List.of(words), failure, path)
                         .isIn(1, 2, ExitCode.UNAVAILABLE);
             }
         }

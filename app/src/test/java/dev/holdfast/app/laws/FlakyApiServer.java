@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Answers the lists of a recorded cluster on loopback, and lets the requests for one path fail. */
 final class FlakyApiServer implements AutoCloseable {
@@ -45,8 +46,10 @@ final class FlakyApiServer implements AutoCloseable {
         server.start();
     }
 
-    Run run(String command, String subject) {
-        return Run.of(command, subject, "--kubeconfig=" + kubeconfig);
+    Run run(String... arguments) {
+        return Run.of(
+                Stream.concat(Stream.of(arguments), Stream.of("--kubeconfig=" + kubeconfig))
+                        .toArray(String[]::new));
     }
 
     void fail(String path, int code, int times) {

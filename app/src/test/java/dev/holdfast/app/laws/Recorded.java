@@ -10,6 +10,7 @@ import dev.holdfast.cluster.storage.StorageProfiles;
 import dev.holdfast.dryrun.Questions;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.presets.Presets;
+import dev.holdfast.testkit.Effort;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -33,6 +34,7 @@ record Recorded(String name, List<ObjectNode> objects) {
                     StorageProfiles.with(List.of()),
                     OperatorResources.types(Presets.builtIn()),
                     Dump.MAX_BYTES);
+
     private static final List<Recorded> ALL = new ArrayList<>();
 
     static synchronized List<Recorded> all() throws IOException {
@@ -49,11 +51,18 @@ record Recorded(String name, List<ObjectNode> objects) {
                                 String.join(" ", files).replace("src/test/resources/field/", ""),
                                 objects));
             }
-            // A bundle may have objects that cannot be read.
-            ALL.removeIf(cluster ->
-                    cluster.ofKind("Node").isEmpty() || !cluster.read().errors().isEmpty());
+            assertThat(ALL)
+                    .filteredOn(cluster ->
+                            cluster.ofKind("Node").isEmpty() || !cluster.read().errors().isEmpty())
+                    .map(Recorded::name)
+                    .as("clusters about which no law says anything")
+                    .isEmpty();
         }
         return ALL;
+    }
+
+    static List<Recorded> some() throws IOException {
+        return Effort.some(all());
     }
 
     Random random() {

@@ -15,8 +15,8 @@ record Typist(Recorded cluster, Instant now) {
     private static final Pattern WORD = Pattern.compile("'([^']*)'|\\S+");
 
     /**
-     * The cluster afterwards; empty for a command that only shows something, opens an editor or
-     * needs a controller.
+     * The cluster afterwards; empty for a command that only shows something, opens an editor or is
+     * not kubectl's.
      */
     Optional<Recorded> type(String command) {
         String line =
@@ -31,11 +31,10 @@ record Typist(Recorded cluster, Instant now) {
         String patch = option(words, "-p");
         words.removeIf(word -> word.startsWith("--"));
         String verb = words.get(1);
-        if (!words.getFirst().equals("kubectl")
-                || Set.of("get", "edit", "scale", "cordon").contains(verb)) {
+        if (!words.getFirst().equals("kubectl") || Set.of("get", "edit").contains(verb)) {
             return Optional.empty();
         }
-        if (verb.equals("uncordon")) {
+        if (verb.endsWith("cordon")) {
             words.add(2, "node");
         }
         words.addAll(2, List.of(words.remove(2).split("/", 2)));
@@ -65,6 +64,13 @@ record Typist(Recorded cluster, Instant now) {
                                                 taint.path("key")
                                                         .asString()
                                                         .endsWith("/unschedulable"));
+                        case "cordon" -> object.withObject("/spec").put("unschedulable", true);
+                        case "scale" ->
+                                object.withObject("/spec")
+                                        .put(
+                                                "replicas",
+                                                Integer.parseInt(
+                                                        command.replaceFirst(".*--replicas=", "")));
                         case "patch" -> patch(object, Recorded.JSON.readTree(patch));
                         default -> throw new AssertionError("cannot type " + command);
                     }

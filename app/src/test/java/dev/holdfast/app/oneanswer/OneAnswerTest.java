@@ -36,6 +36,7 @@ import dev.holdfast.move.check.MoveDecision;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.reason.Reason;
+import dev.holdfast.testkit.Effort;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
@@ -59,8 +60,8 @@ import org.junit.jupiter.api.io.TempDir;
  * asks for more.
  */
 final class OneAnswerTest {
-    private static final int CLUSTERS = Integer.getInteger("holdfast.clusters", 60);
-    private static final int WITH_PRESETS = Math.max(60, CLUSTERS / 2);
+    private static final int CLUSTERS = Integer.getInteger("holdfast.clusters", Effort.of(20, 60));
+    private static final int WITH_PRESETS = Math.max(Effort.of(20, 60), CLUSTERS / 2);
     private static final List<String> MEMBERS = List.of("db-0", "db-1", "db-2");
 
     /** Checks one cluster, and notes the answers that it has compared. */

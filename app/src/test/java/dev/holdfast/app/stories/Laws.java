@@ -4,6 +4,7 @@ import static dev.holdfast.app.stories.World.NAMESPACE;
 import static java.util.Objects.requireNonNull;
 
 import dev.holdfast.app.laws.Bystander;
+import dev.holdfast.app.laws.Refusals;
 import dev.holdfast.dryrun.Unanswerable;
 import dev.holdfast.eviction.Eviction;
 import dev.holdfast.eviction.EvictionAnswer;
@@ -113,7 +114,8 @@ record Laws(World world, Random random) {
             return;
         }
         String node = pod.node().orElseThrow();
-        for (Reason reason : world.questions(world.view()).drain(node).answer().reasons()) {
+        List<Reason> reasons = world.questions(world.view()).drain(node).answer().reasons();
+        for (Reason reason : reasons) {
             for (Remedy remedy : reason.remedies()) {
                 Optional<Change> change = effect(remedy);
                 if (change.isPresent()) {
@@ -123,7 +125,7 @@ record Laws(World world, Random random) {
                                     .answer()
                                     .reasons();
                     world.check(
-                            !left.contains(reason),
+                            Refusals.hasEnded(reason, reasons, left),
                             Harm.Promise.COMMAND_ENDS_REASON,
                             "%s stays for %s after: %s",
                             reason,

@@ -19,7 +19,6 @@ import dev.holdfast.dryrun.waves.WaveOptions;
 import dev.holdfast.dryrun.waves.Waves;
 import dev.holdfast.eviction.Eviction;
 import dev.holdfast.eviction.EvictionCaller;
-import dev.holdfast.guard.Guard;
 import dev.holdfast.guard.Restarts;
 import dev.holdfast.guard.ScaleDowns;
 import dev.holdfast.guard.Verdict;
@@ -269,7 +268,7 @@ final class Life {
             return;
         }
         Verdict verdict =
-                Guard.await(
+                World.decided(
                         world.guard.evict(
                                 world.view(), manager.namespace(), manager.name(), "", false));
         log.add(
@@ -297,7 +296,7 @@ final class Life {
         }
         return goes(
                 pod,
-                Guard.await(world.guard.evict(world.view(), NAMESPACE, pod.name(), "", false)));
+                World.decided(world.guard.evict(world.view(), NAMESPACE, pod.name(), "", false)));
     }
 
     private boolean goes(PodState pod, Verdict verdict) {
@@ -363,7 +362,7 @@ final class Life {
                     || !pod.ready()
                     || !goes(
                             pod,
-                            Guard.await(
+                            World.decided(
                                     restarts.judge(
                                             world.view(),
                                             NAMESPACE,

@@ -13,15 +13,19 @@ import dev.holdfast.guard.Verdict;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.policy.Replication;
 import dev.holdfast.status.Survival;
+import dev.holdfast.testkit.Effort;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.RoleMembers;
 import dev.holdfast.view.StatefulSetState;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
@@ -29,6 +33,29 @@ import org.junit.jupiter.params.provider.FieldSource;
 final class OtherSizesTest {
     private static final List<String> NODES =
             List.of("a1", "a2", "a3", "b1", "b2", "b3", "c1", "c2", "c3");
+
+    static final List<Database> DATABASES = Effort.some(Database.ALL);
+
+    /** Each queue or collection has its own copies, which only a report can show. */
+    private static final Set<String> STAY_UNKNOWN =
+            Set.of(
+                    "nats",
+                    "qdrant",
+                    "rabbitmq",
+                    "rabbitmq-operator",
+                    "solr",
+                    "solr-bitnami",
+                    "weaviate");
+
+    private static final Set<Database> SHRUNK = new HashSet<>();
+    private static final Set<Database> GROWN = new HashSet<>();
+
+    /** The product says which databases are healthy and get advice, so it could empty both laws. */
+    @AfterAll
+    static void enoughWereTried() {
+        assertThat(SHRUNK).hasSizeGreaterThanOrEqualTo(Effort.of(5, 36));
+        assertThat(GROWN).hasSizeGreaterThanOrEqualTo(Effort.of(5, 52));
+    }
 
     private static World started(Database database, List<String> nodes, int size)
             throws IOException {
@@ -57,7 +84,7 @@ final class OtherSizesTest {
     }
 
     @ParameterizedTest
-    @FieldSource("dev.holdfast.app.stories.Database#ALL")
+    @FieldSource("DATABASES")
     void aHealthyDatabaseShrinksToWhereItWas(Database database) throws IOException {
         for (Database.Part part : database.parts()) {
             for (int largest :
@@ -70,6 +97,7 @@ final class OtherSizesTest {
                                 .flatMap(policy -> policy.roles().stream())
                                 .allMatch(OtherSizesTest::hasAllDataOnEach)) {
                     shrink(world, part.name(), 3);
+                    SHRUNK.add(database);
                 }
             }
         }
@@ -117,7 +145,7 @@ final class OtherSizesTest {
     }
 
     @ParameterizedTest
-    @FieldSource("dev.holdfast.app.stories.Database#ALL")
+    @FieldSource("DATABASES")
     void adviceToGrowMakesItsGoalsHold(Database database) throws IOException, Unanswerable {
         grow(started(database, NODES.subList(0, 6), 3));
         grow(started(database, NODES, 2));
@@ -145,16 +173,23 @@ final class OtherSizesTest {
                         .filter(index ->
                                 policy.roles().get(index).role().name().equals(role.report().name())
                                         && hasAllDataOnEach(policy.roles().get(index)))
-                        .forEach(index ->
-                                assertThat(Survival.goals(world.view(), policy, index))
-                                        .filteredOn(
-                                                goal -> fix.get().holds().contains(goal.index()))
-                                        .as(
-                                                "%s on %s after: %s",
-                                                role.title(),
-                                                world.setting.nodes(),
-                                                fix.get().text())
-                                        .noneMatch(goal -> goal.result() == Result.FAIL));
+                        .forEach(index -> {
+                            GROWN.add(world.setting.database());
+                            assertThat(Survival.goals(world.view(), policy, index))
+                                    .filteredOn(goal -> fix.get().holds().contains(goal.index()))
+                                    .as(
+                                            "%s on %s after: %s",
+                                            role.title(), world.setting.nodes(), fix.get().text())
+                                    .isNotEmpty()
+                                    .allMatch(goal ->
+                                            goal.result()
+                                                    == (STAY_UNKNOWN.contains(
+                                                                    world.setting
+                                                                            .database()
+                                                                            .toString())
+                                                            ? Result.UNKNOWN
+                                                            : Result.HOLD));
+                        });
                 return;
             }
         }

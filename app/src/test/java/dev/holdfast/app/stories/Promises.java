@@ -16,7 +16,6 @@ import dev.holdfast.app.stories.Count.Failure;
 import dev.holdfast.dryrun.Questions;
 import dev.holdfast.dryrun.Unanswerable;
 import dev.holdfast.eviction.Eviction;
-import dev.holdfast.guard.Guard;
 import dev.holdfast.guard.Verdict;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.Role;
@@ -160,7 +159,7 @@ record Promises(World world) {
                 continue;
             }
             Verdict verdict =
-                    Guard.await(world.guard.evict(world.view(), NAMESPACE, pod.name(), "", true));
+                    World.decided(world.guard.evict(world.view(), NAMESPACE, pod.name(), "", true));
             List<Reason> guard =
                     verdict instanceof Verdict.Refused refused ? refused.reasons() : List.of();
             List<Reason> check =
@@ -232,7 +231,7 @@ record Promises(World world) {
                             && works()
                             && !world.troubles.mayHoldUp(pod.node().orElse("")))) {
                 Verdict verdict =
-                        Guard.await(
+                        World.decided(
                                 world.guard.evict(world.view(), NAMESPACE, pod.name(), "", true));
                 world.check(
                         !(verdict instanceof Verdict.Refused),

@@ -3,7 +3,6 @@ package dev.holdfast.app.stories;
 import static dev.holdfast.app.stories.World.NAMESPACE;
 import static java.util.Objects.requireNonNull;
 
-import dev.holdfast.guard.Guard;
 import dev.holdfast.guard.Verdict;
 import dev.holdfast.placement.Placement;
 import dev.holdfast.placement.PlacementDecision;
@@ -86,7 +85,7 @@ record Scheduler(World world) {
     }
 
     private void bind(PodState pod, NodeState node) throws IOException {
-        if (Guard.await(
+        if (World.decided(
                         world.guard.bind(
                                 world.view(), NAMESPACE, pod.name(), pod.uid(), node.name()))
                 instanceof Verdict.Refused) {

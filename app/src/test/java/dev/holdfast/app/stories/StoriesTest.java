@@ -2,9 +2,11 @@ package dev.holdfast.app.stories;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.policy.Goal.Operation;
 import dev.holdfast.presets.Presets;
 import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.presets.format.Preset;
+import dev.holdfast.testkit.Effort;
 import dev.holdfast.view.PolicyMembers;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -12,6 +14,7 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.FieldSource;
 
 /** Nobody is worse off with Holdfast than without it, whichever database they run. */
@@ -35,9 +38,12 @@ final class StoriesTest {
 
     @Test
     void noStoryDoesHarm() {
-        // The seeds take the databases in turn, and each gets at least one story.
+        // The seeds take the databases in turn, and in a whole run each gets at least one story.
         int databases = Database.ALL.size();
-        long stories = Math.max(databases, Long.getLong("holdfast.stories", 4L * databases));
+        long stories =
+                Math.max(
+                        Effort.of(0, databases),
+                        Long.getLong("holdfast.stories", Effort.of(10, 4 * databases)));
 
         assertThat(
                         Story.failures(
@@ -81,5 +87,54 @@ final class StoriesTest {
         assertThat(world.view().policies(World.NAMESPACE))
                 .singleElement()
                 .matches(PolicyMembers::isEnforced, "is enforced");
+    }
+
+    /**
+     * {@link Count} takes its quorums from the policy under test. These are model-labelled, from
+     * how each database replicates.
+     */
+    @ParameterizedTest
+    @CsvSource({
+        "etcd, 3",
+        "etcd-image, 3",
+        "etcd-operator, 3",
+        "zookeeper, 3",
+        "zookeeper-image, 3",
+        "kafka-zookeeper, 3",
+        "clickhouse-keeper, 3",
+        "consul, 3",
+        "vault, 3",
+        "mariadb-galera, 3",
+        "mysql-oracle, 3",
+        "mongodb-community, 3",
+        "postgres, 1",
+        "dragonfly, 1",
+        "alertmanager, 1",
+        "prometheus, 1"
+    })
+    void theStoriesCountWithTheQuorumThatADatabaseOfFiveHas(String preset, int needed)
+            throws IOException {
+        Database database =
+                Database.ALL.stream()
+                        .filter(each -> each.toString().equals(preset))
+                        .findFirst()
+                        .orElseThrow();
+        World world =
+                new World(
+                        new World.Setting(
+                                database,
+                                World.Disks.ZONAL,
+                                0,
+                                false,
+                                List.of("a1", "a2", "b1", "b2", "c1", "c2"),
+                                0));
+        world.create(database.parts().getFirst(), 5);
+        world.settle();
+        Count count = new Count(world.view().policies(World.NAMESPACE), world.members.values());
+
+        assertThat(count.failing(pod -> pod.ordinal().orElseThrow() < needed)).isEmpty();
+        assertThat(count.failing(pod -> pod.ordinal().orElseThrow() < needed - 1))
+                .extracting(Count.Failure::operation)
+                .contains(Operation.Write);
     }
 }

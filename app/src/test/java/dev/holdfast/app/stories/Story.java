@@ -3,6 +3,7 @@ package dev.holdfast.app.stories;
 import dev.holdfast.app.stories.Life.Kind;
 import dev.holdfast.app.stories.Life.Step;
 import dev.holdfast.dryrun.Unanswerable;
+import dev.holdfast.testkit.Effort;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -144,7 +145,7 @@ record Story(World.Setting setting, List<Step> before, int size, List<Step> step
                         .limit(MOST_TOLD)
                         .map(Story::shortest)
                         .toList();
-        return only != null || !failures.isEmpty()
+        return only != null || !Effort.IS_WHOLE || !failures.isEmpty()
                 ? failures
                 : Stream.of(Harm.Promise.values())
                         .filter(promise -> !reached.contains(promise))

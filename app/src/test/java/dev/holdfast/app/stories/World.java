@@ -7,6 +7,7 @@ import dev.holdfast.controller.member.StalePins;
 import dev.holdfast.dryrun.Questions;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.guard.Guard;
+import dev.holdfast.guard.Verdict;
 import dev.holdfast.harness.longhorn.LonghornModel;
 import dev.holdfast.policy.DataLocality;
 import dev.holdfast.policy.DataPlacementPolicy;
@@ -38,6 +39,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -432,5 +434,16 @@ final class World {
             put(new Change.PodPut(running));
             members.put(pod.name(), running);
         }
+    }
+
+    /**
+     * The guard's verdict. Nothing keeps it busy in a story, and a busy guard has not consented.
+     */
+    static Verdict decided(CompletableFuture<Verdict> call) throws IOException {
+        Verdict verdict = Guard.await(call);
+        if (verdict instanceof Verdict.Busy) {
+            throw new IllegalStateException("the guard is busy");
+        }
+        return verdict;
     }
 }

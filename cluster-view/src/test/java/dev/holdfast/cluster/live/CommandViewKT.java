@@ -77,12 +77,18 @@ final class CommandViewKT {
         }
     }
 
-    /** The connections of requests are frozen, too. */
+    /**
+     * The connections of requests are frozen, too, and each costs one timeout. An answer of the API
+     * server is never tried again.
+     */
     private static ClusterView patiently(Callable<ClusterView> read) throws Exception {
-        while (true) {
+        for (int attempt = 1; ; attempt++) {
             try {
                 return read.call();
-            } catch (KubernetesClientException _) {
+            } catch (KubernetesClientException e) {
+                if (e.getCode() > 0 || attempt == 20) {
+                    throw e;
+                }
                 Thread.sleep(100);
             }
         }

@@ -22,8 +22,10 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 final class OwnAuthorityTest {
     private static final RotationRules RULES =
             new RotationRules(CertificateLifetimes.DEFAULT, List.of("holdfast.holdfast.svc"));

@@ -13,6 +13,7 @@ import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.policy.Role;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.testkit.Effort;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.NodeAffinity;
@@ -39,7 +40,7 @@ import org.junit.jupiter.api.Test;
  * and their commands only, not the changes that the search tried.
  */
 final class FollowedAdviceTest {
-    private static final int CLUSTERS = 400;
+    private static final int CLUSTERS = Effort.of(40, 400);
     private static final String ZONE = "topology.kubernetes.io/zone";
     private static final List<String> NODES = List.of("a1", "a2", "a3", "b1", "b2", "c1");
 
@@ -72,8 +73,11 @@ final class FollowedAdviceTest {
                 }
             }
         }
-        assertThat(followed).isEqualTo(EnumSet.complementOf(EnumSet.of(Action.CatchUp)));
-        assertThat(deleted).isPositive();
+        assertThat(followed).isNotEmpty();
+        if (Effort.IS_WHOLE) {
+            assertThat(followed).isEqualTo(EnumSet.complementOf(EnumSet.of(Action.CatchUp)));
+            assertThat(deleted).isPositive();
+        }
     }
 
     private void build(int seed) {

@@ -18,6 +18,7 @@ import dev.holdfast.policy.Domain;
 import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.presets.format.PresetResources;
+import dev.holdfast.testkit.Effort;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.NodeAffinity;
@@ -706,7 +707,9 @@ final class WavesTest {
 
     @Test
     void everyWavePassesDrainCheckAndNoSplitHasFewer() throws Unanswerable {
-        for (int seed = 0; seed < Integer.getInteger("holdfast.clusters", 30); seed++) {
+        for (int seed = 0;
+                seed < Integer.getInteger("holdfast.clusters", Effort.of(20, 30));
+                seed++) {
             SmallCluster cluster = random(new Random(seed));
             boolean replace = seed % 3 == 0;
             Questions questions = questions(cluster);

@@ -195,6 +195,7 @@ final class DrainAccessKT extends DrainFixture {
                         metadata: {name: apply-plan}
                         spec:
                           template:
+                            metadata: {annotations: {holdfast.dev/ready-after: 1h}}
                             spec:
                               nodeName: %s
                               restartPolicy: Never
@@ -209,7 +210,21 @@ final class DrainAccessKT extends DrainFixture {
                     + cluster.kubeconfigFor("system:serviceaccount:system-upgrade:system-upgrade")
         };
 
-        cluster.await(() -> Run.of(prepare).exitCode() == 0, "the node may go");
+        cluster.in(namespace).awaitPods(pods -> pods.size() == 4, "the Job has its pod");
+        cluster.await(
+                () ->
+                        cluster.kubectl(
+                                                "auth",
+                                                "can-i",
+                                                "list",
+                                                "nodes",
+                                                "--as=system:serviceaccount:system-upgrade:system-upgrade")
+                                        .exitCode()
+                                == 0,
+                "the role is in force");
+
+        Run first = Run.of(prepare);
+        assertThat(first.exitCode()).as(first.out() + first.err()).isZero();
         cluster.setPodReady(namespace, "db-1", false);
 
         assertThat(Run.of(prepare).exitCode()).isEqualTo(1);

@@ -215,7 +215,7 @@ final class EvictionKT {
         in.awaitServing(2);
         holdfast.tryEviction(namespace, "db-0").orThrow();
 
-        in.kubectl("delete", "pod", "db-1").orThrow();
+        in.deletePod("db-1");
 
         assertThat(holdfast.tryEviction(namespace, "db-0").errors()).contains("HF4009");
     }

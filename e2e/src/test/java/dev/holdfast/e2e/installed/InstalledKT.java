@@ -385,4 +385,19 @@ class InstalledKT {
                 .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
                 .sum();
     }
+
+    @Test
+    void theHarnessTellsOfAnInstanceThatEndsWithoutItsOrder() {
+        LocalPod pod = holdfast.pods().getLast();
+        ProcessHandle instance = pod.process("holdfast").orElseThrow();
+
+        instance.destroy();
+        cluster.await(() -> pod.process("holdfast").isEmpty(), "the instance has ended");
+        holdfast.awaitReady();
+
+        assertThat(cluster.takeCrashes())
+                .singleElement()
+                .asString()
+                .contains(pod.name(), "no test had ordered that");
+    }
 }

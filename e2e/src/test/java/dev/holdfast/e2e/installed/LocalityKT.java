@@ -103,7 +103,7 @@ final class LocalityKT {
         awaitGauge("beside", 1);
 
         cluster.kubectl("cordon", nodes.getFirst()).orThrow();
-        cluster.in(namespace).kubectl("delete", "pod", "wiki-0").orThrow();
+        cluster.in(namespace).deletePod("wiki-0");
         awaitGauge("zone", 1);
         cluster.kubectl("uncordon", nodes.getFirst()).orThrow();
         assertThat(holdfast.run("advise", "-n", namespace).out())
@@ -144,6 +144,16 @@ final class LocalityKT {
             assertThat(Set.copyOf(scored)).hasSizeGreaterThanOrEqualTo(Set.copyOf(alone).size());
             assertThat(zones(scored)).isGreaterThanOrEqualTo(zones(alone));
         }
+
+        // Without scores, kube-scheduler would avoid the node with the copies, which is the
+        // fullest.
+        start(
+                StatefulSetSpec.of(namespace, "ballast", 1)
+                        .selectingNodes("kubernetes.io/hostname", nodes.getFirst())
+                        .requesting("cpu", "8"));
+        var inOrder = cluster.awaitPlacement(cluster.createStatefulSet(withVolumes("ordered", 3)));
+        assertThat(inOrder).containsEntry("ordered-0", nodes.getFirst());
+        assertThat(zones(inOrder.values())).isEqualTo(3);
     }
 
     private static long zones(Collection<String> nodes) {

@@ -68,7 +68,7 @@ final class LonghornKT {
         holdfast.awaitCondition(namespace, "BesideData", true);
         cluster.kubectl("uncordon", nodes.getLast()).orThrow();
         storage.forEach(node -> cluster.kubectl("cordon", node).orThrow());
-        cluster.in(namespace).kubectl("delete", "pod", "db-0").orThrow();
+        cluster.in(namespace).deletePod("db-0");
         cluster.in(namespace).awaitServing(1);
         holdfast.awaitCondition(namespace, "BesideData", false);
         longhorn.change(model -> model.set(DrainPolicy.ALWAYS_ALLOW));
@@ -124,7 +124,7 @@ final class LonghornKT {
                                 .contains("db-0 cannot run on another node"),
                 "the eviction is refused");
 
-        cluster.in(namespace).kubectl("delete", "pod", "db-0").orThrow();
+        cluster.in(namespace).deletePod("db-0");
         cluster.in(namespace).awaitMessage("db-0", " HF1009: ");
         cluster.kubectl("label", "node", bare, SimulatedLonghorn.WITHOUT + "-").orThrow();
 

@@ -328,7 +328,7 @@ class ProtectKT {
                 assertThat(cluster.in("pay").pods().getFirst().getMetadata().getAnnotations())
                         .containsEntry(WellKnown.PLACED_BY, "postgres-pay");
             }
-            kubectl("delete", "pod/join-" + i, "-n=pay");
+            cluster.in("pay").deletePod("join-" + i);
             apply(
                     "pay",
                     CLAIM_AND_POD.formatted(

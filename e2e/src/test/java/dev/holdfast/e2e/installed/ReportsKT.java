@@ -92,7 +92,7 @@ final class ReportsKT {
         assertThat(refusal()).contains("the database is failing: two members lead");
 
         report(all);
-        in.kubectl("delete", "pod", "db-1", "--now").orThrow();
+        in.deletePod("db-1", "--now");
         in.awaitServing(3);
         assertThat(refusal()).contains("db-1 has restarted since");
 

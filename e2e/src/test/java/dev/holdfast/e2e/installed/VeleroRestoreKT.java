@@ -79,15 +79,24 @@ class VeleroRestoreKT {
 
     @Test
     void aMemberThatIsRestoredWithoutAPolicyForgetsItsZone() {
-        // The webhook fails open, so one call may miss it on a busy machine.
-        cluster.await(
-                () -> {
-                    String metadata = admitted("topology.holdfast.dev/zone=a");
-                    return metadata.contains(WellKnown.POLICY)
-                            && !metadata.contains(WellKnown.DOMAIN);
-                },
-                Duration.ofSeconds(30),
-                "a member without its zone");
+        // The webhook fails open. Only a call that the API server itself counts as failed may be
+        // repeated, and only once.
+        List<String> failed = failedOpen();
+        String metadata = admitted("topology.holdfast.dev/zone=a");
+        if (!failedOpen().equals(failed)) {
+            metadata = admitted("topology.holdfast.dev/zone=a");
+        }
+
+        assertThat(metadata).contains(WellKnown.POLICY).doesNotContain(WellKnown.DOMAIN);
+    }
+
+    private List<String> failedOpen() {
+        return cluster.kubectl("get", "--raw=/metrics")
+                .orThrow()
+                .output()
+                .lines()
+                .filter(line -> line.startsWith("apiserver_admission_webhook_fail_open_count"))
+                .toList();
     }
 
     @Test

@@ -101,7 +101,7 @@ final class WithoutHoldfastKT {
         List<JsonNode> before = readiness(holdfast, namespace);
 
         holdfast.kill();
-        in.kubectl("delete", "pod", "db-0").orThrow();
+        in.deletePod("db-0");
         // The controller may still have a short pause running. It is not to win the race.
         in.kubectl("create", "quota", "hold", "--hard=pods=2").orThrow();
         lengthenPause(set);

@@ -191,9 +191,10 @@ class InstallationKT {
 
     @Test
     void theBaseIsWhatTheChartRenders() {
-        assertThat(Helm.on(cluster, folder).render())
+        // Versions of Helm differ in the blank lines between documents.
+        assertThat(Helm.on(cluster, folder).render().replaceAll("\n+", "\n"))
                 .as("after a change of the chart run manifests/render")
-                .isEqualTo(Manifests.text());
+                .isEqualTo(Manifests.text().replaceAll("\n+", "\n"));
     }
 
     private String template(String... options) {
@@ -224,7 +225,7 @@ class InstallationKT {
 
         assertThat(pod.findValuesAsString("image"))
                 .containsExactly(
-                        "holdfast:0.4.0@" + digest, "registry.k8s.io/kube-scheduler:v1.34.0");
+                        "holdfast:0.5.0@" + digest, "registry.k8s.io/kube-scheduler:v1.34.0");
         assertThat(pod.path("securityContext").propertyNames())
                 .containsExactlyInAnyOrder("runAsNonRoot", "seccompProfile", "fsGroupChangePolicy");
     }

@@ -83,7 +83,7 @@ final class TwinKT {
                     "waits");
             trial.start(pod("third").in("b"));
             assertThat(trial.ready()).containsOnlyKeys("first", "third");
-            pods.kubectl("delete", "pod", "first").orThrow();
+            pods.deletePod("first");
             trial.awaitReady("second", 1);
         }
     }
@@ -136,7 +136,7 @@ final class TwinKT {
             twins.disks().decide(_ -> ZonalDisks.Outcome.MADE);
 
             trial.awaitEvent("db", "HF3004");
-            cluster.in(trial.namespace).kubectl("delete", "pod", "web").orThrow();
+            cluster.in(trial.namespace).deletePod("web");
             trial.awaitReady("db", 1);
             assertThat(trial.victims()).isEmpty();
         } finally {

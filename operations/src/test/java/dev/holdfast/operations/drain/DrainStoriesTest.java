@@ -6,6 +6,7 @@ import dev.holdfast.exit.CommandFailed;
 import dev.holdfast.exit.ExitCode;
 import dev.holdfast.harness.longhorn.LonghornModel;
 import dev.holdfast.operations.drain.DrainOptions.Flag;
+import dev.holdfast.testkit.Effort;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -31,7 +32,8 @@ final class DrainStoriesTest extends Drains {
     static LongStream seeds() {
         long first = Long.getLong("holdfast.seed", 1);
         return LongStream.concat(
-                LongStream.range(first, first + Long.getLong("holdfast.stories", 100)),
+                LongStream.range(
+                        first, first + Long.getLong("holdfast.stories", Effort.of(15, 100))),
                 LongStream.of(RARE));
     }
 

@@ -13,6 +13,7 @@ import dev.holdfast.report.ReportSpec;
 import dev.holdfast.reporters.Recorded;
 import dev.holdfast.reporters.target.Pod;
 import dev.holdfast.testkit.Answers;
+import dev.holdfast.testkit.Effort;
 import dev.holdfast.testkit.SmallCluster;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -58,7 +59,8 @@ final class ReportSummaryTest {
         int summaries = 0;
         int yeses = 0;
         int lacking = 0;
-        for (int seed = 0; seed < 300; seed++) {
+        int seeds = Effort.of(30, 300);
+        for (int seed = 0; seed < seeds; seed++) {
             Random random = new Random(seed);
             List<Pod> pods = Recorded.pods("db", 5 + random.nextInt(5));
             Observation seen = anyDatabase(pods, random);
@@ -84,9 +86,9 @@ final class ReportSummaryTest {
                 }
             }
         }
-        assertThat(summaries).isGreaterThan(300);
-        assertThat(lacking).isGreaterThan(30);
-        assertThat(yeses).isGreaterThan(2000);
+        assertThat(summaries).isGreaterThan(seeds);
+        assertThat(lacking).isGreaterThan(seeds / 10);
+        assertThat(yeses).isGreaterThan(seeds * 20 / 3);
     }
 
     private static List<Boolean> answers(SmallCluster cluster, List<Pod> pods) {

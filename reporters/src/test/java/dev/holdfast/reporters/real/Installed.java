@@ -23,7 +23,7 @@ public final class Installed {
 
     /** The folder of a server. Without it the test is skipped, or fails where it is required. */
     public static Path server(String recipe) {
-        Attempt attempt = ATTEMPTS.computeIfAbsent(recipe, Installed::install);
+        Attempt attempt = ATTEMPTS.computeIfAbsent(recipe, Installed::find);
         if (attempt.done()) {
             return Path.of(attempt.lastLine());
         }
@@ -34,10 +34,11 @@ public final class Installed {
         return Assumptions.abort(attempt.lastLine());
     }
 
-    private static Attempt install(String recipe) {
+    private static Attempt find(String recipe) {
         try {
             Process script =
-                    new ProcessBuilder("sh", SCRIPT.toString(), recipe)
+                    new ProcessBuilder(
+                                    "env", "HOLDFAST_INSTALL=no", "sh", SCRIPT.toString(), recipe)
                             .redirectErrorStream(true)
                             .start();
             script.getOutputStream().close();

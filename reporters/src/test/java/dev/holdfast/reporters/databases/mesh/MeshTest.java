@@ -7,8 +7,10 @@ import dev.holdfast.reporters.target.Pod;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiPredicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 final class MeshTest {
     private static final List<Pod> PODS = Recorded.pods("db", 4);
 
