@@ -14,8 +14,11 @@ defaults:
 
 jobs:
   verify:
+    needs: names
+    uses: ./.github/workflows/verify.yml
+
+  names:
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
     outputs:
       image: ${{ steps.names.outputs.image }}
     steps:
@@ -28,15 +31,10 @@ jobs:
             exit 1
           fi
           echo "image=ghcr.io/${GITHUB_REPOSITORY,,}:${GITHUB_REF_NAME#v}" >>"$GITHUB_OUTPUT"
-      - uses: actions/setup-java@v5
-        with: {distribution: temurin, java-version: "25"}
-      - uses: actions/setup-go@v6
-        with: {go-version: "1.26", cache: false}
-      - run: ./verify
 
   # The runtime and its training run are made on the processor that they are for.
   linux:
-    needs: verify
+    needs: [names, verify]
     strategy:
       matrix:
         include:
@@ -47,7 +45,7 @@ jobs:
       contents: read
       packages: write
     env:
-      IMAGE: ${{ needs.verify.outputs.image }}-${{ matrix.architecture }}
+      IMAGE: ${{ needs.names.outputs.image }}-${{ matrix.architecture }}
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-java@v5
@@ -67,10 +65,10 @@ jobs:
           path: target/package/*.tar.gz
 
   files:
-    needs: [verify, linux]
+    needs: [names, linux]
     runs-on: ubuntu-24.04
     env:
-      IMAGE: ${{ needs.verify.outputs.image }}
+      IMAGE: ${{ needs.names.outputs.image }}
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-java@v5
@@ -99,13 +97,13 @@ jobs:
         shell: pwsh
 
   publish:
-    needs: [verify, portable]
+    needs: [names, portable]
     runs-on: ubuntu-24.04
     permissions:
       contents: write
       packages: write
     env:
-      IMAGE: ${{ needs.verify.outputs.image }}
+      IMAGE: ${{ needs.names.outputs.image }}
       GH_TOKEN: ${{ github.token }}
     steps:
       - uses: actions/download-artifact@v5
