@@ -88,6 +88,12 @@ spec:
             properties:
               name: {type: string}
               allowScheduling: {type: boolean}
+              disks:
+                type: object
+                additionalProperties:
+                  type: object
+                  properties:
+                    allowScheduling: {type: boolean}
               evictionRequested: {type: boolean}
           status:
             type: object
@@ -111,6 +117,9 @@ spec:
                   type: object
                   properties:
                     diskUUID: {type: string}
+                    diskType: {type: string}
+                    storageAvailable: {type: integer, format: int64}
+                    storageMaximum: {type: integer, format: int64}
                     conditions:
                       type: array
                       nullable: true

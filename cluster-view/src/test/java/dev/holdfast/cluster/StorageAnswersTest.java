@@ -40,7 +40,7 @@ class StorageAnswersTest {
 
         assertThat(read.errors()).isEmpty();
         assertThat(read.warnings()).isEmpty();
-        assertThat(requireNonNull(read.view().volume("pv")).copies())
+        assertThat(Views.withoutPast(requireNonNull(read.view().volume("pv")).copies()))
                 .isEqualTo(
                         new Copies.Listed(
                                 List.of(
@@ -64,7 +64,7 @@ class StorageAnswersTest {
                 .singleElement()
                 .asString()
                 .contains("resources.json", "the answer to nodes is missing");
-        assertThat(requireNonNull(read.view().volume("pv")).copies())
+        assertThat(Views.withoutPast(requireNonNull(read.view().volume("pv")).copies()))
                 .isInstanceOfSatisfying(
                         Copies.Listed.class,
                         listed ->

@@ -374,7 +374,7 @@ class ViewAssemblyTest {
     }
 
     private Copies copies() {
-        return requireNonNull(assembly.view().volume("pv")).copies();
+        return Views.withoutPast(requireNonNull(assembly.view().volume("pv")).copies());
     }
 
     private static Copies listed(String source, Copy copy) {

@@ -3,6 +3,8 @@ package dev.holdfast.cluster;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
+import dev.holdfast.view.VolumeState.Copies;
+import dev.holdfast.view.VolumeState.Copy;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +15,16 @@ import java.util.stream.IntStream;
 /** A view as plain maps, to compare. */
 public final class Views {
     private Views() {}
+
+    /** For tests of nodes and states, which do not care what tells a copy from an earlier one. */
+    public static Copies withoutPast(Copies copies) {
+        return copies instanceof Copies.Listed listed
+                ? listed.with(
+                        listed.copies().stream()
+                                .map(copy -> new Copy(copy.node(), copy.state(), copy.since()))
+                                .toList())
+                : copies;
+    }
 
     /** All that a view holds of these namespaces and volumes, nodes by id. */
     static Map<String, Object> content(

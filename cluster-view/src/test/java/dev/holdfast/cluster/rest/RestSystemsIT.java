@@ -3,6 +3,7 @@ package dev.holdfast.cluster.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
+import dev.holdfast.cluster.Views;
 import dev.holdfast.cluster.storage.StorageProfile;
 import dev.holdfast.cluster.storage.StorageProfiles;
 import dev.holdfast.view.VolumeState.Copies;
@@ -107,7 +108,7 @@ final class RestSystemsIT {
                     .startsWith(
                             "GET /v1/nodes/filters Bearer abc.def.ghi",
                             "POST " + INSPECT + " Bearer abc.def.ghi");
-            assertThat(recorder.copies(source, "101"))
+            assertThat(Views.withoutPast(recorder.copies(source, "101")))
                     .isInstanceOfSatisfying(
                             Copies.Listed.class,
                             listed ->

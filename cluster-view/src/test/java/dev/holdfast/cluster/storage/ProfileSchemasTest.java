@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +43,14 @@ class ProfileSchemasTest {
                 watched++;
                 Map<?, ?> schema = schema(map(rules.get("resource")), crds);
                 check(rules, schema, section, problems);
+                if (rules.get("disks") instanceof Map<?, ?> disks
+                        && disks.get("room") instanceof Map<?, ?> room) {
+                    check(
+                            list(room.get("closed")),
+                            ofItems(room.get("specs"), schema),
+                            "room",
+                            problems);
+                }
             }
         }
         assertThat(problems).isEmpty();
@@ -68,27 +77,46 @@ class ProfileSchemasTest {
         if (tree instanceof List<?> items) {
             items.forEach(item -> check(item, schema, where, problems));
         } else if (tree instanceof Map<?, ?> fields) {
-            for (String path : List.of("path", "key", "node", "wanted", "disk", "id")) {
+            for (String path :
+                    List.of("path", "key", "node", "wanted", "disk", "id", "free", "size")) {
                 if (fields.get(path) instanceof String text) {
-                    values(text, fields, schema, where + ": " + text, problems);
+                    paths(text)
+                            .forEach(each ->
+                                    values(each, fields, schema, where + ": " + each, problems));
                 }
             }
             if (fields.get("since") instanceof List<?> paths) {
                 paths.forEach(path -> check(Map.of("path", path), schema, where, problems));
             }
-            fields.forEach((name, value) ->
+            fields.forEach((name, value) -> {
+                // A disk is closed in its spec, which has another schema than its status.
+                if (!(name.equals("closed") && fields.containsKey("specs"))) {
                     check(
                             value,
-                            name.equals("disks") ? ofItems(map(value), schema) : schema,
+                            name.equals("disks")
+                                    ? ofItems(map(value).get("items"), schema)
+                                    : schema,
                             where,
-                            problems));
+                            problems);
+                }
+            });
         }
     }
 
+    /** Those in a template, or the text itself. */
+    private static Stream<String> paths(String text) {
+        return text.contains("{")
+                ? Pattern.compile("\\{([^|}]+)")
+                        .matcher(text)
+                        .results()
+                        .map(found -> found.group(1))
+                : Stream.of(text);
+    }
+
     /** The schema of the values of the map that some rules are about. */
-    private static Map<?, ?> ofItems(Map<?, ?> rules, Map<?, ?> root) {
+    private static Map<?, ?> ofItems(@Nullable Object path, Map<?, ?> root) {
         Map<?, ?> schema = root;
-        for (ValuePath.Step step : ValuePath.of(String.valueOf(rules.get("items"))).steps()) {
+        for (ValuePath.Step step : ValuePath.of(String.valueOf(path)).steps()) {
             schema = map(inside(step, schema));
         }
         return map(schema.get("additionalProperties"));

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.cluster.ViewAssembly;
+import dev.holdfast.cluster.Views;
 import dev.holdfast.cluster.document.DocumentReader;
 import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.cluster.object.ObservedObject;
@@ -153,7 +154,8 @@ final class RestProfilesTest {
     private static Copies copies(
             String profile, String driver, String handle, NodeAffinity affinity)
             throws IOException {
-        return requireNonNull(view(profile, driver, handle, affinity).volume("pv")).copies();
+        return Views.withoutPast(
+                requireNonNull(view(profile, driver, handle, affinity).volume("pv")).copies());
     }
 
     private static ClusterView view(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdfast.cluster.Dump;
+import dev.holdfast.cluster.Views;
 import dev.holdfast.policy.Amount;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
@@ -379,7 +380,7 @@ class StorageProfilesTest {
     }
 
     private Copies listed(String... documents) throws IOException {
-        return requireNonNull(view(documents).volume("pv")).copies();
+        return Views.withoutPast(requireNonNull(view(documents).volume("pv")).copies());
     }
 
     private ClusterView view(String... documents) throws IOException {

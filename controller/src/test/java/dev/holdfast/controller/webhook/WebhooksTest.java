@@ -36,6 +36,7 @@ final class WebhooksTest {
                                     "longhorn-system",
                                     "instance-manager-",
                                     Optional.empty(),
+                                    Optional.empty(),
                                     Optional.empty())),
                     Set.of());
 

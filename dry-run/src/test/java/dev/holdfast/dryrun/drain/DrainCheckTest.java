@@ -100,8 +100,10 @@ final class DrainCheckTest {
     private static EvictionResult drain(SmallCluster cluster, String node) {
         Databases databases = Databases.without(cluster.view());
         DrainCheck one = DrainCheck.ofNode(situation(cluster), databases, node);
-        assertThat(DrainCheck.ofNodes(situation(cluster), databases, false))
-                .containsEntry(node, one);
+        DrainCheck inTable = DrainCheck.ofNodes(situation(cluster), databases, false).get(node);
+        assertThat(inTable).usingRecursiveComparison().ignoringFields("notes").isEqualTo(one);
+        // Only the answer about one node searches for steps, and names them first.
+        assertThat(one.notes()).containsAll(inTable.notes());
         return one.answer().result();
     }
 
