@@ -163,7 +163,7 @@ request: resources
 answer:
 - name: other
   node_name: a1
-  uuid: MARKER
+  props: {Aux/password: MARKER}
   layer_object: {drbd: {drbd_resource_definition: {secret: MARKER}}}
   volumes: [{volume_number: 0, device_path: MARKER, props: {key: MARKER}}]
 ---

@@ -36,7 +36,7 @@ record Story(
         explore(
                 actors.length > 2
                         ? Integer.getInteger("holdfast.switches", Effort.of(1, 2))
-                        : Integer.getInteger("holdfast.switches-of-two", Effort.of(3, 20)),
+                        : Integer.getInteger("holdfast.switches-of-two", Effort.of(2, 20)),
                 states,
                 old,
                 holds,

@@ -11,6 +11,7 @@ import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.StorageSystemState;
+import dev.holdfast.view.Unread;
 import dev.holdfast.view.VolumeState;
 import dev.holdfast.view.VolumeState.Copies.Listed;
 import dev.holdfast.view.VolumeState.Copy;
@@ -211,17 +212,19 @@ final class OtherVolumes {
                 && listed.runs(view, node)
                 && listed.runs(view, listed.traits().writer())
                 && !listed.traits().writer().isEmpty()) {
-            findings.refused(
-                    ReasonCode.LAST_COPY,
-                    found,
+            Remedy remedy =
                     CopyMoves.remedy(
                             view,
                             node,
                             List.of(used.volume),
                             List.of(
                                     "claim "
-                                            + new VolumeRepair(view, used.volume, listed)
-                                                    .claim())));
+                                            + new VolumeRepair(view, used.volume, listed).claim()));
+            if (seesUsers(used)) {
+                findings.refused(ReasonCode.LAST_COPY, found, remedy);
+            } else {
+                findings.unknown(found, List.of(remedy));
+            }
         } else if (pods.isEmpty()) {
             findings.lose(found);
         } else if (contradicted) {
@@ -266,12 +269,20 @@ final class OtherVolumes {
         }
     }
 
-    private static String users(Used used) {
+    /** A namespace that was not read may have a member that its database can spare. */
+    private boolean seesUsers(Used used) {
+        @Nullable String claim = view.claimOf(used.volume.name());
+        return claim != null && Unread.hiding(Unread.about(claim, view.unread())).isEmpty();
+    }
+
+    private String users(Used used) {
         return switch (used.pods.size()) {
             case 0 ->
                     used.volume.copies() instanceof Listed listed
                                     && !listed.traits().writer().isEmpty()
-                            ? "is attached to " + listed.traits().writer() + " without a pod"
+                            ? "is attached to "
+                                    + listed.traits().writer()
+                                    + (seesUsers(used) ? " without a pod" : "")
                             : "no pod uses now";
             case 1 -> used.pods.getFirst().key() + " uses";
             default ->

@@ -124,7 +124,9 @@ final class NeededDatabasesTest {
         assertThat(ask("plan", "db/q")).contains("any 1 node, after failover");
         assertThat(ask("survive", "--require declared -o junit"))
                 .contains("unknown: a yes would rest");
-        assertThat(ask("drain-check", "db/q-0")).startsWith("0 ").contains("Evidence: none.");
+        assertThat(ask("drain-check", "db/q-0 --verbose"))
+                .startsWith("0 ")
+                .contains("Evidence: none.");
         assertThat(ask("drain-check", "db/q-0 --require declared")).startsWith("2 ");
     }
 

@@ -158,7 +158,8 @@ final class OperatorBudgetsTest extends Asked {
                 .edit(
                         "persistentVolumeClaim: {claimName: wiki}",
                         "phase: Running",
-                        "phase: Succeeded");
+                        "phase: Succeeded")
+                .edit("numberOfReplicas", "state: attached, currentNodeID: n1", "state: detached");
     }
 
     @Test

@@ -38,11 +38,13 @@ final class WholeClustersTest {
     }
 
     @Test
-    void theBudgetOfLonghornsInstanceManagerMayEndWithTheCordon() throws IOException {
+    void theBudgetOfLonghornsInstanceManagerIsNoWarningWhereItEndsWithTheCordon()
+            throws IOException {
         Path dump = Clusters.longhorn().write(folder.resolve("cluster.yaml"));
 
         assertThat(Run.of("drain-check", "n2", "--state=" + dump).out().replaceAll("\\s+", " "))
-                .contains("until the node is cordoned; its operator then lifts it");
+                .startsWith("n2 may be drained.")
+                .doesNotContain("instance-manager", "To do");
     }
 
     @Test

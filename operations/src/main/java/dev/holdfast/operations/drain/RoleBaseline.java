@@ -39,6 +39,10 @@ record RoleBaseline(
         Set<String> taken,
         Map<String, Set<MemberLag.Kind>> lags,
         Map<String, Integer> shortfalls) {
+    RoleBaseline {
+        taken = new TreeSet<>(taken);
+    }
+
     /**
      * Where a member runs.
      *
