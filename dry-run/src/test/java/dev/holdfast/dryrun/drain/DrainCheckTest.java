@@ -16,6 +16,7 @@ import dev.holdfast.view.PodState;
 import dev.holdfast.view.VolumeState;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -100,7 +101,9 @@ final class DrainCheckTest {
     private static EvictionResult drain(SmallCluster cluster, String node) {
         Databases databases = Databases.without(cluster.view());
         DrainCheck one = DrainCheck.ofNode(situation(cluster), databases, node);
-        DrainCheck inTable = DrainCheck.ofNodes(situation(cluster), databases, false).get(node);
+        DrainCheck inTable =
+                Objects.requireNonNull(
+                        DrainCheck.ofNodes(situation(cluster), databases, false).get(node));
         assertThat(inTable).usingRecursiveComparison().ignoringFields("notes").isEqualTo(one);
         // Only the answer about one node searches for steps, and names them first.
         assertThat(one.notes()).containsAll(inTable.notes());
