@@ -27,7 +27,8 @@ final class RealKubeletsKT {
     RealKubeletsKT(Cluster cluster, @TempDir Path folder) {
         this.cluster = cluster;
         Path chart = Packaged.chartFor(cluster, Terminal.ofDeveloper(folder));
-        cluster.addNodes("a", 2);
+        cluster.addNodes("a", 1);
+        cluster.addNodes("c", 1);
         Helm.on(cluster, folder)
                 .run(
                         "install",
