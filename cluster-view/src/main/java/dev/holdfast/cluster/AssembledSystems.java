@@ -5,6 +5,7 @@ import dev.holdfast.cluster.object.StorageFact;
 import dev.holdfast.cluster.object.StorageFact.DeletesPodsOf;
 import dev.holdfast.cluster.object.StorageFact.VoteOf;
 import dev.holdfast.cluster.storage.StorageProfile;
+import dev.holdfast.reason.NodeClosure;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.StorageHabit;
@@ -110,14 +111,13 @@ final class AssembledSystems {
                         .findFirst()
                         .or(() -> profile.leastFree().map(StorageProfile.LeastFree::otherwise))
                         .orElse(0);
-        Map<String, StorageSystemState.Closed> closed = new HashMap<>();
+        Map<String, NodeClosure> closed = new HashMap<>();
         facts(profile, StorageFact.Closed.class)
                 .forEach(node ->
                         closed.put(
                                 node.node(),
-                                node.cause() == StorageSystemState.Closed.BOOKED
-                                                && node.freePercent() <= least
-                                        ? StorageSystemState.Closed.FULL
+                                node.cause() == NodeClosure.BOOKED && node.freePercent() <= least
+                                        ? NodeClosure.FULL
                                         : node.cause()));
         return new StorageSystemState.Hosts(
                 pods.namespace(),

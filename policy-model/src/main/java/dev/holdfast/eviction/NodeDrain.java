@@ -1,6 +1,8 @@
 package dev.holdfast.eviction;
 
 import dev.holdfast.eviction.GroupEviction.Back;
+import dev.holdfast.reason.Reason;
+import dev.holdfast.reason.RiskRemedy;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
@@ -51,8 +53,19 @@ public final class NodeDrain {
             } else {
                 answer = answer.and(copies.ofUnknownCopies(going));
             }
+        } else if (answer.reasons().stream().anyMatch(NodeDrain::offersPause)) {
+            // Nobody should accept a pause, and only then hear that the copies keep the node.
+            EvictionAnswer stored = copies.ofNode(node, going, now);
+            if (stored.result() == EvictionResult.REFUSED
+                    && !stored.reasons().stream().allMatch(NodeDrain::offersPause)) {
+                answer = answer.and(stored);
+            }
         }
-        return answer.and(copies.ofOtherVolumes(node));
+        return copies.withoutVainExemptions(answer, List.of(node)).and(copies.ofOtherVolumes(node));
+    }
+
+    private static boolean offersPause(Reason reason) {
+        return reason.remedies().stream().anyMatch(RiskRemedy.AcceptPause.class::isInstance);
     }
 
     /** The part of {@link #of} that leaves out the copies on the node. */
@@ -81,8 +94,8 @@ public final class NodeDrain {
             NodeState node = Objects.requireNonNull(view.node(name), name);
             cordoned = cordoned.apply(new Change.NodePut(node.cordoned()));
         }
-        return JointDrain.none(cordoned, asked.apply(cordoned), now, replace)
-                .with(nodes, going)
-                .answer();
+        StorageDrain copies = asked.apply(cordoned);
+        return copies.withoutVainExemptions(
+                JointDrain.none(cordoned, copies, now, replace).with(nodes, going).answer(), nodes);
     }
 }

@@ -199,6 +199,26 @@ public final class StorageDrain {
         return needed().on(node).stream().map(PodState::key).distinct().sorted().toList();
     }
 
+    /** The exemption of a pod does not let the node go that has a copy which the pod needs. */
+    EvictionAnswer withoutVainExemptions(EvictionAnswer answer, List<String> nodes) {
+        return answer.withReasons(reason -> {
+            List<Remedy> useful =
+                    reason.remedies().stream()
+                            .filter(remedy ->
+                                    !(remedy instanceof Remedy.Exempt(String namespace, String pod)
+                                            && nodes.stream()
+                                                    .anyMatch(node ->
+                                                            neededBy(node)
+                                                                    .contains(
+                                                                            namespace + "/"
+                                                                                    + pod))))
+                            .toList();
+            return useful.isEmpty()
+                    ? reason
+                    : new Reason(reason.code(), reason.message(), reason.field(), useful);
+        });
+    }
+
     private NeededCopies needed() {
         if (needed == null) {
             needed = new NeededCopies(view, policies);

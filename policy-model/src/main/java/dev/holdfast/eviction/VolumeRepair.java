@@ -1,5 +1,6 @@
 package dev.holdfast.eviction;
 
+import dev.holdfast.reason.NodeClosure;
 import dev.holdfast.reason.Remedy;
 import dev.holdfast.reason.StorageRemedy;
 import dev.holdfast.reason.StorageRemedy.NoRebuild;
@@ -7,7 +8,6 @@ import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.StorageHabit;
 import dev.holdfast.view.StorageSystemState;
-import dev.holdfast.view.StorageSystemState.Closed;
 import dev.holdfast.view.StorageSystemState.Hosts;
 import dev.holdfast.view.VolumeState;
 import dev.holdfast.view.VolumeState.Copies.Listed;
@@ -120,7 +120,7 @@ public record VolumeRepair(ClusterView view, VolumeState volume, Listed listed) 
         if (replace ? awaitsAttachment() : isDetached()) {
             return ofDetached().filter(_ -> replace);
         }
-        if (replace ? hosts().closed().get(node) != Closed.OFF : !takesNothingBack(node)) {
+        if (replace ? hosts().closed().get(node) != NodeClosure.OFF : !takesNothingBack(node)) {
             return Optional.empty();
         }
         long homeless =
@@ -142,13 +142,13 @@ public record VolumeRepair(ClusterView view, VolumeState volume, Listed listed) 
     }
 
     private boolean takesNothingBack(String node) {
-        @Nullable Closed closed = hosts().closed().get(node);
-        return closed == Closed.OFF || closed == Closed.FULL;
+        @Nullable NodeClosure closed = hosts().closed().get(node);
+        return closed == NodeClosure.OFF || closed == NodeClosure.FULL;
     }
 
     /** For a volume without {@link #targets}, once it has lost the copies on some nodes. */
     public StorageRemedy.OpenNode noTarget(Predicate<String> lost) {
-        Map<String, Closed> closed = new TreeMap<>(hosts().closed());
+        Map<String, NodeClosure> closed = new TreeMap<>(hosts().closed());
         listed.serving().filter(lost.negate()).forEach(closed::remove);
         return new StorageRemedy.OpenNode(listed.system(), closed);
     }

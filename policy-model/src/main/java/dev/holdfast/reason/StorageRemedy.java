@@ -1,7 +1,6 @@
 package dev.holdfast.reason;
 
 import dev.holdfast.policy.WellKnown;
-import dev.holdfast.view.StorageSystemState;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -112,8 +111,7 @@ public sealed interface StorageRemedy extends Remedy {
      *
      * @param closed those that otherwise would
      */
-    record OpenNode(String system, Map<String, StorageSystemState.Closed> closed)
-            implements NoRebuild {
+    record OpenNode(String system, Map<String, NodeClosure> closed) implements NoRebuild {
         @Override
         public String cause() {
             return "no node can take the copy"

@@ -1,5 +1,6 @@
 package dev.holdfast.view;
 
+import dev.holdfast.reason.NodeClosure;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,17 +54,6 @@ public record StorageSystemState(
         }
     }
 
-    /** Why a node takes no new copies. */
-    public enum Closed {
-        /** Somebody has switched that off. */
-        OFF,
-        FULL,
-        /** Its disks are promised to other copies, but it takes a failed one back. */
-        BOOKED,
-        /** None of its disks is ready, as just after a restart. */
-        UNREADY
-    }
-
     /**
      * Where it makes copies, and when: on the nodes of its pods.
      *
@@ -74,7 +64,7 @@ public record StorageSystemState(
     public record Hosts(
             String namespace,
             String prefix,
-            Map<String, Closed> closed,
+            Map<String, NodeClosure> closed,
             Set<StorageHabit> habits,
             Optional<String> toRebuildDetached) {
         public Hosts {

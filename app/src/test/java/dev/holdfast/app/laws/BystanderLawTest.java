@@ -44,7 +44,8 @@ final class BystanderLawTest {
         Instant now = before.situation().now();
         List<PodState> members = new ArrayList<>();
         view.forEachPod(members::add);
-        members.removeIf(pod -> policies(before.databases(), pod).findAny().isEmpty());
+        members.removeIf(
+                pod -> pod.finished() || policies(before.databases(), pod).findAny().isEmpty());
         members.sort(Comparator.comparing(PodState::key));
         Map<String, String> verdicts = Bystander.verdicts(before.databases().view(), members, now);
 

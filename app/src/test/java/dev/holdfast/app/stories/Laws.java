@@ -24,9 +24,9 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /** Changes a copy of a world, asks again, and compares. No right answer is needed for that. */
@@ -117,18 +117,19 @@ record Laws(World world, Random random) {
         List<Reason> reasons = world.questions(world.view()).drain(node).answer().reasons();
         for (Reason reason : reasons) {
             for (Remedy remedy : reason.remedies()) {
-                Optional<Change> change = effect(remedy);
-                if (change.isPresent()) {
-                    List<Reason> left =
-                            world.questions(world.view().apply(change.get()))
-                                    .drain(node)
-                                    .answer()
-                                    .reasons();
+                List<Change> changes = effect(remedy);
+                if (!changes.isEmpty()) {
+                    ClusterView after = world.view();
+                    for (Change change : changes) {
+                        after = after.apply(change);
+                    }
+                    List<Reason> left = world.questions(after).drain(node).answer().reasons();
                     world.check(
                             Refusals.hasEnded(reason, reasons, left),
                             Harm.Promise.COMMAND_ENDS_REASON,
-                            "%s stays for %s after: %s",
+                            "%s stays as %s for %s after: %s",
                             reason,
+                            left,
                             node,
                             remedy.text());
                 }
@@ -136,31 +137,42 @@ record Laws(World world, Random random) {
         }
     }
 
-    private Optional<Change> effect(Remedy remedy) {
+    private List<Change> effect(Remedy remedy) {
         return switch (remedy) {
             case Remedy.Exempt(_, String pod) ->
                     annotate(
-                            pod,
+                            each -> each.name().equals(pod),
                             Map.of(
                                     WellKnown.MAY_GO_UNTIL,
                                     world.now().plusSeconds(3600).toString(),
                                     WellKnown.MAY_GO_BECAUSE,
                                     "upgrade"));
             case RiskRemedy.AcceptPause pause ->
-                    annotate(pause.pod(), Map.of(WellKnown.MAY_PAUSE, "true"));
+                    annotate(
+                            each ->
+                                    each.owner()
+                                            .equals(
+                                                    requireNonNull(
+                                                                    world.view()
+                                                                            .pod(
+                                                                                    NAMESPACE,
+                                                                                    pause.pod()))
+                                                            .owner()),
+                            Map.of(WellKnown.MAY_PAUSE, "true"));
             case Remedy.Uncordon(String node) ->
-                    Optional.of(
+                    List.of(
                             new Change.NodePut(
                                     WhatIf.uncordoned(requireNonNull(world.view().node(node)))));
-            default -> Optional.empty();
+            default -> List.of();
         };
     }
 
-    private Optional<Change> annotate(String name, Map<String, String> annotations) {
-        return Optional.of(
-                new Change.PodPut(
-                        requireNonNull(world.view().pod(NAMESPACE, name))
-                                .with(pod -> pod.annotations = annotations)));
+    private List<Change> annotate(Predicate<PodState> which, Map<String, String> annotations) {
+        return world.pods().stream()
+                .filter(which)
+                .<Change>map(
+                        each -> new Change.PodPut(each.with(pod -> pod.annotations = annotations)))
+                .toList();
     }
 
     private void restart(PodState pod) {

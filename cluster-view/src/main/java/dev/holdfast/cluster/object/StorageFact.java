@@ -1,7 +1,7 @@
 package dev.holdfast.cluster.object;
 
+import dev.holdfast.reason.NodeClosure;
 import dev.holdfast.view.StorageHabit;
-import dev.holdfast.view.StorageSystemState;
 import dev.holdfast.view.StorageSystemState.Voter;
 import dev.holdfast.view.VolumeState.Copy;
 import java.time.Duration;
@@ -75,7 +75,7 @@ public sealed interface StorageFact {
      *
      * @param freePercent of the fullest of its booked disks
      */
-    record Closed(String profile, String node, StorageSystemState.Closed cause, int freePercent)
+    record Closed(String profile, String node, NodeClosure cause, int freePercent)
             implements StorageFact {}
 
     /**

@@ -4,7 +4,7 @@ import dev.holdfast.cluster.object.StorageFact;
 import dev.holdfast.kube.ApiResource;
 import dev.holdfast.policy.Schema;
 import dev.holdfast.policy.document.ValuePath;
-import dev.holdfast.view.StorageSystemState;
+import dev.holdfast.reason.NodeClosure;
 import dev.holdfast.view.StorageSystemState.Voter;
 import dev.holdfast.view.VolumeState.Copy;
 import java.time.Duration;
@@ -162,14 +162,12 @@ public record NodeRules(
         List<Map<Object, Object>> open = room.map(its -> its.open(object, all)).orElse(all);
         String name = node.text(object);
         if (ProfileCondition.any(closed, object) || (room.isPresent() && open.isEmpty())) {
-            return Optional.of(
-                    new StorageFact.Closed(profile, name, StorageSystemState.Closed.OFF, 0));
+            return Optional.of(new StorageFact.Closed(profile, name, NodeClosure.OFF, 0));
         }
         if (disks.flatMap(rules -> rules.of(object))
                 .filter(states -> !states.containsValue(Copy.State.Current))
                 .isPresent()) {
-            return Optional.of(
-                    new StorageFact.Closed(profile, name, StorageSystemState.Closed.UNREADY, 0));
+            return Optional.of(new StorageFact.Closed(profile, name, NodeClosure.UNREADY, 0));
         }
         return room.filter(its ->
                         open.stream().allMatch(disk -> ProfileCondition.any(its.booked, disk)))
@@ -177,7 +175,7 @@ public record NodeRules(
                         new StorageFact.Closed(
                                 profile,
                                 name,
-                                StorageSystemState.Closed.BOOKED,
+                                NodeClosure.BOOKED,
                                 open.stream().mapToInt(its::freePercent).min().orElse(0)));
     }
 }

@@ -5,10 +5,10 @@ import dev.holdfast.dryrun.drain.LostCopy;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.EvictionResult;
 import dev.holdfast.reason.BudgetRemedy;
+import dev.holdfast.reason.NodeClosure;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.Remedy;
 import dev.holdfast.reason.StorageRemedy;
-import dev.holdfast.view.StorageSystemState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -53,7 +53,7 @@ public sealed interface WaveBlocker {
                 || remedy instanceof StorageRemedy.AwaitRebuild
                 || remedy instanceof StorageRemedy.RepairStorage
                 || (remedy instanceof StorageRemedy.OpenNode none
-                        && none.closed().containsValue(StorageSystemState.Closed.UNREADY))
+                        && none.closed().containsValue(NodeClosure.UNREADY))
                 || remedy instanceof StorageRemedy.CheckVolumes
                 || remedy instanceof Remedy.WaitForNodes
                 || remedy instanceof Remedy.ReadAgain

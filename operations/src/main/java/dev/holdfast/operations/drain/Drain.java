@@ -8,6 +8,7 @@ import dev.holdfast.exit.CommandFailed;
 import dev.holdfast.exit.ExitCode;
 import dev.holdfast.operations.drain.DrainOptions.Flag;
 import dev.holdfast.operations.drain.DrainProgress.Event;
+import dev.holdfast.reason.NodeClosure;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
@@ -316,7 +317,7 @@ final class Drain {
                 .anyMatch(node ->
                         !remaining.contains(node)
                                 && cluster.nodes().containsKey(node)
-                                && hosts.closed().get(node) == StorageSystemState.Closed.UNREADY);
+                                && hosts.closed().get(node) == NodeClosure.UNREADY);
     }
 
     private CommandFailed blocked(NavigableMap<String, String> reasons) {
