@@ -99,7 +99,20 @@ final class RunningClusterKT {
     @Test
     void theQuestionsNeedNoPermissionToWrite() {
         String node = etcd();
-        Path reader = user("reader-" + namespace, "*.*");
+        String name = "reader-" + namespace;
+        Path reader = user(name, "*.*");
+        cluster.in("kube-system")
+                .kubectl(
+                        "create",
+                        "role",
+                        name,
+                        "--verb=get",
+                        "--resource=leases",
+                        "--resource-name=holdfast-drain")
+                .orThrow();
+        cluster.in("kube-system")
+                .kubectl("create", "rolebinding", name, "--role=" + name, "--user=" + name)
+                .orThrow();
         List<String> refusedBefore = refusedRequests();
 
         for (String question : List.of("survive -n " + namespace, "drain-check " + node, "waves")) {
