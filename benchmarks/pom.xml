@@ -70,7 +70,7 @@
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
-          <generatedSourcesDirectory>${classes.directory}-generated</generatedSourcesDirectory>
+          <generatedSourcesDirectory>${classes.directory}-jmh/generated-sources</generatedSourcesDirectory>
           <annotationProcessorPaths combine.children="append">
             <path>
               <groupId>org.openjdk.jmh</groupId>

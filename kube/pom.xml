@@ -58,6 +58,8 @@
               <goal>test-jar</goal>
             </goals>
             <configuration>
+              <!-- The profile "program" leaves an empty jar that looks up to date. -->
+              <forceCreation>true</forceCreation>
               <excludes>
                 <exclude>**/*Test.class</exclude>
               </excludes>

@@ -41,6 +41,8 @@
               <goal>test-jar</goal>
             </goals>
             <configuration>
+              <!-- The profile "program" leaves an empty jar that looks up to date. -->
+              <forceCreation>true</forceCreation>
               <includes>
                 <include>dev/holdfast/testkit/**</include>
                 <include>dev/holdfast/policy/document/Documents*.class</include>

@@ -50,6 +50,8 @@
               <goal>test-jar</goal>
             </goals>
             <configuration>
+              <!-- The profile "program" leaves an empty jar that looks up to date. -->
+              <forceCreation>true</forceCreation>
               <includes>
                 <include>dev/holdfast/presets/testkit/**</include>
               </includes>

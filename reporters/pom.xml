@@ -100,6 +100,8 @@
               <goal>test-jar</goal>
             </goals>
             <configuration>
+              <!-- The profile "program" leaves an empty jar that looks up to date. -->
+              <forceCreation>true</forceCreation>
               <includes>
                 <include>dev/holdfast/reporters/real/*.class</include>
                 <include>dev/holdfast/reporters/databases/*/*Servers.class</include>

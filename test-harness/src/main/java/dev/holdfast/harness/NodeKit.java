@@ -31,7 +31,6 @@ record NodeKit(Path scripts, Path system, Binaries binaries) {
         record Missing(String remedy) implements Search {}
     }
 
-    /** The first search on a machine installs for some minutes. */
     static Search search() {
         return Binaries.inClone(Path.of(""), "test-harness/nodes")
                 .map(NodeKit::search)

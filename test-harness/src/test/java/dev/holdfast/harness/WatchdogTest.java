@@ -25,7 +25,7 @@ class WatchdogTest {
             watchdog.add(registered.pid());
             watchdog.add(dropped.pid());
             watchdog.drop(dropped.pid());
-            Commands.run(LIMIT, Map.of(), List.of("kill", "-STOP", Long.toString(registered.pid())))
+            Commands.run(LIMIT, Map.of(), List.of("sh", "-c", "kill -STOP " + registered.pid()))
                     .orThrow();
         }
         try {
