@@ -1,5 +1,6 @@
 package dev.holdfast.eviction;
 
+import dev.holdfast.policy.DataLocality;
 import dev.holdfast.policy.Role;
 import dev.holdfast.reason.Remedy;
 import dev.holdfast.replica.DataVolume;
@@ -57,13 +58,29 @@ final class MoveRemedies {
             return new Remedy.MoveVolume(pod.name());
         }
         NodeAffinity narrow = affinities.isEmpty() ? NodeAffinity.ANYWHERE : affinities.getFirst();
+        boolean lacksCopy = false;
         for (int id : view.matching(narrow)) {
             @Nullable NodeState node = view.node(id);
             if (node != null && !node.name().equals(home) && isOnlyCordoned(view, pod, node)) {
-                return new Remedy.Uncordon(node.name());
+                if (!lacksRequiredCopy(view, role, pod, node)) {
+                    return new Remedy.Uncordon(node.name());
+                }
+                lacksCopy = true;
             }
         }
-        return new Remedy.AddNode(pod.name());
+        return lacksCopy
+                ? CopyMoves.remedy(view, home, List.of(pod))
+                : new Remedy.AddNode(pod.name());
+    }
+
+    private static boolean lacksRequiredCopy(
+            ClusterView view, Role role, PodState pod, NodeState node) {
+        return role.dataLocality().mode() == DataLocality.Mode.Required
+                && DataVolume.of(view, role, pod).stream()
+                        .anyMatch(data ->
+                                data.isListed()
+                                        && data.copies() instanceof VolumeState.Copies.Listed listed
+                                        && listed.current().noneMatch(node.name()::equals));
     }
 
     /** For the first of these members whose disk went with its node, if the others can fill it. */

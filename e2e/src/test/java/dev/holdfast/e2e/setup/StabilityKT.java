@@ -10,10 +10,13 @@ import dev.holdfast.controller.ledger.PlacementLedger;
 import dev.holdfast.e2e.fixture.Helm;
 import dev.holdfast.e2e.fixture.Holdfast;
 import dev.holdfast.e2e.fixture.Installed;
+import dev.holdfast.e2e.fixture.Longhorn;
 import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.ControlPlane;
 import dev.holdfast.harness.LocalPod;
 import dev.holdfast.harness.Scheduler;
+import dev.holdfast.harness.StatefulSetSpec;
+import dev.holdfast.harness.longhorn.LonghornObjects;
 import dev.holdfast.policy.DataLocality;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.WellKnown;
@@ -187,6 +190,7 @@ class StabilityKT {
             store(release);
         }
         upgradeDefinitions();
+        startPodWithLocality();
         Installed installed = Installed.oneOf(cluster, Manifests.INSTALL, Holdfast.program());
         for (Release release : Release.all()) {
             installed.awaitPolicies(release.toString());
@@ -200,6 +204,21 @@ class StabilityKT {
 
         LocalPod pod = installed.pods().getFirst();
         cluster.await(() -> missingMetrics(pod).isEmpty(), "the metrics " + missingMetrics(pod));
+    }
+
+    /** The gauge of locality has no series without such a pod. */
+    private void startPodWithLocality() {
+        LonghornObjects.definitions().forEach(cluster::applyCrd);
+        String namespace = cluster.namespace();
+        String node = cluster.client().nodes().list().getItems().getFirst().getMetadata().getName();
+        kubectl("label", "namespace", namespace, WellKnown.LOCALITY + "=Preferred");
+        cluster.apply(
+                Longhorn.volume(
+                        "wiki", namespace, "data-wiki-0", Map.of(node, Longhorn.Replica.CURRENT)));
+        cluster.awaitPlacement(
+                cluster.createStatefulSet(
+                        StatefulSetSpec.of(namespace, "wiki", 1)
+                                .claiming("data", "longhorn", "1Gi")));
     }
 
     /** Gives an old policy three members, which get a zone each. Returns their policy's labels. */
