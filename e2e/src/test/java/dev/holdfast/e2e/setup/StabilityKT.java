@@ -15,7 +15,6 @@ import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.ControlPlane;
 import dev.holdfast.harness.LocalPod;
 import dev.holdfast.harness.Scheduler;
-import dev.holdfast.harness.StatefulSetSpec;
 import dev.holdfast.harness.longhorn.LonghornObjects;
 import dev.holdfast.policy.DataLocality;
 import dev.holdfast.policy.DataPlacementPolicy;
@@ -215,10 +214,18 @@ class StabilityKT {
         cluster.apply(
                 Longhorn.volume(
                         "wiki", namespace, "data-wiki-0", Map.of(node, Longhorn.Replica.CURRENT)));
-        cluster.awaitPlacement(
-                cluster.createStatefulSet(
-                        StatefulSetSpec.of(namespace, "wiki", 1)
-                                .claiming("data", "longhorn", "1Gi")));
+        cluster.in(namespace)
+                .apply(
+                        """
+                        apiVersion: v1
+                        kind: Pod
+                        metadata: {name: wiki-0}
+                        spec:
+                          nodeName: %s
+                          containers: [{name: wiki, image: wiki, volumeMounts: [{name: data, mountPath: /data}]}]
+                          volumes: [{name: data, persistentVolumeClaim: {claimName: data-wiki-0}}]
+                        """
+                                .formatted(node));
     }
 
     /** Gives an old policy three members, which get a zone each. Returns their policy's labels. */
