@@ -33,8 +33,8 @@
       <artifactId>micrometer-core</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.bouncycastle</groupId>
-      <artifactId>bcpkix-jdk18on</artifactId>
+      <groupId>dev.holdfast</groupId>
+      <artifactId>holdfast-certs</artifactId>
     </dependency>
     <dependency>
       <groupId>redis.clients</groupId>

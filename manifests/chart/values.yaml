@@ -40,6 +40,8 @@ resources:
 scheduler:
   # false: you use a kube-scheduler of your own, which calls Holdfast over mutual TLS.
   enabled: true
+  # Further names that it serves, for example [stork]. Remove the scheduler that had the name first. Holdfast then watches every pod, as with protect.
+  aliases: []
   image:
     repository: registry.k8s.io/kube-scheduler
     # The version of the cluster when empty.

@@ -46,6 +46,10 @@ admission:
   # Members stay with the scheduler that their pod template names.
   schedulerName: ""
 {{- end }}
+{{- with .Values.scheduler.aliases }}
+{{- if not $.Values.scheduler.enabled }}{{ fail "scheduler.aliases needs scheduler.enabled: only Holdfast's own kube-scheduler can serve them" }}{{ end }}
+  schedulerAliases: {{ toJson . }}
+{{- end }}
 {{- if or .Values.markForAutoscalers (dig "placeholders" "enabled" false .Values.AsMap) }}
 leader:
 {{- end }}
@@ -113,6 +117,10 @@ scheduler.yaml: |
   profiles:
   - schedulerName: holdfast-scheduler
     percentageOfNodesToScore: 100
+  {{- range .Values.scheduler.aliases }}
+  - schedulerName: {{ quote . }}
+    percentageOfNodesToScore: 100
+  {{- end }}
   extenders:
   - urlPrefix: http://127.0.0.1:{{ (include "holdfast.ports" . | fromYaml).extender }}/extender
     filterVerb: filter

@@ -5,7 +5,7 @@ kind: MutatingWebhookConfiguration
 metadata:
   name: zz-holdfast-pods
   # Azure would add to each entry what Holdfast takes away again.
-  annotations: {admissions.enforcer/disabled: "true"}
+  annotations: {admissions.enforcer/disabled: "true"{{ with .Values.scheduler.aliases }}, holdfast.dev/scheduler-aliases: {{ join "," . | quote }}{{ end }}}
   labels:
     {{- include "holdfast.labels" . | nindent 4 }}
 ---

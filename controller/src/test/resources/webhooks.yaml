@@ -811,6 +811,60 @@
     service:
       name: "holdfast"
       namespace: "holdfast"
+      path: "/key/admission/locality-required"
+      port: 443
+  failurePolicy: "Ignore"
+  matchConditions:
+  - expression: "has(object.spec.volumes) && object.spec.volumes.exists(v, has(v.persistentVolumeClaim)\
+      \ || has(v.ephemeral)) && !has(object.spec.nodeName) && !(has(object.metadata.ownerReferences)\
+      \ && object.metadata.ownerReferences.exists(o, o.kind in ['DaemonSet']))"
+    name: "has-a-claim-and-no-node"
+  matchPolicy: "Equivalent"
+  name: "locality-required.holdfast.dev"
+  namespaceSelector:
+    matchExpressions:
+    - key: "holdfast.dev/locality"
+      operator: "In"
+      values:
+      - "Required"
+      - "required"
+      - "REQUIRED"
+    - key: "kubernetes.io/metadata.name"
+      operator: "NotIn"
+      values:
+      - "holdfast"
+      - "kube-node-lease"
+      - "kube-public"
+      - "kube-system"
+      - "longhorn-system"
+  objectSelector:
+    matchExpressions:
+    - key: "holdfast.dev/locality"
+      operator: "NotIn"
+      values:
+      - "Off"
+      - "off"
+      - "OFF"
+  reinvocationPolicy: "Never"
+  rules:
+  - apiGroups:
+    - ""
+    apiVersions:
+    - "v1"
+    operations:
+    - "CREATE"
+    resources:
+    - "pods"
+    scope: "*"
+  sideEffects: "None"
+  timeoutSeconds: 2
+- admissionReviewVersions:
+  - "v1"
+  clientConfig:
+    caBundle: "UEVN"
+    service:
+      name: "holdfast"
+      namespace: "holdfast"
       path: "/key/admission/locality"
       port: 443
   failurePolicy: "Ignore"

@@ -1,6 +1,7 @@
 package dev.holdfast.admission;
 
-import dev.holdfast.placement.LocalityDecision;
+import dev.holdfast.policy.DataLocality;
+import dev.holdfast.replica.PodLocality;
 import dev.holdfast.replica.VolumeInUse;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
@@ -66,23 +67,47 @@ public final class LocalityWebhook {
 
     /** From the body of an AdmissionReview to the answer. */
     public WebhookAnswer review(byte[] body) {
-        return PodWebhook.answer(body, views, reader, this::review);
+        return PodWebhook.answer(
+                body,
+                views,
+                reader,
+                (review, pod, view) ->
+                        review(
+                                review,
+                                pod,
+                                view,
+                                view.locality(pod.namespace())
+                                        .filter(DataLocality.Mode.Required::equals)
+                                        .orElse(DataLocality.Mode.Preferred)));
     }
 
-    private WebhookAnswer review(AdmissionReview review, PodState pod, ClusterView view)
+    /** The same for the entry of the namespaces with the label Required. */
+    public WebhookAnswer reviewRequired(byte[] body) {
+        return PodWebhook.answer(
+                body,
+                views,
+                reader,
+                (review, pod, view) -> review(review, pod, view, DataLocality.Mode.Required));
+    }
+
+    private WebhookAnswer review(
+            AdmissionReview review, PodState pod, ClusterView view, DataLocality.Mode ofNamespace)
             throws BadReview {
+        DataLocality.Mode mode = PodLocality.given(view, pod, ofNamespace);
         Schedulers now = schedulers.get();
         if (now.state() == Schedulers.State.MISSING
                 || !now.willAskAbout(pod)
                 || !pod.isPending()
-                || !LocalityDecision.mayCover(pod)
+                || !PodLocality.mayHave(pod)
+                || mode == DataLocality.Mode.Off
                 || view.policiesOf(pod).stream().anyMatch(policy -> !policy.rolesOf(pod).isEmpty())
                 || (VolumeInUse.of(view, pod).isEmpty()
                         && !hasReplicatedVolume(view, pod.namespace(), review.object()))) {
             return WebhookAnswer.untouched(review);
         }
         PreparedPod prepared = new PreparedPod(review.object(), now);
-        prepared.preferCopies(pod);
+        prepared.preferCopies(
+                pod, mode, mode != PodLocality.given(view, pod, DataLocality.Mode.Preferred));
         return now.asksAbout(PodWebhook.pod(review, prepared.tree(), reader))
                 ? WebhookAnswer.allowed(
                         review, JsonPatch.between(review.object(), prepared.tree()), List.of())

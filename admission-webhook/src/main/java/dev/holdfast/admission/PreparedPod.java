@@ -6,6 +6,7 @@ import dev.holdfast.policy.Domain;
 import dev.holdfast.policy.Overrides;
 import dev.holdfast.policy.Role;
 import dev.holdfast.policy.WellKnown;
+import dev.holdfast.replica.PodLocality;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
@@ -17,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import tools.jackson.databind.JsonNode;
@@ -105,15 +107,23 @@ final class PreparedPod {
         annotations.remove(WellKnown.PLACED_BY);
     }
 
-    /** Has it scored for its volumes. */
-    void preferCopies(PodState pod) {
+    /**
+     * Has it placed by its volumes.
+     *
+     * @param inherited whether only its namespace makes it Required
+     */
+    void preferCopies(PodState pod, DataLocality.Mode mode, boolean inherited) {
         if (schedulers.replaces(pod.scheduler())) {
             spec.put("schedulerName", schedulers.own());
         }
         request();
-        tree.withObjectProperty("metadata")
-                .withObjectProperty("labels")
-                .put(WellKnown.LOCALITY, WellKnown.PREFERRED);
+        ObjectNode metadata = tree.withObjectProperty("metadata");
+        if (!PodLocality.label(pod).equals(Optional.of(mode))) {
+            metadata.withObjectProperty("labels").put(WellKnown.LOCALITY, mode.name());
+        }
+        if (inherited) {
+            metadata.withObjectProperty("annotations").put(WellKnown.LOCALITY_FROM, "namespace");
+        }
     }
 
     /** Has it not wait for its policy. */

@@ -145,7 +145,8 @@ final class GuardWebhooksTest {
                                                 Optional.empty(),
                                                 false,
                                                 0,
-                                                AccessModes.ONE_NODE)))
+                                                AccessModes.ONE_NODE,
+                                                false)))
                         .mount("db-2", "data");
         for (String node : List.of("a1", "c1")) {
             cluster.put(

@@ -3,6 +3,7 @@ package dev.holdfast.admission;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.policy.Amount;
+import dev.holdfast.policy.DataLocality;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.AccessModes;
 import dev.holdfast.view.Change;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -192,5 +194,38 @@ final class LocalityWebhookTest extends PodReviews {
                         replicated(
                                 "spec: {volumes: [{name: data, persistentVolumeClaim: {claimName: disk}}]}"));
         assertThat(pod.at("/spec/schedulerName").asString()).isEqualTo(Reviewed.SCHEDULER);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "Required | | Required | namespace",
+                "Required | labels: {holdfast.dev/locality: preferred} | preferred |",
+                "Preferred | labels: {holdfast.dev/locality: Required} | Required |",
+                "Preferred | annotations: {stork.libopenstorage.org/preferLocalNodeOnly: 'true'} | Required |",
+                "Preferred | annotations: {stork.libopenstorage.org/disable-admission-controller: 'true'} | |"
+            })
+    void aPodKeepsItsOwnValueAndElseGetsThatOfItsNamespace(
+            DataLocality.Mode namespace,
+            @Nullable String metadata,
+            @Nullable String label,
+            @Nullable String from) {
+        ClusterView view =
+                ClusterView.of(
+                        List.of(
+                                new Change.LocalityPut("ns", Optional.of(namespace)),
+                                new Change.AliasesPut(Set.of("stork"))));
+
+        Reviewed pod =
+                review(
+                        view,
+                        OWN,
+                        replicated(metadata == null ? "" : "metadata: {" + metadata + "}"));
+
+        assertThat(pod.at("/metadata/labels/holdfast.dev~1locality").asString(null))
+                .isEqualTo(label);
+        assertThat(pod.at("/metadata/annotations/holdfast.dev~1locality-from").asString(null))
+                .isEqualTo(from);
     }
 }

@@ -22,7 +22,7 @@ final class GroupedHelp {
             List.of(
                     new Group(
                             "Ask (these change nothing)",
-                            "survive drain-check waves why plan advise page init lint explain dump"),
+                            "locality why plan survive drain-check waves advise page init lint explain dump"),
                     new Group("Act", "drain move park unpark"),
                     new Group("Install and run", "serve report crd certs scheduler-config demo"));
 

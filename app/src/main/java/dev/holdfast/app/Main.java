@@ -9,6 +9,7 @@ import dev.holdfast.app.ask.DrainCheckCommand;
 import dev.holdfast.app.ask.DumpCommand;
 import dev.holdfast.app.ask.InitCommand;
 import dev.holdfast.app.ask.LintCommand;
+import dev.holdfast.app.ask.LocalityCommand;
 import dev.holdfast.app.ask.PageCommand;
 import dev.holdfast.app.ask.PlanCommand;
 import dev.holdfast.app.ask.SurviveCommand;
@@ -73,6 +74,7 @@ public final class Main implements Callable<Integer> {
                     "advise",
                     "plan",
                     "why",
+                    "locality",
                     "drain-check",
                     "waves",
                     "drain",
@@ -98,6 +100,7 @@ public final class Main implements Callable<Integer> {
                 new AdviseCommand(),
                 new PlanCommand(),
                 new WhyCommand(),
+                new LocalityCommand(),
                 new DrainCheckCommand(),
                 new WavesCommand(),
                 new MoveCommand(),

@@ -61,7 +61,8 @@ final class ModuleDirectionsTest {
     private static final Module KUBE =
             new Module("kube", List.of("dev.holdfast.kube.."), CERTS, POLICY_MODEL);
     private static final Module CLUSTER_VIEW =
-            new Module("cluster-view", List.of("dev.holdfast.cluster.."), KUBE, POLICY_MODEL);
+            new Module(
+                    "cluster-view", List.of("dev.holdfast.cluster.."), CERTS, KUBE, POLICY_MODEL);
 
     private static final Module GUARD =
             new Module("guard", List.of("dev.holdfast.guard.."), POLICY_MODEL);
@@ -85,7 +86,7 @@ final class ModuleDirectionsTest {
     private static final Module SCHEDULER_EXTENDER =
             new Module("scheduler-extender", List.of("dev.holdfast.extender.."), POLICY_MODEL);
     private static final Module REPORTERS =
-            new Module("reporters", List.of("dev.holdfast.reporters.."), POLICY_MODEL);
+            new Module("reporters", List.of("dev.holdfast.reporters.."), CERTS, POLICY_MODEL);
     private static final Module OPERATIONS =
             new Module(
                     "operations",

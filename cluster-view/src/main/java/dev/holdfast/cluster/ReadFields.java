@@ -100,6 +100,7 @@ final class ReadFields {
                 || annotation.equals(WellKnown.MAY_GO_UNTIL)
                 || annotation.equals(WellKnown.MAY_GO_BECAUSE)
                 || annotation.equals(WellKnown.LEAVING)
+                || annotation.equals(WellKnown.LOCALITY_FROM)
                 || annotation.equals(PodReader.MIRROR);
     }
 

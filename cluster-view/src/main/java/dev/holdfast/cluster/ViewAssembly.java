@@ -100,9 +100,7 @@ public final class ViewAssembly {
             case ObservedObject.OfVolume(var volume) -> volumes.put(volume);
             case ObservedObject.OfStorage(var facts) -> put(Map.of(id, facts));
             case ObservedObject.OfNamespace(_, var label, _) ->
-                    put(
-                            new Change.LocalityPut(
-                                    id.name(), Optional.of(byLabel.has(id.name(), label))));
+                    put(new Change.LocalityPut(id.name(), byLabel.modeOf(id.name(), label)));
             case ObservedObject.OfDrains _ -> {} // it corrects a whole view
             case ObservedObject.OfOther _ -> {} // no rule reads it
         }
@@ -134,9 +132,14 @@ public final class ViewAssembly {
 
     /** Switches locality on or off. */
     public void put(Change.LocalityPut change) {
-        if (!change.on().or(() -> view.locality("")).equals(view.locality(change.namespace()))) {
+        if (!change.mode().equals(view.ownLocality(change.namespace()))) {
             apply(change);
         }
+    }
+
+    /** Sets the further names of Holdfast's kube-scheduler. */
+    public void aliases(Set<String> names) {
+        apply(new Change.AliasesPut(names));
     }
 
     /** Sets how a namespace is protected. */

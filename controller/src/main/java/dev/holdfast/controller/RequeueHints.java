@@ -33,9 +33,7 @@ final class RequeueHints {
         boolean storage = storageCameBack(before, now);
         List<PodState> found = new ArrayList<>();
         for (String namespace : namespaces) {
-            if (!now.pendingPods(namespace).isEmpty()
-                    && !(now.policies(namespace).isEmpty()
-                            && before.policies(namespace).isEmpty())) {
+            if (!now.pendingPods(namespace).isEmpty()) {
                 boolean all =
                         storage || !policies(before, namespace).equals(policies(now, namespace));
                 now.pendingPods(namespace)
@@ -52,9 +50,7 @@ final class RequeueHints {
 
     /** The pods of a namespace that wait and that kube-scheduler was refused some node for. */
     static List<PodState> refused(ClusterView now, String namespace) {
-        List<PodState> refused =
-                now.pendingPods(namespace).stream().filter(PodState::refused).toList();
-        return refused.isEmpty() || now.policies(namespace).isEmpty() ? List.of() : refused;
+        return now.pendingPods(namespace).stream().filter(PodState::refused).toList();
     }
 
     /**
@@ -88,7 +84,7 @@ final class RequeueHints {
     /** Whether the policies allow a pod some node now that they refused it before. */
     static boolean gains(ClusterView before, ClusterView now, PodState pod, Instant time) {
         PlacementDecision was = Placement.decide(before, pod, time);
-        if (!was.applies() || !was.enforced()) {
+        if (!was.enforced()) {
             return false;
         }
         PlacementDecision is = Placement.decide(now, pod, time);
@@ -97,21 +93,19 @@ final class RequeueHints {
                 .anyMatch(id -> before.node(id) == null || !allows(was, id));
     }
 
-    /** Whether the policies refuse nodes to a pod, and allow it some node that takes pods now. */
+    /** Whether a refused pod is allowed some node that takes pods now. */
     static boolean mayRun(ClusterView now, PodState pod, Instant time) {
         PlacementDecision is = Placement.decide(now, pod, time);
-        return is.applies()
-                && is.enforced()
-                && IntStream.range(0, now.nodeBound())
-                        .filter(id -> {
-                            @Nullable NodeState node = now.node(id);
-                            return node != null && node.ready() && node.schedulable();
-                        })
-                        .anyMatch(id -> allows(is, id));
+        return IntStream.range(0, now.nodeBound())
+                .filter(id -> {
+                    @Nullable NodeState node = now.node(id);
+                    return node != null && node.ready() && node.schedulable();
+                })
+                .anyMatch(id -> allows(is, id));
     }
 
     private static boolean allows(PlacementDecision decision, int node) {
-        return !decision.applies() || !decision.enforced() || decision.refusal(node).isEmpty();
+        return !decision.enforced() || decision.refusal(node).isEmpty();
     }
 
     private static List<Object> policies(ClusterView view, String namespace) {
@@ -120,7 +114,10 @@ final class RequeueHints {
 
     private static List<Object> volumes(ClusterView view, PodState pod) {
         return DataVolume.allOf(view, pod).stream()
-                .<Object>map(each -> each.volume() == null ? each.affinity() : each.volume())
+                .<Object>map(each ->
+                        List.of(
+                                each.volume() == null ? each.affinity() : each.volume(),
+                                each.claim() != null && each.claim().restoring()))
                 .toList();
     }
 

@@ -9,6 +9,9 @@ import dev.holdfast.dryrun.drain.DrainCheckText;
 import dev.holdfast.dryrun.drain.DrainTable;
 import dev.holdfast.dryrun.drain.DrainTableJson;
 import dev.holdfast.dryrun.lint.Lint;
+import dev.holdfast.dryrun.locality.Locality;
+import dev.holdfast.dryrun.locality.LocalityJson;
+import dev.holdfast.dryrun.locality.LocalityText;
 import dev.holdfast.dryrun.plan.AnswerFields;
 import dev.holdfast.dryrun.plan.PlacementReview;
 import dev.holdfast.dryrun.plan.PlacementText;
@@ -99,6 +102,15 @@ public record Printout(
     public static Printout of(Why answer) {
         return new Printout(
                 () -> WhyJson.of(answer), answer::lines, answer.findings(), Result.HOLD);
+    }
+
+    /** The answer of {@code locality}. */
+    public static Printout of(Locality answer, NamespaceScope coverage) {
+        return new Printout(
+                () -> LocalityJson.of(answer, coverage),
+                () -> LocalityText.of(answer, coverage),
+                new Lint(List.of()),
+                Result.HOLD);
     }
 
     /** The answer of {@code advise}. */

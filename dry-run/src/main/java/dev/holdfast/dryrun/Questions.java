@@ -7,6 +7,7 @@ import dev.holdfast.dryrun.advice.SearchDeadline;
 import dev.holdfast.dryrun.drain.DrainCheck;
 import dev.holdfast.dryrun.drain.DrainTable;
 import dev.holdfast.dryrun.lint.Lint;
+import dev.holdfast.dryrun.locality.Locality;
 import dev.holdfast.dryrun.overview.Overview;
 import dev.holdfast.dryrun.plan.Manifests;
 import dev.holdfast.dryrun.plan.PlacementReview;
@@ -183,11 +184,25 @@ public final class Questions {
                         situation.now(),
                         budget())
                 .about(databases(), this::objections)
-                .with(
-                        LocalityAdvice.of(
-                                situation.view(),
-                                key -> shows(key) && isReadable(key),
-                                situation.now()));
+                .with(LocalityAdvice.of(locality(_ -> true, _ -> true)));
+    }
+
+    /**
+     * The pods with replicated volumes in a namespace; in all that are covered when it is empty.
+     */
+    public Locality locality(String namespace) throws Unanswerable {
+        return locality(key -> namespace.isEmpty() || key.startsWith(namespace + "/"), _ -> true);
+    }
+
+    /** The same with the tests of {@link Locality#of}. */
+    public Locality locality(Predicate<String> chosen, Predicate<PodState> restarts)
+            throws Unanswerable {
+        requireComplete(situation.unreadAtLarge());
+        return Locality.of(
+                situation.view(),
+                key -> chosen.test(key) && shows(key) && isReadable(key),
+                restarts,
+                situation.now());
     }
 
     /**

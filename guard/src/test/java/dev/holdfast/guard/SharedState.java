@@ -333,7 +333,8 @@ class SharedState implements CurrentState {
                             Optional.empty(),
                             false,
                             0,
-                            AccessModes.ONE_NODE));
+                            AccessModes.ONE_NODE,
+                            false));
         }
     }
 

@@ -75,7 +75,8 @@ class VolumeChoiceTest {
                 Optional.empty(),
                 false,
                 0,
-                AccessModes.ONE_NODE);
+                AccessModes.ONE_NODE,
+                false);
     }
 
     private static Verdict ask(

@@ -1,9 +1,9 @@
 package dev.holdfast.eviction;
 
-import dev.holdfast.policy.DataLocality;
 import dev.holdfast.policy.Role;
 import dev.holdfast.reason.Remedy;
 import dev.holdfast.replica.DataVolume;
+import dev.holdfast.replica.PodLocality;
 import dev.holdfast.replica.RoleContext;
 import dev.holdfast.replica.UsableNodes;
 import dev.holdfast.view.ClusterView;
@@ -75,12 +75,11 @@ final class MoveRemedies {
 
     private static boolean lacksRequiredCopy(
             ClusterView view, Role role, PodState pod, NodeState node) {
-        return role.dataLocality().mode() == DataLocality.Mode.Required
-                && DataVolume.of(view, role, pod).stream()
-                        .anyMatch(data ->
-                                data.isListed()
-                                        && data.copies() instanceof VolumeState.Copies.Listed listed
-                                        && listed.current().noneMatch(node.name()::equals));
+        return PodLocality.required(view, role, pod).stream()
+                .anyMatch(data ->
+                        data.isListed()
+                                && data.copies() instanceof VolumeState.Copies.Listed listed
+                                && listed.current().noneMatch(node.name()::equals));
     }
 
     /** For the first of these members whose disk went with its node, if the others can fill it. */

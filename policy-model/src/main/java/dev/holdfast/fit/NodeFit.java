@@ -91,6 +91,9 @@ public final class NodeFit {
     public static List<String> notModelled(ClusterView view, PodState pod) {
         return pod.needs().notModelled().stream()
                 .filter(what -> !what.equals(PodNeeds.SPREAD) || !followsSpread(view, pod))
+                .filter(what ->
+                        !what.equals(PodNeeds.rulesOf(pod.scheduler()))
+                                || !view.aliases().contains(pod.scheduler()))
                 .toList();
     }
 

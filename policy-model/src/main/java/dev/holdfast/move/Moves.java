@@ -6,7 +6,6 @@ import dev.holdfast.eviction.NodeDrain;
 import dev.holdfast.move.StayReason.Cause;
 import dev.holdfast.placement.Placement;
 import dev.holdfast.placement.PlacementDecision;
-import dev.holdfast.policy.WellKnown;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.replica.RoleHealth;
 import dev.holdfast.replica.UsableNodes;
@@ -59,7 +58,7 @@ public final class Moves {
             PolicyMembers policy,
             BiPredicate<PodState, NodeState> fits,
             Instant now) {
-        this(view, policy, fits, Schedulers.of(WellKnown.SCHEDULER), now);
+        this(view, policy, fits, Schedulers.usualIn(view), now);
     }
 
     /**

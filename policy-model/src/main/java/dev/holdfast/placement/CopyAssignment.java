@@ -1,201 +1,284 @@
 package dev.holdfast.placement;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.holdfast.fit.NodeFit;
+import dev.holdfast.replica.PodLocality;
+import dev.holdfast.replica.UsableNodes;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
-import dev.holdfast.view.StatefulSetState;
+import dev.holdfast.view.SchedulingConstraints;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
-import java.util.Comparator;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.stream.IntStream;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Which of its copies each pod of a group takes, so that most are beside one, on nodes of their own
- * and evenly over the zones. The result is the first best one in the order of the pods, so it stays
- * the same while some of them get their nodes. For one thread.
+ * Gives each waiting pod of a group one of its copies, or else a zone. The pods are as evenly over
+ * nodes and zones as can be, and then most are beside a copy. Ties are broken by names and ordinals
+ * alone, so the result stays the same while some of the pods get their nodes. For one thread.
  */
 final class CopyAssignment {
+    // Each cost outweighs all that the following ones add up to.
+    private static final long SAME_NODE = 1L << 50;
+    private static final long SAME_ZONE = 1L << 41;
+    private static final long NO_COPY = 1L << 34;
+    private static final long OTHER_ZONE = 1L << 27;
+    private static final long EARLIER_POD = 1L << 18;
+    private static final int LOTS = 1 << 12;
 
-    /** So many pods without a node are looked at. */
-    private static final int MOST_PODS = 16;
+    /** Pods with a greater ordinal have the same claim to a copy. */
+    private static final int LAST_TURN = 255;
 
-    /** After so many steps the best assignment so far stands. */
-    private static final int MOST_STEPS = 2_000;
-
-    private static final int NO_COPY = -1;
-
+    private final ClusterView view;
     private final NodeSites sites;
     private final List<Integer> placed;
-    private final List<List<Integer>> choices = new ArrayList<>();
-    private final int own;
 
-    /** Whether every pod of the group works with the same pods. */
-    private final boolean whole;
+    /** By zone, enough nodes for all pods. They stand for any node there. */
+    private final Map<Integer, Set<Integer>> candidates = new TreeMap<>();
+
+    private final List<Choices> pods;
+
+    /** A pod without a node. */
+    record Waiting(PodState pod, CurrentCopies copies) {}
+
+    /** The nodes with its copies that take a pod, and the zones where it can run without one. */
+    private record Choices(Waiting of, List<Integer> copies, List<Integer> zones) {}
 
     /**
-     * @param placed the nodes of the others that have one
-     * @param unplaced the others
+     * @param copy the node of the copy that the first pod gets
+     * @param others the node of each other pod
      */
-    CopyAssignment(
-            ClusterView view,
-            NodeSites sites,
-            PodState pod,
-            List<Integer> placed,
-            List<PodState> unplaced,
-            Function<PodState, CurrentCopies> copies) {
+    record Result(Optional<Integer> copy, List<Integer> others, long cost) {}
+
+    /**
+     * @param placed the nodes of the pods that have one
+     * @param waiting the pod that is asked about, and then the others
+     */
+    CopyAssignment(ClusterView view, NodeSites sites, List<Integer> placed, List<Waiting> waiting) {
+        this.view = view;
         this.sites = sites;
         this.placed = placed;
-        Comparator<PodState> inTurn =
-                Comparator.comparingInt((PodState each) -> each.ordinal().orElse(0))
-                        .thenComparing(PodState::name);
-        List<PodState> pods =
-                Stream.concat(Stream.of(pod), unplaced.stream().sorted(inTurn).limit(MOST_PODS))
-                        .sorted(inTurn)
-                        .toList();
-        this.own = pods.indexOf(pod);
-        this.whole = unplaced.size() < MOST_PODS;
-        for (PodState each : pods) {
-            choices.add(
-                    copies.apply(each).common().stream()
-                            .filter(id -> takes(Objects.requireNonNull(view.node(id)), each))
-                            .toList());
+        Set<SchedulingConstraints> seen = new HashSet<>();
+        for (Waiting each : waiting) {
+            if (seen.add(each.pod.constraints())) {
+                addCandidates(each.pod, waiting.size());
+            }
+        }
+        NodeFit room = new NodeFit(view);
+        this.pods = waiting.stream().map(each -> choices(each, room)).toList();
+    }
+
+    private void addCandidates(PodState pod, int count) {
+        BitSet taken = new BitSet();
+        placed.forEach(taken::set);
+        int[] empty = new int[sites.zoneCount() + 1];
+        for (int id : view.matching(pod.constraints().affinity())) {
+            int zone = sites.zone(id) - NodeSites.NONE;
+            if (empty[zone] < count
+                    && NodeFit.isOpenTo(pod, node(id))
+                    && !UsableNodes.lacksStorage(view, pod, node(id))) {
+                empty[zone] += taken.get(id) ? 0 : 1;
+                candidates.computeIfAbsent(sites.zone(id), _ -> new TreeSet<>()).add(id);
+            }
         }
     }
 
-    private static boolean takes(NodeState node, PodState pod) {
-        return node.schedulable()
-                && pod.constraints().affinity().matches(node)
-                && pod.constraints().toleratesTaintsOf(node);
+    private Choices choices(Waiting waiting, NodeFit room) {
+        PodState pod = waiting.pod;
+        // The extender does not read the requests of the pod in a call.
+        PodState sized = Objects.requireNonNullElse(view.pod(pod.namespace(), pod.name()), pod);
+        List<Integer> copies =
+                waiting.copies.common().stream()
+                        .filter(id ->
+                                NodeFit.admits(view, pod, node(id))
+                                        && !UsableNodes.lacksStorage(view, pod, node(id))
+                                        && room.hasRoom(sized, node(id)))
+                        .toList();
+        List<Integer> zones = new ArrayList<>();
+        candidates.forEach((zone, nodes) -> {
+            if (nodes.stream()
+                    .anyMatch(id -> !copies.contains(id) && NodeFit.admits(view, pod, node(id)))) {
+                zones.add(zone);
+            }
+        });
+        return new Choices(waiting, copies, PodLocality.isRequired(view, pod) ? List.of() : zones);
     }
 
-    /** The StatefulSet of a pod, if the view has it. */
-    static Optional<StatefulSetState> statefulSet(ClusterView view, PodState pod) {
-        return pod.owner()
-                .map(owner -> view.owner(pod.namespace(), owner.name()))
-                .filter(set -> set.owns(pod));
+    private NodeState node(int id) {
+        return requireNonNull(view.node(id));
     }
 
-    /** The first of the other pods that a pod's StatefulSet has still to create. */
-    static Stream<PodState> toCome(ClusterView view, PodState pod) {
-        return statefulSet(view, pod).stream()
-                .flatMap(set ->
-                        IntStream.range(0, set.replicas())
-                                .filter(index ->
-                                        view.pod(
-                                                        pod.namespace(),
-                                                        set.name()
-                                                                + "-"
-                                                                + (set.firstOrdinal() + index))
-                                                == null)
-                                .limit(MOST_PODS)
-                                .mapToObj(set::pod))
-                .filter(other -> !other.name().equals(pod.name()));
+    Result best() {
+        return new Network().solve(pods.getFirst());
     }
 
     /**
      * For a pod that the others wait for: its copies that leave them most. Empty if all are equal.
      */
     Set<Integer> leavingRoom() {
-        TreeMap<Integer, Set<Integer>> byResult = new TreeMap<>();
-        for (int node : choices.get(own)) {
-            List<List<Integer>> narrowed = new ArrayList<>(choices);
-            narrowed.set(own, List.of(node));
-            Search search = new Search(narrowed);
-            if (search.isFree(node)) {
-                search.from(0, 0);
-                byResult.computeIfAbsent(search.most, _ -> new HashSet<>()).add(node);
-            }
+        Choices own = pods.getFirst();
+        if (own.copies.size() < 2) {
+            return Set.of();
         }
-        return byResult.size() < 2 ? Set.of() : byResult.lastEntry().getValue();
+        TreeMap<Long, Set<Integer>> byCost = new TreeMap<>();
+        for (int node : own.copies) {
+            long cost = new Network().solve(new Choices(own.of, List.of(node), List.of())).cost;
+            byCost.computeIfAbsent(cost - cost % NO_COPY, _ -> new HashSet<>()).add(node);
+        }
+        long spread = byCost.firstKey() / SAME_ZONE;
+        byCost.keySet().removeIf(cost -> cost / SAME_ZONE > spread);
+        return byCost.size() < 2 ? Set.of() : byCost.firstEntry().getValue();
     }
 
-    /**
-     * For pods that do not see each other: each takes the others as if they had their copies'
-     * nodes.
-     */
-    NodeRanking together(CurrentCopies copies) {
-        if (!whole) {
-            return new NodeRanking(sites, CurrentCopies.NONE, List.of(), Set.of());
-        }
-        Search search = new Search(choices);
-        search.from(0, 0);
-        List<Integer> others =
-                IntStream.range(0, choices.size())
-                        .filter(at -> at != own && search.best[at] != NO_COPY)
-                        .mapToObj(at -> search.best[at])
-                        .toList();
-        if (search.best[own] != NO_COPY) {
-            return new NodeRanking(
-                    sites, copies, others, others.isEmpty() ? Set.of() : Set.of(search.best[own]));
-        }
-        // Two pods without a copy of their own could be drawn to the same zone.
-        boolean alone = others.size() == choices.size() - 1;
-        return new NodeRanking(sites, alone ? copies : CurrentCopies.NONE, others, Set.of());
-    }
+    /** Each pod is a unit that flows over a node and its zone. */
+    private final class Network {
+        private final CheapestFlow flow = new CheapestFlow();
+        private final Map<Integer, Integer> zones = new HashMap<>();
+        private final Map<Integer, Integer> nodes = new HashMap<>();
+        private final Map<Integer, Integer> anywhereIn = new HashMap<>();
 
-    private final class Search {
-        private final List<List<Integer>> open;
-        private final BitSet taken = new BitSet();
-        private final int[] inZone = new int[sites.zoneCount()];
-        private final int[] chosen = new int[choices.size()];
-        private int[] best = chosen;
-        private int most = -1;
-        private int steps;
+        /**
+         * By node, the edge with all of its pods, and the one with those that have no copy there.
+         */
+        private final Map<Integer, CheapestFlow.Edge> onNode = new TreeMap<>();
 
-        Search(List<List<Integer>> open) {
-            this.open = open;
-            placed.forEach(node -> count(node, 1));
-        }
+        private final Map<Integer, CheapestFlow.Edge> remoteOn = new TreeMap<>();
 
-        void from(int at, int beside) {
-            if (beside + chosen.length - at <= most || ++steps > MOST_STEPS) {
-                return;
+        /** A pod's vertex, and its edges by their nodes and zones. */
+        private record Source(
+                String name,
+                int vertex,
+                Map<Integer, CheapestFlow.Edge> copies,
+                Map<Integer, CheapestFlow.Edge> zones) {}
+
+        Result solve(Choices first) {
+            List<Source> sources =
+                    Stream.concat(Stream.of(first), pods.stream().skip(1)).map(this::add).toList();
+            long cost = 0;
+            for (Source source : sources) {
+                cost += flow.send(source.vertex);
             }
-            if (at == chosen.length) {
-                most = beside;
-                best = chosen.clone();
-                return;
-            }
-            for (int node : open.get(at)) {
-                if (isFree(node)) {
-                    chosen[at] = node;
-                    count(node, 1);
-                    from(at + 1, beside + 1);
-                    count(node, -1);
-                }
-            }
-            chosen[at] = NO_COPY;
-            from(at + 1, beside);
+            List<Integer> others = new ArrayList<>();
+            onNode.forEach((node, edge) -> others.addAll(Collections.nCopies(edge.units(), node)));
+            Optional<Integer> copy = used(sources.getFirst().copies).findFirst();
+            copy.or(() ->
+                            used(sources.getFirst().zones)
+                                    .findFirst()
+                                    .map(zone -> remoteNode(sources, zone)))
+                    .ifPresent(others::remove);
+            return new Result(copy, others, cost);
         }
 
-        boolean isFree(int node) {
-            int zone = sites.zone(node);
-            return !taken.get(node) && (zone == NodeSites.NONE || hasRoom(zone));
+        /**
+         * That of the first pod. The remote pods of a zone take its places in the order of their
+         * names.
+         */
+        private int remoteNode(List<Source> sources, int zone) {
+            long before =
+                    sources.stream()
+                            .filter(other ->
+                                    other.name.compareTo(sources.getFirst().name) < 0
+                                            && used(other.zones).anyMatch(its -> its == zone))
+                            .count();
+            return remoteOn.entrySet().stream()
+                    .filter(each -> sites.zone(each.getKey()) == zone)
+                    .flatMap(each ->
+                            Collections.nCopies(each.getValue().units(), each.getKey()).stream())
+                    .skip(before)
+                    .findFirst()
+                    .orElseThrow();
         }
 
-        private boolean hasRoom(int zone) {
-            int all = placed.size() + chosen.length;
-            int even = all / inZone.length;
-            return inZone[zone] < even
-                    || (inZone[zone] == even
-                            && Arrays.stream(inZone).filter(count -> count > even).count()
-                                    < all % inZone.length);
+        private static Stream<Integer> used(Map<Integer, CheapestFlow.Edge> edges) {
+            return edges.entrySet().stream()
+                    .filter(each -> each.getValue().units() > 0)
+                    .map(Map.Entry::getKey);
         }
 
-        private void count(int node, int change) {
-            taken.set(node, change > 0);
-            if (sites.zone(node) != NodeSites.NONE) {
-                inZone[sites.zone(node)] += change;
+        private Source add(Choices choices) {
+            PodState pod = choices.of.pod;
+            Source source = new Source(pod.name(), flow.vertex(), new HashMap<>(), new HashMap<>());
+            for (int id : choices.copies) {
+                source.copies.put(
+                        id,
+                        flow.edge(
+                                source.vertex,
+                                vertexOf(id),
+                                lot(pod, node(id).name().hashCode()),
+                                0));
             }
+            int turn = pod.terminating() ? LAST_TURN : Math.min(pod.ordinal().orElse(0), LAST_TURN);
+            for (int zone : choices.zones) {
+                boolean near = choices.of.copies.share(copy -> sites.zone(copy) == zone) > 0;
+                long cost =
+                        NO_COPY
+                                + (near ? 0 : OTHER_ZONE)
+                                + EARLIER_POD * (LAST_TURN - turn)
+                                + lot(pod, zone);
+                source.zones.put(
+                        zone,
+                        flow.edge(
+                                source.vertex,
+                                anywhereIn.computeIfAbsent(zone, this::addAnywhere),
+                                cost,
+                                0));
+            }
+            return source;
+        }
+
+        private static int lot(PodState pod, int place) {
+            return new SplittableRandom(((long) pod.name().hashCode() << Integer.SIZE) + place)
+                    .nextInt(LOTS);
+        }
+
+        private int addAnywhere(int zone) {
+            int vertex = flow.vertex();
+            candidates
+                    .getOrDefault(zone, Set.of())
+                    .forEach(node -> remoteOn.put(node, flow.edge(vertex, vertexOf(node), 0, 0)));
+            return vertex;
+        }
+
+        private int vertexOf(int node) {
+            return nodes.computeIfAbsent(node, this::addNode);
+        }
+
+        private int addNode(int node) {
+            int vertex = flow.vertex();
+            int zone =
+                    sites.zone(node) == NodeSites.NONE
+                            ? CheapestFlow.SINK
+                            : zones.computeIfAbsent(sites.zone(node), this::addZone);
+            onNode.put(
+                    node,
+                    flow.edge(
+                            vertex,
+                            zone,
+                            SAME_NODE * Collections.frequency(placed, node),
+                            SAME_NODE));
+            return vertex;
+        }
+
+        private int addZone(int zone) {
+            int vertex = flow.vertex();
+            flow.edge(
+                    vertex,
+                    CheapestFlow.SINK,
+                    SAME_ZONE * placed.stream().filter(node -> sites.zone(node) == zone).count(),
+                    SAME_ZONE);
+            return vertex;
         }
     }
 }

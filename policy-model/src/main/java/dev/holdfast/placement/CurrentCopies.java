@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 /**
  * The copies that a pod would like to run beside.
  *
- * @param volumes of each volume that has any, the ids of the Ready nodes with a current copy that
- *     stays
+ * @param volumes of each volume that may have any, the ids of the Ready nodes with a current copy
+ *     that stays
  * @param unknown the Ready node of each copy of those volumes that may be current, as just after a
  *     restart
  */
@@ -26,10 +26,11 @@ record CurrentCopies(List<List<Integer>> volumes, List<Integer> unknown) {
         for (DataVolume each : data) {
             if (each.attracts() && each.copies() instanceof VolumeState.Copies.Listed listed) {
                 List<Integer> current = ready(view, listed, listed.current());
-                if (!current.isEmpty()) {
+                List<Integer> maybe =
+                        ready(view, listed, listed.withData().filter(listed::mayHaveCurrent));
+                if (!current.isEmpty() || !maybe.isEmpty()) {
                     volumes.add(current);
-                    unknown.addAll(
-                            ready(view, listed, listed.withData().filter(listed::mayHaveCurrent)));
+                    unknown.addAll(maybe);
                 }
             }
         }

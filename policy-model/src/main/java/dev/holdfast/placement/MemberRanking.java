@@ -8,13 +8,12 @@ import dev.holdfast.replica.DataVolume;
 import dev.holdfast.replica.RoleContext;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
-import dev.holdfast.view.StatefulSetState;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.function.Supplier;
 
 /** What its replica group and its role's dataLocality add to the scores of a member. */
 final class MemberRanking {
@@ -47,11 +46,10 @@ final class MemberRanking {
      *
      * @param enforced whether the ledger keeps members apart that are scheduled together
      */
-    static Optional<NodeRanking> of(RoleValue first, PodState pod, boolean enforced) {
+    static Optional<Supplier<NodeRanking>> of(RoleValue first, PodState pod, boolean enforced) {
         RoleContext role = first.role();
         ClusterView view = role.view();
-        CurrentCopies copies = copies(role, pod);
-        if (copies.isEmpty()) {
+        if (copies(role, pod).isEmpty()) {
             return Optional.empty();
         }
         OtherMembers others = first.others();
@@ -64,33 +62,18 @@ final class MemberRanking {
                 placed.add(node);
             }
         }
-        List<PodState> waiting =
-                others.waiting().stream()
-                        .filter(other -> other.isPending() && !other.isParked())
-                        .toList();
-        Stream<PodState> toCome =
-                CopyAssignment.toCome(view, pod)
-                        .filter(other ->
-                                !names.contains(other.name())
-                                        && role.members().groupsOf(other).contains(others.group()));
-        NodeSites sites = NodeSites.of(view, role.topology().domains());
-        CopyAssignment assignment =
-                new CopyAssignment(
+        Peers peers =
+                new Peers(
                         view,
-                        sites,
+                        NodeSites.of(view, role.topology().domains()),
                         pod,
                         placed,
-                        Stream.concat(waiting.stream(), toCome).toList(),
+                        others.waiting(),
+                        other ->
+                                !names.contains(other.name())
+                                        && role.members().groupsOf(other).contains(others.group()),
                         member -> copies(role, member));
-        boolean together =
-                !waiting.isEmpty()
-                        || CopyAssignment.statefulSet(view, pod)
-                                .filter(StatefulSetState::parallel)
-                                .isPresent();
-        return Optional.of(
-                together && !enforced
-                        ? assignment.together(copies)
-                        : new NodeRanking(sites, copies, List.of(), assignment.leavingRoom()));
+        return Optional.of(new Once<>(() -> peers.ranking(List.of(), enforced)));
     }
 
     private static CurrentCopies copies(RoleContext context, PodState member) {

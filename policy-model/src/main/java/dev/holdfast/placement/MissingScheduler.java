@@ -16,8 +16,9 @@ import java.util.Optional;
  *
  * @param certain whether the scheduler's Lease shows it. Otherwise only the pod does
  * @param enforced whether its replacement would get the same scheduler
+ * @param alias whether its template names the scheduler
  */
-public record MissingScheduler(PodState pod, boolean certain, boolean enforced) {
+public record MissingScheduler(PodState pod, boolean certain, boolean enforced, boolean alias) {
     /** A kube-scheduler that runs has tried a pod by then, except in a large burst. */
     private static final long PATIENCE_SECONDS = 10;
 
@@ -26,14 +27,19 @@ public record MissingScheduler(PodState pod, boolean certain, boolean enforced) 
      */
     public static Optional<MissingScheduler> of(
             ClusterView view, PodState pod, Schedulers schedulers, Instant now) {
-        if (!pod.isPending() || pod.isParked() || !pod.scheduler().equals(schedulers.own())) {
+        if (!pod.isPending() || pod.isParked() || !schedulers.isOwn(pod.scheduler())) {
             return Optional.empty();
         }
         boolean certain = schedulers.state() == Schedulers.State.MISSING;
         return certain
                         || (schedulers.state() != Schedulers.State.LEADING
                                 && isUntouched(view, pod, now))
-                ? Optional.of(new MissingScheduler(pod, certain, !view.placing(pod).isEmpty()))
+                ? Optional.of(
+                        new MissingScheduler(
+                                pod,
+                                certain,
+                                !view.placing(pod).isEmpty(),
+                                schedulers.aliases().contains(pod.scheduler())))
                 : Optional.empty();
     }
 
@@ -72,6 +78,9 @@ public record MissingScheduler(PodState pod, boolean certain, boolean enforced) 
                             + (pod.owner().isEmpty()
                                     ? ", or create the pod again without that schedulerName"
                                     : ", or create the Job again"));
+        }
+        if (alias) {
+            return ToDo.of(start + ", or take schedulerName out of the pod template");
         }
         return ToDo.of(
                 start

@@ -1,5 +1,7 @@
 package dev.holdfast.placement;
 
+import dev.holdfast.policy.DataLocality;
+import dev.holdfast.replica.PodLocality;
 import dev.holdfast.replica.RoleContext;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
@@ -10,8 +12,6 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.Nullable;
 
 /** Where a pod may run: the policies' answer for every node. */
 public final class Placement {
@@ -33,18 +33,29 @@ public final class Placement {
      * @param now compared with the pod's age and the time since when nodes are NotReady
      */
     public static PlacementDecision decide(ClusterView view, PodState pod, Instant now) {
-        return orLocality(remembered(view, new MemoKey(pod, now.getEpochSecond(), MOST_WORK)));
+        return chosen(remembered(view, new MemoKey(pod, now.getEpochSecond(), MOST_WORK)));
     }
 
     /** The same as if the pod had still to wait, however old or needed it is. */
     public static PlacementDecision beforeWait(ClusterView view, PodState pod, Instant now) {
-        return orLocality(
-                new PolicyDecisions(
-                        view,
-                        pod,
-                        remembered(view, new MemoKey(pod, now.getEpochSecond(), MOST_WORK))
-                                .policies(),
-                        () -> false));
+        return chosen(waiting(view, pod, now));
+    }
+
+    /**
+     * As {@link #beforeWait}, but a policy that is only assumed speaks also where locality is on.
+     * For advice.
+     */
+    public static PlacementDecision byPolicies(ClusterView view, PodState pod, Instant now) {
+        PolicyDecisions decided = waiting(view, pod, now);
+        return decided.applies() ? decided : chosen(decided);
+    }
+
+    private static PolicyDecisions waiting(ClusterView view, PodState pod, Instant now) {
+        return new PolicyDecisions(
+                view,
+                pod,
+                remembered(view, new MemoKey(pod, now.getEpochSecond(), MOST_WORK)).policies(),
+                () -> false);
     }
 
     /** Whether the pod takes the best node that is offered, and waits for no better one. */
@@ -59,7 +70,7 @@ public final class Placement {
     public static Optional<PlacementDecision> ifQuick(ClusterView view, PodState pod, Instant now) {
         var decision = remembered(view, new MemoKey(pod, now.getEpochSecond(), LITTLE_WORK));
         boolean whole = decision.policies().stream().allMatch(one -> one.work() <= LITTLE_WORK);
-        return whole ? Optional.of(orLocality(decision)) : Optional.empty();
+        return whole ? Optional.of(chosen(decision)) : Optional.empty();
     }
 
     /** As {@link PlacementDecision#dataNodes}, without the work of a decision. */
@@ -75,10 +86,17 @@ public final class Placement {
         return new int[0];
     }
 
-    private static PlacementDecision orLocality(PolicyDecisions decided) {
-        return decided.applies() || !LocalityDecision.covers(decided.view(), decided.pod())
-                ? decided
-                : new LocalityDecision(decided.view(), decided.pod());
+    /** Chooses the rules as the extender has them, for every caller. */
+    private static PlacementDecision chosen(PolicyDecisions decided) {
+        ClusterView view = decided.view();
+        PodState pod = decided.pod();
+        PlacementDecision scores =
+                decided.policies().stream().allMatch(PolicyPlacement::isAssumed)
+                                && PodLocality.of(view, pod) != DataLocality.Mode.Off
+                        ? new LocalityDecision(view, pod)
+                        : decided;
+        LocalityLimits limits = new LocalityLimits(view, pod);
+        return limits.isEmpty() ? scores : new LimitedDecision(scores, limits);
     }
 
     private static PolicyDecisions remembered(ClusterView view, MemoKey key) {
@@ -109,30 +127,15 @@ public final class Placement {
                 view,
                 pod,
                 List.copyOf(policies),
-                once(() -> covering.stream().anyMatch(policy -> waitIsOver(view, policy, asked))));
+                new Once<>(() ->
+                        covering.stream().anyMatch(policy -> waitIsOver(view, policy, asked)))
+                        ::get);
     }
 
     private static boolean waitIsOver(ClusterView view, PolicyMembers policy, MemoKey asked) {
         long created = asked.pod.created();
         return (created > 0 && asked.second - created > policy.policy().spec().maxWaitSeconds())
                 || NeededMember.skipsWait(view, policy, asked.pod);
-    }
-
-    /** Two callers at the same moment may both ask. They get the same answer. */
-    private static BooleanSupplier once(BooleanSupplier question) {
-        return new BooleanSupplier() {
-            private @Nullable Boolean answer;
-
-            @Override
-            public boolean getAsBoolean() {
-                @Nullable Boolean known = answer;
-                if (known == null) {
-                    known = question.getAsBoolean();
-                    answer = known;
-                }
-                return known;
-            }
-        };
     }
 
     /** By which rules of a policy a pod is placed; without roles if by none. */

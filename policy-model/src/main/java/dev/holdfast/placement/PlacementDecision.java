@@ -16,8 +16,13 @@ public interface PlacementDecision {
     /** The verdict on a node that is allowed. */
     int ALLOWED = 0;
 
-    /** Whether a policy covers the pod; if not, every node is allowed. */
+    /** Whether a policy covers the pod. */
     boolean applies();
+
+    /** Present if the scores are those of a pod without a policy. */
+    default Optional<LocalityDecision> locality() {
+        return Optional.empty();
+    }
 
     /** Whether it has an opinion on nodes; if not, all scores are 0. */
     default boolean hasScores() {
@@ -42,7 +47,7 @@ public interface PlacementDecision {
      */
     Optional<ReasonCode> refusal(int node);
 
-    /** A volume of the pod that is in use on a node which an enforced policy refuses. */
+    /** A volume of the pod that is in use on a node which is refused. */
     default Optional<VolumeInUse> refusedVolume() {
         return Optional.empty();
     }

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.IntUnaryOperator;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,7 +49,7 @@ final class PolicyPlacement {
     private final Exclusions exclusions;
     private final InterchangeableNodes alike;
     private final Kind[] kinds;
-    private final Optional<NodeRanking> ranking;
+    private final Optional<Supplier<NodeRanking>> ranking;
     private final Optional<Instant> drainedUntil;
     private final Optional<VolumeInUse> inUse;
 
@@ -368,7 +369,7 @@ final class PolicyPlacement {
     /** How good a node is. */
     NodeScore score(int node) {
         NodeScore ofKind = kind(node).score;
-        NodeScore usual = ranking.isPresent() ? ranking.get().addTo(ofKind, node) : ofKind;
+        NodeScore usual = ranking.isPresent() ? ranking.get().get().addTo(ofKind, node) : ofKind;
         return inUse.isPresent() ? usual.given(inUse.get(), view, node) : usual;
     }
 
@@ -387,7 +388,8 @@ final class PolicyPlacement {
             int last = nodeClass < 0 ? -1 : lastOfClass[nodeClass];
             boolean same =
                     last >= 0
-                            && (ranking.isEmpty() || ranking.get().areAlike(nodes[i], nodes[last]));
+                            && (ranking.isEmpty()
+                                    || ranking.get().get().areAlike(nodes[i], nodes[last]));
             scores[i] = same ? scores[last] : score(nodes[i]);
             if (nodeClass >= 0) {
                 lastOfClass[nodeClass] = i;
@@ -421,6 +423,13 @@ final class PolicyPlacement {
 
     int[] dataNodes() {
         return volumes.dataNodes();
+    }
+
+    /** Whether only a question has this policy, so that the extender does not. */
+    boolean isAssumed() {
+        return policy.policy().generated()
+                && policy.policy().kept().isEmpty()
+                && !policy.isEnforced();
     }
 
     boolean enforced() {

@@ -34,31 +34,13 @@ final class RefusalExplanation {
                                     "or raise max, or make the spread Preferred");
                     case VOLUME_ELSEWHERE ->
                             List.of("its volume cannot be attached there", "wait for a node");
-                    case NO_CURRENT_COPY ->
-                            List.of("no copy of its volume is there", "rebuild a copy there");
-                    case COPY_NOT_CURRENT ->
-                            List.of("the copy of its volume is out of date", "wait for it");
-                    case COPIES_UNKNOWN ->
-                            List.of(
-                                    "where the copies of its volume are is unknown",
-                                    "add the storage system's objects to what Holdfast reads");
+
                     case BETTER_ELSEWHERE, RACK_ELSEWHERE -> better(policy, id, code);
                     case GROUP_UNKNOWN ->
                             List.of(
                                     "the pod lacks the label or name that says whose data it holds",
                                     "add the label to the pod template");
-                    case STORAGE_DOWN ->
-                            Optional.ofNullable(node)
-                                    .flatMap(policy::missingDriver)
-                                    .map(driver ->
-                                            List.of(
-                                                    "the node does not have the CSI driver "
-                                                            + driver,
-                                                    "run that driver on the node"))
-                                    .orElse(
-                                            List.of(
-                                                    "its storage system is down there",
-                                                    "bring it back"));
+
                     case COPIES_OUTSIDE ->
                             List.of(
                                     "most copies of its volume are in another domain",
@@ -75,10 +57,40 @@ final class RefusalExplanation {
                                             + WellKnown.DRAINED_MEMBERS
                                             + " from its former node");
                     case NODE_LOST -> List.of(name + " is down for good", "replace the node");
-                    default -> List.of(code.text());
+                    default ->
+                            aboutVolumes(
+                                    code, Optional.ofNullable(node).flatMap(policy::missingDriver));
                 };
         return Reason.ofField(
                 code, said.getFirst(), policy.field(code), said.subList(1, said.size()));
+    }
+
+    /** The same for a rule about volumes that no policy has. */
+    static Reason ofVolumes(ReasonCode code, Optional<String> missingDriver) {
+        List<String> said = aboutVolumes(code, missingDriver);
+        return Reason.ofField(code, said.getFirst(), "", said.subList(1, said.size()));
+    }
+
+    private static List<String> aboutVolumes(ReasonCode code, Optional<String> missingDriver) {
+        return switch (code) {
+            case NO_CURRENT_COPY ->
+                    List.of("no copy of its volume is there", "rebuild a copy there");
+            case COPY_NOT_CURRENT ->
+                    List.of("the copy of its volume is out of date", "wait for it");
+            case COPIES_UNKNOWN ->
+                    List.of(
+                            "where the copies of its volume are is unknown",
+                            "add the storage system's objects to what Holdfast reads");
+            case STORAGE_DOWN ->
+                    missingDriver
+                            .map(driver ->
+                                    List.of(
+                                            "the node does not have the CSI driver " + driver,
+                                            "run that driver on the node"))
+                            .orElse(List.of("its storage system is down there", "bring it back"));
+            case RESTORING -> List.of("Stork is restoring its volume", "wait for the restore");
+            default -> List.of(code.text());
+        };
     }
 
     private static List<String> better(PolicyPlacement policy, int id, ReasonCode code) {

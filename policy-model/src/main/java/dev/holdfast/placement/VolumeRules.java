@@ -4,6 +4,7 @@ import dev.holdfast.policy.DataLocality;
 import dev.holdfast.policy.Role;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.replica.DataVolume;
+import dev.holdfast.replica.PodLocality;
 import dev.holdfast.replica.RoleContext;
 import dev.holdfast.replica.UsableNodes;
 import dev.holdfast.view.ClusterView;
@@ -28,6 +29,7 @@ final class VolumeRules {
     private final PodState pod;
 
     private final List<DataVolume> data = new ArrayList<>();
+    private final List<DataVolume> required;
     private final Topology topology;
     private final int within;
     private final BitSet lost;
@@ -48,6 +50,10 @@ final class VolumeRules {
             data.addAll(DataVolume.of(view, role, pod));
             data.removeIf(each -> each.unbound() || each.isElsewhere() || each.awaitsCopies());
         }
+        this.required =
+                role.dataLocality().mode() == DataLocality.Mode.Required
+                        ? data
+                        : PodLocality.required(view, pod);
         int domain = role.volume().within().flatMap(first::domain).orElse(-1);
         this.within = domain < topology.labelled() ? domain : -1;
         this.withinValues = this.within < 0 ? List.of() : valuesWithMostCopies();
@@ -82,11 +88,17 @@ final class VolumeRules {
 
     /** Why a Required dataLocality refuses the node; null when it does not. */
     @Nullable ReasonCode refusal(NodeState node) {
-        if (role.dataLocality().mode() != DataLocality.Mode.Required) {
-            return null;
-        }
-        for (DataVolume each : data) {
-            @Nullable ReasonCode refusal = notLocal(each, node);
+        return refusal(view, required, node);
+    }
+
+    /**
+     * Why a node will not do for a pod that needs a copy of each of these volumes; null when it
+     * does.
+     */
+    static @Nullable ReasonCode refusal(
+            ClusterView view, List<DataVolume> required, NodeState node) {
+        for (DataVolume each : required) {
+            @Nullable ReasonCode refusal = notLocal(view, each, node);
             if (refusal != null) {
                 return refusal;
             }
@@ -94,7 +106,8 @@ final class VolumeRules {
         return null;
     }
 
-    private @Nullable ReasonCode notLocal(DataVolume data, NodeState node) {
+    private static @Nullable ReasonCode notLocal(
+            ClusterView view, DataVolume data, NodeState node) {
         @Nullable VolumeState volume = data.volume();
         if (volume == null || data.unknownCause() != null) {
             return ReasonCode.COPIES_UNKNOWN;

@@ -1,5 +1,9 @@
 package dev.holdfast.policy;
 
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /** Whether members run where a current copy is. */
 @Doc("Whether members run where a current copy of every data volume is.")
 public record DataLocality(
@@ -18,6 +22,15 @@ public record DataLocality(
     public enum Mode {
         Required,
         Preferred,
-        Off
+        Off;
+
+        /** The mode of a label's value, in any case. */
+        public static Optional<Mode> of(@Nullable String value) {
+            return value == null
+                    ? Optional.empty()
+                    : Stream.of(values())
+                            .filter(mode -> mode.name().equalsIgnoreCase(value))
+                            .findFirst();
+        }
     }
 }

@@ -236,12 +236,25 @@ public final class WellKnown {
     public static final String PROTECT = "holdfast.dev/protect";
 
     /**
-     * Label of a namespace or a pod: {@link #PREFERRED} or {@link #OFF}. The webhook writes the
-     * first on the pods that it takes.
+     * Label of a namespace or a pod: a {@link DataLocality.Mode}. The webhook writes it on the pods
+     * that it takes.
      */
     public static final String LOCALITY = "holdfast.dev/locality";
 
-    /** Its value for pods without a policy that are to start beside their volumes. */
+    /**
+     * Annotation of a pod that has the label Required only from its namespace, and follows that.
+     */
+    public static final String LOCALITY_FROM = "holdfast.dev/locality-from";
+
+    /**
+     * Annotation of the webhook configuration, by which commands know the aliases of the scheduler.
+     */
+    public static final String SCHEDULER_ALIASES = "holdfast.dev/scheduler-aliases";
+
+    /**
+     * The value of {@link #LOCALITY} for pods without a policy that are to start beside their
+     * volumes.
+     */
     public static final String PREFERRED = "Preferred";
 
     /** The value of {@link #PROTECT} and {@link #LOCALITY} that leaves something out. */

@@ -46,6 +46,9 @@ public enum ReasonCode {
     /** Preemption: the victims must not be lost. */
     VICTIMS("HF1020", "the node's victims must not be lost"),
 
+    /** Stork restores a volume of the pod in place. */
+    RESTORING("HF1021", "Stork is restoring a volume of the pod"),
+
     /** The view is not complete. */
     VIEW_INCOMPLETE("HF2001", "view not yet complete"),
     /** The view is too old. */

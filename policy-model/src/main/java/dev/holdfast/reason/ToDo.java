@@ -1,6 +1,7 @@
 package dev.holdfast.reason;
 
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * What a person can do about a cause.
@@ -21,5 +22,10 @@ public record ToDo(String text, List<String> commands) {
     /** What a remedy says. */
     public static ToDo of(Remedy remedy) {
         return new ToDo(remedy.action(), remedy.command().stream().toList());
+    }
+
+    /** With its commands, for an event. */
+    public String inOneLine() {
+        return text + commands.stream().map(": "::concat).collect(Collectors.joining());
     }
 }

@@ -2,7 +2,6 @@ package dev.holdfast.replica;
 
 import dev.holdfast.policy.DataLocality;
 import dev.holdfast.policy.Domain;
-import dev.holdfast.policy.Role;
 import dev.holdfast.quorum.Assume;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
@@ -132,7 +131,8 @@ public final class UsableNodes {
 
     /** Whether a member may only run where its volumes have a copy. */
     static boolean needsLocalCopy(RoleContext role, PodState pod) {
-        return role.firstRole(pod).dataLocality().mode() == DataLocality.Mode.Required;
+        return role.firstRole(pod).dataLocality().mode() == DataLocality.Mode.Required
+                || !PodLocality.required(role.view(), pod).isEmpty();
     }
 
     /** Equal for pods that may restart on the same nodes. */
@@ -152,10 +152,7 @@ public final class UsableNodes {
      * @param assume how copies count whose state is unknown
      */
     static int[] forRestart(RoleContext role, PodState pod, Assume assume) {
-        Role first = role.firstRole(pod);
-
-        List<DataVolume> local =
-                needsLocalCopy(role, pod) ? DataVolume.of(role.view(), first, pod) : List.of();
+        List<DataVolume> local = PodLocality.required(role.view(), role.firstRole(pod), pod);
         List<NodeAffinity> affinities = new ArrayList<>(volumeAffinities(role.view(), pod));
         affinities.add(pod.constraints().affinity());
         Set<String> drivers = drivers(role.view(), pod);

@@ -2,10 +2,12 @@ package dev.holdfast.status;
 
 import dev.holdfast.policy.Domain;
 import dev.holdfast.replica.DataVolume;
+import dev.holdfast.replica.PodLocality;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.Topology;
+import dev.holdfast.view.VolumeState;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.Map;
@@ -51,6 +53,23 @@ public enum DataDistance {
                                 .min(Comparator.naturalOrder())
                                 .orElse(REMOTE))
                 .max(Comparator.naturalOrder());
+    }
+
+    /** Whether a node has a current copy of each such volume. */
+    public static boolean isBeside(ClusterView view, PodState pod, NodeState node) {
+        return on(view, pod, node).equals(Optional.of(BESIDE));
+    }
+
+    /**
+     * Whether a volume of a bound pod may have a current copy on its node, and its storage system
+     * does not tell.
+     */
+    public static boolean isUnknown(ClusterView view, PodState pod) {
+        return DataVolume.allOf(view, pod).stream()
+                .filter(data -> data.awaitsCopies() || PodLocality.mayAttract(data))
+                .anyMatch(data ->
+                        !(data.copies() instanceof VolumeState.Copies.Listed listed)
+                                || listed.mayHaveCurrent(pod.node().orElse("")));
     }
 
     private static DataDistance between(NodeState node, NodeState copy) {

@@ -1,8 +1,10 @@
 package dev.holdfast.view;
 
+import dev.holdfast.policy.DataLocality;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.PolicySpec.Enforcement;
 import java.util.Optional;
+import java.util.Set;
 
 /** One change of a cluster, as a watch reports it or a dump lists it. */
 public sealed interface Change {
@@ -71,12 +73,15 @@ public sealed interface Change {
     record HalfRead(String namespace, boolean half) implements Change {}
 
     /**
-     * The pods without a policy of a namespace get scores, or not.
+     * The locality of the pods without a policy in a namespace.
      *
      * @param namespace empty: each of which nothing else is said
-     * @param on empty: nothing is said of it any more
+     * @param mode empty: nothing is said of it any more
      */
-    record LocalityPut(String namespace, Optional<Boolean> on) implements Change {}
+    record LocalityPut(String namespace, Optional<DataLocality.Mode> mode) implements Change {}
+
+    /** The further names that Holdfast's kube-scheduler serves. */
+    record AliasesPut(Set<String> names) implements Change {}
 
     /** A policy is gone. */
     record PolicyGone(String namespace, String name) implements Change {}

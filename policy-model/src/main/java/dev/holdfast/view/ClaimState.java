@@ -11,6 +11,7 @@ import java.util.Optional;
  * @param selectedNode the node that a scheduler chose for its volume; empty once it is bound
  * @param deleted whether it goes when its pod goes: it is being deleted, or the pod owns it
  * @param created when it was created, seconds since the epoch; 0 when unknown
+ * @param restoring it has {@link StorkKey#RESTORING}
  */
 public record ClaimState(
         String namespace,
@@ -22,7 +23,8 @@ public record ClaimState(
         Optional<String> storageClass,
         boolean deleted,
         long created,
-        AccessModes access) {
+        AccessModes access,
+        boolean restoring) {
     /** The annotation by which kube-scheduler tells a provisioner where to make the volume. */
     public static final String SELECTED_NODE = "volume.kubernetes.io/selected-node";
 
@@ -49,7 +51,8 @@ public record ClaimState(
                 storageClass,
                 deleted,
                 0,
-                AccessModes.UNKNOWN);
+                AccessModes.UNKNOWN,
+                false);
     }
 
     /** {@code namespace/name}. */
@@ -74,7 +77,8 @@ public record ClaimState(
                 storageClass,
                 deleted,
                 created,
-                access);
+                access,
+                restoring);
     }
 
     /** The claim that is made in its place, which waits for a volume. */
@@ -94,6 +98,7 @@ public record ClaimState(
                 storageClass,
                 deleted,
                 created,
-                access);
+                access,
+                restoring);
     }
 }

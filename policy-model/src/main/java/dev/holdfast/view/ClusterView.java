@@ -1,5 +1,6 @@
 package dev.holdfast.view;
 
+import dev.holdfast.policy.DataLocality;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.policy.PolicySpec.Enforcement;
@@ -492,9 +493,19 @@ public final class ClusterView {
         return Optional.ofNullable(parts.protections.get(namespace));
     }
 
-    /** Whether pods without a policy get scores in a namespace; empty if nothing says so. */
-    public Optional<Boolean> locality(String namespace) {
+    /** The locality of the pods without a policy in a namespace; empty if nothing tells it. */
+    public Optional<DataLocality.Mode> locality(String namespace) {
         return parts.locality.of(namespace);
+    }
+
+    /** The same without what holds for all namespaces. */
+    public Optional<DataLocality.Mode> ownLocality(String namespace) {
+        return Optional.ofNullable(parts.locality.switches().get(namespace));
+    }
+
+    /** The further names that Holdfast's kube-scheduler serves, as far as they are known. */
+    public Set<String> aliases() {
+        return parts.aliases;
     }
 
     /** The other pods of a pod's controller, in no order. Quick where {@link #locality} is on. */

@@ -1,5 +1,6 @@
 package dev.holdfast.view;
 
+import dev.holdfast.policy.DataLocality;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -9,12 +10,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param switches by namespace; the empty name stands for all others
  */
-record LocalitySwitches(PersistentMap<String, Boolean> switches, Grouped<PodState> byOwner) {
+record LocalitySwitches(
+        PersistentMap<String, DataLocality.Mode> switches, Grouped<PodState> byOwner) {
 
     static final LocalitySwitches NONE =
             new LocalitySwitches(PersistentMap.empty(), Grouped.empty());
 
-    Optional<Boolean> of(String namespace) {
+    Optional<DataLocality.Mode> of(String namespace) {
         return Optional.ofNullable(switches.get(switches.containsKey(namespace) ? namespace : ""));
     }
 
@@ -22,8 +24,8 @@ record LocalitySwitches(PersistentMap<String, Boolean> switches, Grouped<PodStat
         String namespace = change.namespace();
         LocalitySwitches next =
                 new LocalitySwitches(
-                        change.on()
-                                .map(on -> switches.with(namespace, on))
+                        change.mode()
+                                .map(mode -> switches.with(namespace, mode))
                                 .orElseGet(() -> switches.without(namespace)),
                         byOwner);
         for (String each : namespace.isEmpty() ? pods.names() : List.of(namespace)) {
@@ -59,7 +61,8 @@ record LocalitySwitches(PersistentMap<String, Boolean> switches, Grouped<PodStat
     }
 
     private boolean isIndexed(PodState pod) {
-        return pod.owner().isPresent() && of(pod.namespace()).orElse(false);
+        return pod.owner().isPresent()
+                && of(pod.namespace()).filter(mode -> mode != DataLocality.Mode.Off).isPresent();
     }
 
     private static String ownerOf(PodState pod) {

@@ -56,6 +56,7 @@ final class NextView {
 
     BoundPods bound = BoundPods.NONE;
     LocalitySwitches locality = LocalitySwitches.NONE;
+    Set<String> aliases = Set.of();
 
     /** For the namespaces that {@link #search} was called for. */
     private PersistentMap<String, LabelSearch> searches = PersistentMap.empty();
@@ -85,6 +86,7 @@ final class NextView {
         waiting = before.waiting;
         bound = before.bound;
         locality = before.locality;
+        aliases = before.aliases;
         idleClaims = before.idleClaims;
         claimByVolume = before.claimByVolume;
         searches = before.searches;
@@ -212,6 +214,7 @@ final class NextView {
                             enforcement.isPresent()
                                     ? protections.with(namespace, enforcement.get())
                                     : protections.without(namespace);
+            case Change.AliasesPut(var names) -> aliases = Set.copyOf(names);
             case Change.LocalityPut put -> locality = locality.with(put, pods);
             case Change.HalfRead(String namespace, boolean half) ->
                     halfRead =

@@ -1,5 +1,6 @@
 package dev.holdfast.view;
 
+import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.Replication;
 import dev.holdfast.policy.WellKnown;
 import java.util.Arrays;
@@ -45,18 +46,31 @@ public final class PodAnnotations {
         return !OWN.contains(key);
     }
 
-    /** All that may be kept of one pod; or only its wait, if they are too long together. */
+    /**
+     * All that may be kept of one pod. If they are too long together, only those that Holdfast
+     * reads by name stay.
+     */
     public static Map<String, String> bounded(Map<String, String> kept) {
-        int length = 0;
-        for (var annotation : kept.entrySet()) {
-            length += annotation.getKey().length() + annotation.getValue().length();
-        }
-        if (length <= MOST) {
+        if (length(kept) <= MOST) {
             return Map.copyOf(kept);
         }
         Map<String, String> few = new HashMap<>(kept);
-        few.keySet().retainAll(Set.of(WellKnown.AWAITS_POLICY, WellKnown.PLACED_BY));
+        few.keySet()
+                .removeIf(key ->
+                        !key.startsWith(DataPlacementPolicy.GROUP + "/")
+                                && !key.startsWith(StorkKey.PREFIX));
+        if (length(few) > MOST) {
+            few.keySet().retainAll(Set.of(WellKnown.AWAITS_POLICY, WellKnown.PLACED_BY));
+        }
         return Map.copyOf(few);
+    }
+
+    private static int length(Map<String, String> annotations) {
+        int length = 0;
+        for (var annotation : annotations.entrySet()) {
+            length += annotation.getKey().length() + annotation.getValue().length();
+        }
+        return length;
     }
 
     /** Whether an annotation with this value may be kept: it is neither long nor JSON. */

@@ -35,6 +35,9 @@ public record PodNeeds(
     /** Among {@link #notModelled} where a pod without claims may write data to its node. */
     public static final String HOST_DATA = "its data in a hostPath";
 
+    /** Among {@link #notModelled} where a pod has scheduling gates. */
+    public static final String GATES = "its schedulingGates";
+
     /** A pod that asks for nothing. */
     public static final PodNeeds NONE = new PodNeeds(Map.of(), List.of(), List.of(), false);
 
@@ -73,6 +76,11 @@ public record PodNeeds(
         public boolean displaces(Priority other) {
             return preempts && value > other.value;
         }
+    }
+
+    /** Whether a scheduling gate keeps the pod from all nodes. */
+    public boolean isGated() {
+        return notModelled.contains(GATES);
     }
 
     /** Among {@link #notModelled} where a pod names a scheduler that is none of the usual. */

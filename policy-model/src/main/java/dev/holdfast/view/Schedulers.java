@@ -8,6 +8,7 @@ import java.util.Set;
  * The schedulers of a cluster, by the names that pods call them.
  *
  * @param own the kube-scheduler that the pod webhook gives to members; empty where it gives none
+ * @param aliases further names that {@code own} serves
  * @param replaced those that {@code own} takes the place of
  * @param asking others that ask Holdfast about pods that request {@link WellKnown#MEMBER}
  * @param state whether {@code own} works
@@ -15,6 +16,7 @@ import java.util.Set;
  */
 public record Schedulers(
         String own,
+        Set<String> aliases,
         Set<String> replaced,
         Set<String> asking,
         State state,
@@ -49,12 +51,13 @@ public record Schedulers(
         }
     }
 
-    /** Without a known mismatch. */
+    /** Without aliases, and without a known mismatch. */
     public Schedulers(String own, Set<String> replaced, Set<String> asking, State state) {
-        this(own, replaced, asking, state, Optional.empty());
+        this(own, Set.of(), replaced, asking, state, Optional.empty());
     }
 
     public Schedulers {
+        aliases = Set.copyOf(aliases);
         replaced = Set.copyOf(replaced);
         asking = Set.copyOf(asking);
     }
@@ -68,19 +71,34 @@ public record Schedulers(
                 State.UNWATCHED);
     }
 
+    /** Those of the default installation, for a command, which does not know the configuration. */
+    public static Schedulers usualIn(ClusterView view) {
+        return of(WellKnown.SCHEDULER).alsoCalled(view.aliases());
+    }
+
+    /** The same with these aliases. */
+    public Schedulers alsoCalled(Set<String> names) {
+        return new Schedulers(own, names, replaced, asking, state, mismatch);
+    }
+
+    /** Whether our own kube-scheduler serves this name. */
+    public boolean isOwn(String scheduler) {
+        return scheduler.equals(own) || aliases.contains(scheduler);
+    }
+
     /** The same in another state. */
     public Schedulers in(State now) {
-        return new Schedulers(own, replaced, asking, now, mismatch);
+        return new Schedulers(own, aliases, replaced, asking, now, mismatch);
     }
 
     /** The same with what is known of the versions. */
     public Schedulers with(Optional<Mismatch> found) {
-        return new Schedulers(own, replaced, asking, state, found);
+        return new Schedulers(own, aliases, replaced, asking, state, found);
     }
 
     /** Whether the pod webhook writes {@link #own} in place of this name. */
     public boolean replaces(String scheduler) {
-        return !own.isEmpty() && replaced.contains(scheduler);
+        return !own.isEmpty() && replaced.contains(scheduler) && !aliases.contains(scheduler);
     }
 
     /** Whether Holdfast is asked about the pod that is made in the place of this member. */
@@ -90,7 +108,7 @@ public record Schedulers(
 
     /** Whether the scheduler of a pod asks Holdfast where to run it. */
     public boolean asksAbout(PodState pod) {
-        return pod.scheduler().equals(own)
+        return isOwn(pod.scheduler())
                 || pod.scheduler().equals(WellKnown.SCHEDULER)
                 || (pod.marked() && asking.contains(pod.scheduler()));
     }
@@ -100,9 +118,7 @@ public record Schedulers(
      * installation is known not to, by its name and its Lease.
      */
     public boolean mayNeedMarker(String scheduler) {
-        return !(scheduler.equals(own)
-                        && own.equals(WellKnown.SCHEDULER)
-                        && state != State.UNWATCHED)
+        return !(isOwn(scheduler) && own.equals(WellKnown.SCHEDULER) && state != State.UNWATCHED)
                 || asking.contains(scheduler);
     }
 }

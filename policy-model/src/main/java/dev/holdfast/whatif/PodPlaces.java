@@ -3,13 +3,14 @@ package dev.holdfast.whatif;
 import dev.holdfast.fit.NodeFit;
 import dev.holdfast.fit.Obstacle;
 import dev.holdfast.fit.Obstacle.Kind;
-import dev.holdfast.placement.LocalityDecision;
+import dev.holdfast.placement.LocalityLimits;
 import dev.holdfast.placement.Placement;
 import dev.holdfast.placement.PlacementDecision;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.reason.Kubectl;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ToDo;
+import dev.holdfast.replica.PodLocality;
 import dev.holdfast.replica.UsableNodes;
 import dev.holdfast.replica.VolumeInUse;
 import dev.holdfast.view.Change;
@@ -122,7 +123,10 @@ public final class PodPlaces {
 
     /** The same with the room that is left after other pods were placed. */
     public static PodPlaces of(ClusterView view, NodeFit room, PodState pod, Instant now) {
-        PodState waiting = pod.isPending() ? pod.reservedOn(Optional.empty()) : WhatIf.waiting(pod);
+        PodState waiting =
+                pod.isPending()
+                        ? pod.reservedOn(Optional.empty())
+                        : WhatIf.waiting(PodLocality.relabelled(view, pod));
         boolean known = waiting.equals(view.pod(pod.namespace(), pod.name()));
         ClusterView with = known ? view : view.apply(new Change.PodPut(waiting));
         return new PodPlaces(
@@ -134,9 +138,11 @@ public final class PodPlaces {
                 VolumeInUse.of(view, pod));
     }
 
-    /** The answer of the extender where the pod's policies are only assumed, and locality is on. */
-    public PodPlaces byLocality() {
-        return new PodPlaces(view, room, pod, now, new LocalityDecision(view, pod), inUse);
+    /** What is good for the pod's database, where the extender has no policy for it. */
+    public PodPlaces byPolicies() {
+        return decision.locality().isEmpty()
+                ? this
+                : new PodPlaces(view, room, pod, now, Placement.byPolicies(view, pod, now), inUse);
     }
 
     /** Orders nodes from the worst to the best. */
@@ -295,6 +301,7 @@ public final class PodPlaces {
                 .filter(one -> one.allowedByPolicy() && !given.contains(one.node.name()))
                 .min(Comparator.comparing((OfNode one) -> hardest(one).kind()))
                 .map(this::remove)
+                .or(this::byLimits)
                 .or(this::byPolicy)
                 .or(() -> VolumeObstacles.of(view, pod))
                 .or(() ->
@@ -336,6 +343,14 @@ public final class PodPlaces {
                 + (UsableNodes.volumeAffinities(view, pod).isEmpty()
                         ? ", or add a node that is apart from it"
                         : "");
+    }
+
+    private Optional<ToDo> byLimits() {
+        return Optional.of(new LocalityLimits(view, pod))
+                .filter(limits ->
+                        !limits.isEmpty()
+                                && nodes.stream().anyMatch(one -> one.obstacle().isEmpty()))
+                .map(LocalityLimits::wayOut);
     }
 
     /** What the policy says of a node that Kubernetes would take. */

@@ -3,6 +3,7 @@ package dev.holdfast.placement;
 import static dev.holdfast.policy.Amount.Word.One;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.policy.DataLocality;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.status.DataDistance;
@@ -12,6 +13,7 @@ import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.NodeState;
+import dev.holdfast.view.PodNeeds;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.VolumeState;
 import java.util.List;
@@ -36,7 +38,7 @@ final class LocalityTest {
         return new SmallCluster()
                 .nodes("a1", "a2", "b1", "b2", "c1", "c2")
                 .db(pods)
-                .put(new Change.LocalityPut("ns", Optional.of(true)));
+                .put(new Change.LocalityPut("ns", Optional.of(DataLocality.Mode.Preferred)));
     }
 
     private static SmallCluster single(boolean member) {
@@ -164,8 +166,13 @@ final class LocalityTest {
                         List.of(
                                 single(false).put(new Change.LocalityPut("ns", Optional.empty())),
                                 single(false)
-                                        .put(new Change.LocalityPut("", Optional.of(true)))
-                                        .put(new Change.LocalityPut("ns", Optional.of(false))),
+                                        .put(
+                                                new Change.LocalityPut(
+                                                        "",
+                                                        Optional.of(DataLocality.Mode.Preferred)))
+                                        .put(
+                                                new Change.LocalityPut(
+                                                        "ns", Optional.of(DataLocality.Mode.Off))),
                                 single(false)
                                         .change(
                                                 "db-0",
@@ -201,7 +208,9 @@ final class LocalityTest {
                         .change(NodeState::cordoned, "a1", "b1")
                         .policy("p", "{selector: {}, roles: [{" + SPREAD + "}]}");
 
-        assertThat(order(cluster, "db-0")).contains("c1 c2").doesNotContain("> c1");
+        assertThat(List.of(best(cluster, "db-0"), best(cluster, "db-1")))
+                .extracting(node -> node.charAt(0))
+                .containsOnly('a', 'b');
     }
 
     @Test
@@ -214,22 +223,45 @@ final class LocalityTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aSiblingThatMayBeOnItsWayLeavesTheChoiceToKubeScheduler(boolean parallel) {
+    @ValueSource(strings = {"gated", "stuck", "without a volume", "terminating"})
+    void aSiblingThatIsNotAboutToStartTakesNoCopy(String how) {
         SmallCluster cluster =
                 cluster("db-0", "db-1")
+                        .claimingOwner(true, "data")
                         .replicated("db-1", One, "a1")
-                        .claimingOwner(parallel, "data");
-        PodState pod = cluster.pod("db-1");
-        assertThat(order(cluster, "db-1")).isEqualTo("none");
+                        .replicated("db-0", One, "a1")
+                        .change("db-1", pod -> pod.created = Answers.NOW.getEpochSecond());
+        assertThat(best(cluster, "db-1")).isNotEqualTo("a1");
 
-        // The view is behind kube-scheduler.
-        cluster.put(new Change.PodGone("ns", "db-0")).put(new Change.PodGone("ns", "db-1"));
-        assertThat(order(cluster.view(), pod)).isEqualTo("none");
-        assertThat(order(cluster.view().apply(new Change.StatefulSetGone("ns", "db")), pod))
-                .isEqualTo("none");
+        cluster.change(
+                "db-0",
+                pod -> {
+                    switch (how) {
+                        case "gated" ->
+                                pod.needs =
+                                        new PodNeeds(
+                                                Map.of(),
+                                                List.of(),
+                                                List.of(PodNeeds.GATES),
+                                                false);
+                        case "stuck" -> pod.unschedulable = "0/6 nodes are available";
+                        case "terminating" -> pod.terminating = true;
+                        default -> pod.claims = List.of(new PodState.Mount("data", "to-come"));
+                    }
+                });
 
-        assertThat(order(cluster.db("db-0@b1").view(), pod)).startsWith("a1 >");
+        assertThat(order(cluster, "db-1")).startsWith("a1 >");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCopyThatMayBeCurrentAttractsAlsoWhereNoneIsKnownToBe(boolean member) {
+        SmallCluster cluster =
+                single(member)
+                        .copy("db-0", "a1", VolumeState.Copy.State.Unknown)
+                        .copy("db-0", "b1", VolumeState.Copy.State.Stale);
+
+        assertThat(order(cluster, "db-0")).startsWith("a1 >");
     }
 
     /** Three pods, each with copies in two of the three zones: every such layout. */

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.policy.Amount;
+import dev.holdfast.policy.DataLocality;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.replica.VolumeInUse;
 import dev.holdfast.testkit.Answers;
@@ -35,7 +36,7 @@ final class VolumeInUseTest {
                     .db("db-old@c1", "db-new")
                     .replicated("db-old", Amount.Word.One, "a1", "b1")
                     .mount("db-new", CLAIM)
-                    .put(new Change.LocalityPut("ns", Optional.of(true)));
+                    .put(new Change.LocalityPut("ns", Optional.of(DataLocality.Mode.Preferred)));
 
     private PlacementDecision decision() {
         return Answers.place(cluster, "db-new");

@@ -153,7 +153,8 @@ final class ScaleUpTest {
                                         Optional.empty(),
                                         false,
                                         claimCreated,
-                                        AccessModes.ONE_NODE)))
+                                        AccessModes.ONE_NODE,
+                                        false)))
                 .change(
                         "db-3",
                         pod -> {

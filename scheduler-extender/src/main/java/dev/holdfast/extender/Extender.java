@@ -1,9 +1,12 @@
 package dev.holdfast.extender;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.holdfast.eviction.Eviction;
 import dev.holdfast.placement.PlacementDecision;
 import dev.holdfast.policy.document.Printable;
 import dev.holdfast.reason.ReasonCode;
+import dev.holdfast.replica.PodLocality;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyWait;
@@ -18,8 +21,7 @@ import java.util.function.Supplier;
 
 /**
  * The verbs of a kube-scheduler extender, from body to answer. May be called from any thread and
- * any number of times: nothing is kept but a table of node names and the pod read last. What a body
- * does wrong is answered with 400, never thrown.
+ * any number of times. What a body does wrong is answered with 400, never thrown.
  */
 public final class Extender {
     private final Supplier<ViewState> views;
@@ -28,6 +30,8 @@ public final class Extender {
     private final FailurePolicy failurePolicy;
     private final InstantSource clock;
     private final ClosedNodes closedNodes;
+    private final Optional<ViewLag> lag;
+    private final RecentChoices choices = new RecentChoices();
     private final PodMemory pods = new PodMemory();
     private volatile NodeTable table = NodeTable.of(ClusterView.EMPTY);
 
@@ -36,22 +40,28 @@ public final class Extender {
      * @param clock tells how long a pod has waited, and how long a node has been NotReady
      */
     public Extender(Supplier<ViewState> views, InstantSource clock, FailurePolicy failurePolicy) {
-        this(views, clock, failurePolicy, ClosedNodes.NONE);
+        this(views, clock, failurePolicy, ClosedNodes.NONE, Optional.empty());
     }
 
-    /** The same beside other schedulers. */
+    /**
+     * The same beside other schedulers.
+     *
+     * @param lag present for a watched cluster
+     */
     public Extender(
             Supplier<ViewState> views,
             InstantSource clock,
             FailurePolicy failurePolicy,
-            ClosedNodes closedNodes) {
+            ClosedNodes closedNodes,
+            Optional<ViewLag> lag) {
         this(
                 views,
                 (view, pod, effort) -> effort.decide(view, pod, clock.instant()),
                 (view, victims) -> Eviction.mayPreempt(view, victims, clock.instant()),
                 failurePolicy,
                 clock,
-                closedNodes);
+                closedNodes,
+                lag);
     }
 
     /** With other rules than the engine's, for tests of the protocol. */
@@ -60,7 +70,14 @@ public final class Extender {
             PlacementRules rules,
             VictimCheck victims,
             FailurePolicy failurePolicy) {
-        this(views, rules, victims, failurePolicy, InstantSource.system(), ClosedNodes.NONE);
+        this(
+                views,
+                rules,
+                victims,
+                failurePolicy,
+                InstantSource.system(),
+                ClosedNodes.NONE,
+                Optional.empty());
     }
 
     private Extender(
@@ -69,8 +86,10 @@ public final class Extender {
             VictimCheck victims,
             FailurePolicy failurePolicy,
             InstantSource clock,
-            ClosedNodes closedNodes) {
+            ClosedNodes closedNodes,
+            Optional<ViewLag> lag) {
         this.clock = clock;
+        this.lag = lag;
         this.closedNodes = closedNodes;
         this.views = views;
         this.rules = rules;
@@ -93,6 +112,9 @@ public final class Extender {
         } catch (BadRequest e) {
             return Optional.of(unreadableFilter(e));
         }
+        if (isBehind(state, args.pod())) {
+            return afterWait(args.pod(), effort, () -> filter(body, effort));
+        }
         return switch (state) {
             case ViewState.Ready(ClusterView view) when isHeld(args.pod()) ->
                     Optional.of(hold(names, args, view));
@@ -104,6 +126,19 @@ public final class Extender {
                     Optional.of(notReady(text(ReasonCode.VIEW_INCOMPLETE, reason), args));
             case ViewState.Stale stale -> Optional.of(filterOnStaleView(args, stale));
         };
+    }
+
+    private boolean isBehind(ViewState state, PodState pod) {
+        return state instanceof ViewState.Ready && lag.filter(its -> its.isBehind(pod)).isPresent();
+    }
+
+    private Optional<ExtenderAnswer> afterWait(
+            PodState pod, WorkLimit effort, Supplier<Optional<ExtenderAnswer>> again) {
+        if (effort == WorkLimit.QUICK) {
+            return Optional.empty();
+        }
+        lag.orElseThrow().await(pod);
+        return again.get();
     }
 
     private boolean isHeld(PodState pod) {
@@ -168,7 +203,7 @@ public final class Extender {
                     : notReady(ReasonCode.POLICY_PENDING.text(), args);
         }
         ExtenderAnswer answer =
-                (decision.applies() && decision.enforced()) || !closed.isEmpty()
+                decision.enforced() || !closed.isEmpty()
                         ? FilterAnswer.judged(names, args, decision, closed, failurePolicy)
                         : FilterAnswer.all(
                                 decision.applies() ? ExtenderOutcome.OK : ExtenderOutcome.NO_POLICY,
@@ -179,7 +214,9 @@ public final class Extender {
     /** Policies that warn refuse nothing, whatever else is not known. */
     private boolean mayRunAnywhere(PodState pod, Optional<ClusterView> policies) {
         return policies.map(view ->
-                        !view.mayRefuse(pod) && !PolicyWait.lacksPolicy(view, pod, clock.instant()))
+                        !view.mayRefuse(pod)
+                                && !PodLocality.isRequired(view, pod)
+                                && !PolicyWait.lacksPolicy(view, pod, clock.instant()))
                 .orElse(false);
     }
 
@@ -237,8 +274,14 @@ public final class Extender {
         } catch (BadRequest e) {
             return Optional.of(ExtenderAnswer.badRequest("prioritize", e));
         }
+        if (isBehind(state, args.pod())) {
+            return afterWait(args.pod(), effort, () -> prioritize(body, effort));
+        }
         return state instanceof ViewState.Ready(ClusterView view)
-                ? rules.decide(view, args.pod(), effort)
+                ? rules.decide(
+                                choices.applied(view, args.pod(), clock.instant()),
+                                args.pod(),
+                                effort)
                         .map(decision -> prioritize(names, args, view, decision))
                 : Optional.of(PrioritizeAnswer.none(ExtenderOutcome.NOT_READY, args));
     }
@@ -247,7 +290,21 @@ public final class Extender {
             NodeTable names, ExtenderArgs args, ClusterView view, PlacementDecision decision) {
         return isPending(decision, view, args.pod())
                 ? PrioritizeAnswer.none(ExtenderOutcome.NOT_READY, args)
-                : PrioritizeAnswer.of(names, args, decision);
+                : PrioritizeAnswer.of(
+                        names,
+                        args,
+                        decision,
+                        best -> {
+                            if (lag.isPresent()
+                                    && decision.locality()
+                                            .filter(its -> its.abstention().isEmpty())
+                                            .isPresent()) {
+                                choices.add(
+                                        args.pod(),
+                                        requireNonNull(view.node(best)).name(),
+                                        clock.instant());
+                            }
+                        });
     }
 
     /**

@@ -106,7 +106,7 @@ final class Preemption {
     /** What filter says about the candidates when all of them are offered together. */
     private List<Optional<ReasonCode>> refusals(
             List<Candidate> candidates, ClusterView view, PlacementDecision decision) {
-        if (!decision.applies() || !decision.enforced()) {
+        if (!decision.enforced()) {
             return Collections.nCopies(candidates.size(), Optional.empty());
         }
         int[] ids =

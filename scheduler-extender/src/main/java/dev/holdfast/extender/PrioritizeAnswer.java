@@ -2,6 +2,8 @@ package dev.holdfast.extender;
 
 import dev.holdfast.placement.PlacementDecision;
 import java.nio.charset.StandardCharsets;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
 
 /**
  * Writes extender/v1 HostPriorityList: a bare array of {@code {"Host":"n","Score":5}}.
@@ -33,8 +35,13 @@ final class PrioritizeAnswer {
         return ExtenderAnswer.json(outcome, body, args.pod().key(), args.nodes().count());
     }
 
-    /** How good the nodes are; one that the view does not know gets 0. */
-    static ExtenderAnswer of(NodeTable table, ExtenderArgs args, PlacementDecision decision) {
+    /**
+     * How good the nodes are; one that the view does not know gets 0.
+     *
+     * @param best is told the id of the first node with the top score
+     */
+    static ExtenderAnswer of(
+            NodeTable table, ExtenderArgs args, PlacementDecision decision, IntConsumer best) {
         if (!decision.hasScores()) {
             return none(ExtenderOutcome.NO_POLICY, args);
         }
@@ -46,6 +53,11 @@ final class PrioritizeAnswer {
             scores[i] = (byte) Math.clamp(scores[i], 0, MAX_SCORE);
             least = Math.min(least, scores[i]);
         }
+        IntStream.range(0, scores.length)
+                .filter(i -> scores[i] == MAX_SCORE)
+                .map(nodes::known)
+                .findFirst()
+                .ifPresent(best);
         byte[] answer =
                 nodes.count() > ExtenderAnswer.READABLE
                         ? better(table, nodes, scores, least)

@@ -3,12 +3,14 @@ package dev.holdfast.extender;
 import dev.holdfast.extender.BadRequest.Kind;
 import dev.holdfast.view.PodAnnotations;
 import dev.holdfast.view.PodState;
+import dev.holdfast.view.Schedulers;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
@@ -32,6 +34,7 @@ final class RequestPodReader {
     private PodState.@Nullable Owner owner;
     private @Nullable String node;
     private @Nullable String nominatedNode;
+    private String scheduler = Schedulers.DEFAULT;
     private boolean ready;
     private long readySince;
     private long created;
@@ -68,6 +71,7 @@ final class RequestPodReader {
                     fields.owner = Optional.ofNullable(owner);
                     fields.node = Optional.ofNullable(node);
                     fields.reservedNode = Optional.ofNullable(nominatedNode);
+                    fields.scheduler = scheduler;
                     fields.ready = ready;
                     fields.readySince = readySince;
                     fields.created = created;
@@ -163,6 +167,10 @@ final class RequestPodReader {
         String at = path + ".spec." + key;
         switch (key) {
             case "nodeName" -> node = emptyToNull(in.text(at));
+            case "schedulerName" ->
+                    scheduler =
+                            Objects.requireNonNullElse(
+                                    emptyToNull(in.text(at)), Schedulers.DEFAULT);
             case "volumes" -> in.each(at, this::readVolume);
             default -> {
                 return constraints.read(key, at, MAX_ENTRIES);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdfast.view.ViewState;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,7 +19,8 @@ final class ClosedNodesTest {
                 () -> new ViewState.Ready(Fixture.view("n0", "n1")),
                 InstantSource.system(),
                 failurePolicy,
-                (_, _, victims) -> victims.contains("large") ? Set.of() : Set.of("n0", "gone"));
+                (_, _, victims) -> victims.contains("large") ? Set.of() : Set.of("n0", "gone"),
+                Optional.empty());
     }
 
     private static JsonNode filter(String... offered) {

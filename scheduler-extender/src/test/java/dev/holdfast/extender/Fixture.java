@@ -119,7 +119,7 @@ final class Fixture {
 
         @Override
         public boolean enforced() {
-            return enforced;
+            return involved && enforced;
         }
 
         @Override

@@ -23,14 +23,17 @@ import picocli.CommandLine.Spec;
 
 /** A command that stops a member, and so asks the engine first. */
 abstract class JudgedCommand implements Callable<Integer> {
-    @Spec private CommandSpec spec;
-    @Mixin private MemberOptions target = new MemberOptions();
-    @Mixin private ClusterReaderOptions reader = new ClusterReaderOptions();
+    @Spec CommandSpec spec;
+    @Mixin MemberOptions target = new MemberOptions();
+    @Mixin ClusterReaderOptions reader = new ClusterReaderOptions();
 
     @Option(
             names = {"-y", "--yes"},
-            description = "do not ask before data is deleted; it overrides no refusal")
-    private boolean yes;
+            description = "do not ask first; it overrides no refusal")
+    boolean yes;
+
+    /** The argument that names the member. */
+    abstract String name();
 
     /** What it would do in a dump. */
     abstract MoveDecision.Go decide(Questions dump, PodName pod) throws CommandFailed, Unanswerable;
@@ -40,7 +43,7 @@ abstract class JudgedCommand implements Callable<Integer> {
             throws CommandFailed, Unanswerable;
 
     @Override
-    public Integer call() throws CommandFailed, Unanswerable {
+    public final Integer call() throws CommandFailed, Unanswerable {
         PrintWriter out = spec.commandLine().getOut();
         PrintWriter err = spec.commandLine().getErr();
         reader.check();
@@ -49,7 +52,14 @@ abstract class JudgedCommand implements Callable<Integer> {
                     ExitCode.USAGE,
                     "--state, --policy and --now do not describe the running cluster; leave them out, or add --dry-run");
         }
-        PodName pod = reader.podName(target.pod);
+        int exitCode = act(out, err);
+        out.flush();
+        return exitCode;
+    }
+
+    /** Does it once the options are checked, and returns the exit code. */
+    int act(PrintWriter out, PrintWriter err) throws CommandFailed, Unanswerable {
+        PodName pod = reader.podName(name());
         if (reader.isLive()) {
             try (KubernetesClient client = reader.cluster().client(1)) {
                 MemberSteps steps = target.steps(new ApiServerMember(client, pod), out);
@@ -59,7 +69,6 @@ abstract class JudgedCommand implements Callable<Integer> {
             Questions dump = reader.asked(reader.read(err), _ -> false, err);
             out.print(MoveText.plan(dump.databases().view(), decide(dump, pod), Map.of()).text());
         }
-        out.flush();
         return ExitCode.OK;
     }
 }

@@ -9,15 +9,11 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 import picocli.CommandLine.TypeConversionException;
 
-/** The member that a command is about, and the options that all three commands have. */
+/** The options that all three commands about a member have. */
 final class MemberOptions {
-    @Parameters(
-            paramLabel = "NAMESPACE/POD",
-            description = "the member; POD alone is one of -n or of the context")
-    String pod = "";
+    static final String POD = "the member; POD alone is one of -n or of the context";
 
     @Option(names = "--dry-run", description = "only say what would be done")
     boolean dryRun;
@@ -27,7 +23,7 @@ final class MemberOptions {
             paramLabel = "DURATION",
             converter = Timeout.class,
             description = "how long to wait in all, for example 90s or 2h (default: 30m)")
-    private Duration timeout = Duration.ofMinutes(30);
+    Duration timeout = Duration.ofMinutes(30);
 
     static final class Timeout implements ITypeConverter<Duration> {
         @Override

@@ -1,34 +1,142 @@
 package dev.holdfast.app.act;
 
+import dev.holdfast.controller.SchedulerWatch;
+import dev.holdfast.controller.webhook.InstalledLocality;
 import dev.holdfast.dryrun.PodName;
 import dev.holdfast.dryrun.Questions;
 import dev.holdfast.dryrun.Unanswerable;
 import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.exit.ExitCode;
 import dev.holdfast.move.check.MoveDecision;
+import dev.holdfast.operations.drain.RestartPlan;
+import dev.holdfast.operations.drain.RestartSession;
 import dev.holdfast.operations.move.MemberMove;
 import dev.holdfast.operations.move.MemberSteps;
 import dev.holdfast.operations.move.MoveEnvironment;
 import dev.holdfast.operations.move.MoveText;
+import dev.holdfast.view.Change;
+import dev.holdfast.view.Schedulers;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.PrintWriter;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** {@code holdfast move}. */
 @Command(
         name = "move",
-        header = "Move one member to a better node",
+        header = "Move a member to a better node, or pods to their copies",
         description =
                 "Gives a member a better place. Where its volumes cannot follow, it deletes them"
-                        + " after asking, and the other members fill the new ones.",
+                        + " after asking, and the other members fill the new ones. With --to-copies it restarts pods beside their volumes, and deletes none.",
         footerHeading = "%nExamples:%n",
-        footer = {"  holdfast move db/pay-1 --dry-run", "  holdfast move db/pay-1"},
+        footer = {
+            "  holdfast move db/pay-1 --dry-run",
+            "  holdfast move db/pay-1",
+            "  holdfast move --to-copies -A"
+        },
         mixinStandardHelpOptions = true)
 public final class MoveCommand extends JudgedCommand {
+    @Parameters(arity = "0..1", paramLabel = "NAMESPACE/POD", description = MemberOptions.POD)
+    private String name = "";
+
+    @Option(
+            names = "--to-copies",
+            description =
+                    "restart the pod, or those of -n or -A, where that brings them beside a copy of their volumes; --timeout is then for each pod")
+    private boolean toCopies;
+
+    @Option(
+            names = "--delete-emptydir-data",
+            description = "with --to-copies: also restart pods that have an emptyDir")
+    private boolean emptyDirs;
+
     @Option(
             names = "--trust-new-volumes",
             description =
                     "delete data although the other members' volumes are less than a day old, and no report calls one of them current")
     private boolean trustsNewVolumes;
+
+    @Override
+    String name() {
+        return name;
+    }
+
+    @Override
+    int act(PrintWriter out, PrintWriter err) throws CommandFailed, Unanswerable {
+        if (toCopies) {
+            return toCopies(choice(), out, err);
+        }
+        if (name.isEmpty() || emptyDirs) {
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    emptyDirs
+                            ? "--delete-emptydir-data needs --to-copies"
+                            : "name a member as NAMESPACE/POD, or add --to-copies");
+        }
+        return super.act(out, err);
+    }
+
+    private RestartPlan.Choice choice() throws CommandFailed, Unanswerable {
+        boolean all = spec.commandLine().getParseResult().hasMatchedOption("-A");
+        if (all != (name.isEmpty() && reader.namespace().isEmpty())) {
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    "say which pods with one of NAMESPACE/POD, -n NAMESPACE and -A");
+        }
+        if (name.isEmpty()) {
+            return new RestartPlan.Choice(
+                    reader.namespace().orElse(""), Optional.empty(), emptyDirs);
+        }
+        PodName pod = reader.podName(name);
+        return new RestartPlan.Choice(pod.namespace(), Optional.of(pod.name()), emptyDirs);
+    }
+
+    private int toCopies(RestartPlan.Choice choice, PrintWriter out, PrintWriter err)
+            throws CommandFailed, Unanswerable {
+        if (!reader.isLive()) {
+            return print(RestartPlan.of(read(choice, err), choice, Optional.empty()), out);
+        }
+        try (KubernetesClient client = reader.cluster().client(0)) {
+            List<Change> settings = InstalledLocality.read(client).settings();
+            return target.dryRun
+                    ? print(
+                            RestartPlan.of(
+                                    read(choice, err).supposing(settings), choice, absence(client)),
+                            out)
+                    : new RestartSession(
+                                    reader,
+                                    client,
+                                    settings,
+                                    () -> absence(client),
+                                    target.timeout,
+                                    out,
+                                    err)
+                            .run(choice, yes);
+        }
+    }
+
+    private Questions read(RestartPlan.Choice choice, PrintWriter err) throws CommandFailed {
+        return reader.asked(reader.read(err), pod -> choice.has(pod.key()), err);
+    }
+
+    private static int print(RestartPlan plan, PrintWriter out) {
+        out.print(plan.text());
+        return plan.exitCode();
+    }
+
+    private static Optional<String> absence(KubernetesClient client) {
+        if (InstalledLocality.read(client).absent()) {
+            return Optional.of("Holdfast is not installed, so it would not place the successor");
+        }
+        return SchedulerWatch.lookOnce(client, Instant.now()) == Schedulers.State.MISSING
+                ? Optional.of(
+                        "Holdfast's kube-scheduler does not run, so it would not place the successor")
+                : Optional.empty();
+    }
 
     @Override
     MoveDecision.Go decide(Questions dump, PodName pod) throws CommandFailed, Unanswerable {

@@ -11,6 +11,7 @@ import dev.holdfast.operations.move.MoveEnvironment;
 import dev.holdfast.operations.move.MoveText;
 import java.io.PrintWriter;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
 
 /** {@code holdfast park}. */
 @Command(
@@ -21,6 +22,14 @@ import picocli.CommandLine.Command;
         footer = {"  holdfast park db/pay-1 --dry-run", "  holdfast park db/pay-1"},
         mixinStandardHelpOptions = true)
 public final class ParkCommand extends JudgedCommand {
+    @Parameters(paramLabel = "NAMESPACE/POD", description = MemberOptions.POD)
+    private String name = "";
+
+    @Override
+    String name() {
+        return name;
+    }
+
     @Override
     MoveDecision.Go decide(Questions dump, PodName pod) throws CommandFailed, Unanswerable {
         return MoveText.allowed(dump.park(pod), pod, "parked");

@@ -15,6 +15,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code holdfast unpark}. It judges nothing, so it needs no permission to read the cluster. */
@@ -27,6 +28,10 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true)
 public final class UnparkCommand implements Callable<Integer> {
     @Spec private CommandSpec spec;
+
+    @Parameters(paramLabel = "NAMESPACE/POD", description = MemberOptions.POD)
+    private String name = "";
+
     @Mixin private MemberOptions target = new MemberOptions();
 
     @Option(
@@ -50,10 +55,8 @@ public final class UnparkCommand implements Callable<Integer> {
     @Override
     public Integer call() throws CommandFailed, Unanswerable {
         Kubeconfig cluster = Kubeconfig.of(kubeconfig, context);
-        Optional<String> usual =
-                namespace.or(cluster::namespace).filter(_ -> !target.pod.contains("/"));
-        PodName pod =
-                usual.isPresent() ? new PodName(usual.get(), target.pod) : PodName.of(target.pod);
+        Optional<String> usual = namespace.or(cluster::namespace).filter(_ -> !name.contains("/"));
+        PodName pod = usual.isPresent() ? new PodName(usual.get(), name) : PodName.of(name);
         try (KubernetesClient client = cluster.client(1)) {
             new MemberParking(
                             target.steps(

@@ -41,7 +41,9 @@ public final class AdviseCommand implements Callable<Integer> {
     @Override
     public Integer call() throws CommandFailed, Unanswerable {
         PrintWriter err = spec.commandLine().getErr();
-        Questions cluster = source.judged(files, Optional.empty(), ExitCode.DATA, err);
+        Questions cluster =
+                source.asInstalled(
+                        source.judged(files, Optional.empty(), ExitCode.DATA, err), files);
         return output.print(
                 spec.commandLine().getOut(),
                 err,

@@ -4,6 +4,7 @@ import dev.holdfast.cluster.Dump;
 import dev.holdfast.cluster.DumpFinding;
 import dev.holdfast.cluster.document.ObjectSink;
 import dev.holdfast.cluster.live.ViewListener;
+import dev.holdfast.controller.webhook.InstalledLocality;
 import dev.holdfast.dryrun.PodName;
 import dev.holdfast.dryrun.Questions;
 import dev.holdfast.dryrun.Unanswerable;
@@ -22,6 +23,7 @@ import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.Unread;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -130,6 +132,16 @@ final class ClusterOptions {
                     situation, source.judged().get().databases(), System::nanoTime);
         }
         return new Questions(situation.with(instead(situation.view(), given)), System::nanoTime);
+    }
+
+    /** The same questions with the settings for locality of a running cluster's installation. */
+    Questions asInstalled(Questions cluster, List<Path> more) throws CommandFailed {
+        if (!isLive(more)) {
+            return cluster;
+        }
+        try (KubernetesClient client = runningCluster().client(1)) {
+            return cluster.supposing(InstalledLocality.read(client).settings());
+        }
     }
 
     /** The same for all namespaces of a running cluster, for whoever keeps asking. */

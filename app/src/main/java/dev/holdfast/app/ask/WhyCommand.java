@@ -8,7 +8,6 @@ import dev.holdfast.dryrun.Unanswerable;
 import dev.holdfast.exit.CommandFailed;
 import dev.holdfast.exit.ExitCode;
 import dev.holdfast.kube.ClusterClient;
-import dev.holdfast.policy.WellKnown;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.Schedulers;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -56,7 +55,9 @@ public final class WhyCommand implements Callable<Integer> {
             return server.ask(source, List.of(), "/why", query, output, out);
         }
         Questions cluster =
-                source.judged(List.of(), Optional.of(pod.namespace()), ExitCode.DATA, err);
+                source.asInstalled(
+                        source.judged(List.of(), Optional.of(pod.namespace()), ExitCode.DATA, err),
+                        List.of());
         return output.print(out, err, Printout.of(cluster.why(pod, scheduler(cluster, pod))));
     }
 
@@ -65,7 +66,7 @@ public final class WhyCommand implements Callable<Integer> {
         @Nullable PodState pod = cluster.situation().view().pod(name.namespace(), name.name());
         if (pod == null
                 || !pod.isPending()
-                || !pod.scheduler().equals(WellKnown.SCHEDULER)
+                || !Schedulers.usualIn(cluster.situation().view()).isOwn(pod.scheduler())
                 || !source.isLive(List.of())) {
             return Schedulers.State.UNWATCHED;
         }

@@ -110,7 +110,12 @@ public final class DemoCommand implements Callable<Integer> {
           To read the patch, add: | jq -r .response.patch | base64 -d
         A dry run asks where the members would run:
           %s
+        wiki/wiki-0 has no policy, only a label on its namespace. Its copies are on a2 and b2:
+          %s
+          %s
+
         The command line needs no service:
+          %s
           %s
           %s
 
@@ -122,6 +127,9 @@ public final class DemoCommand implements Callable<Integer> {
                         curl(demo, "postgres-pending.json", extender + "/extender/prioritize"),
                         curl(demo, "postgres-new.json", extender + "/admission/pods"),
                         curl(demo, "postgres-dry-run.json", page + PlacementReview.PATH),
+                        curl(demo, "wiki-new.json", extender + "/admission/locality"),
+                        curl(demo, "wiki-pending.json", extender + "/extender/prioritize"),
+                        ShellCommand.of(launcher(), "locality", cluster),
                         ShellCommand.of(launcher(), "why", "db/pay-3", "--state", cluster),
                         ShellCommand.of(launcher(), "survive", cluster),
                         page);

@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
  * @param failurePolicy what happens to pods of policies with {@code Enforce} while no instance
  *     answers; those of others are always created
  * @param schedulerName what members get instead of {@code replaceSchedulers}; empty leaves it
+ * @param schedulerAliases further names that it serves
  * @param replaceSchedulers those of {@link Schedulers#of} when absent
  * @param schedulerLease the Lease of that scheduler, in the instance's namespace
  * @param service how the API server reaches the webhooks, in the instance's namespace
@@ -33,6 +34,7 @@ public record AdmissionConfig(
         LimitsConfig limits,
         @Schema.Default("\"Fail\"") FailurePolicy failurePolicy,
         @Schema.Default('"' + SCHEDULER_NAME + '"') String schedulerName,
+        @Schema.Size(max = Configuration.UNBOUNDED) List<String> schedulerAliases,
         @Schema.Size(max = Configuration.UNBOUNDED) Optional<List<String>> replaceSchedulers,
         Optional<String> schedulerLease,
         Service service,
@@ -59,6 +61,13 @@ public record AdmissionConfig(
     public AdmissionConfig {
         replaceSchedulers = replaceSchedulers.map(List::copyOf);
         operators = List.copyOf(operators);
+        schedulerAliases = List.copyOf(schedulerAliases);
+        if (schedulerAliases.contains(Schedulers.DEFAULT)) {
+            throw new IllegalArgumentException(
+                    "schedulerAliases has "
+                            + Schedulers.DEFAULT
+                            + ", which the cluster's own kube-scheduler serves; remove it");
+        }
         if (caBundle.isPresent() && listen.tls().isEmpty()) {
             throw new IllegalArgumentException("caBundle goes with listen.tls only");
         }

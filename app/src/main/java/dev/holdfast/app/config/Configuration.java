@@ -4,6 +4,7 @@ import dev.holdfast.policy.PolicySpec.Enforcement;
 import dev.holdfast.policy.Schema;
 import dev.holdfast.serving.ListenAt;
 import dev.holdfast.view.Schedulers;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -89,14 +90,19 @@ public record Configuration(
     public Schedulers schedulers() {
         Schedulers usual = Schedulers.of(admission.map(AdmissionConfig::schedulerName).orElse(""));
         return new Schedulers(
-                usual.own(),
-                admission
-                        .flatMap(AdmissionConfig::replaceSchedulers)
-                        .map(Set::copyOf)
-                        .orElse(usual.replaced()),
-                extender.schedulers().isEmpty()
-                        ? usual.asking()
-                        : Set.copyOf(extender.schedulers()),
-                usual.state());
+                        usual.own(),
+                        admission
+                                .flatMap(AdmissionConfig::replaceSchedulers)
+                                .map(Set::copyOf)
+                                .orElse(usual.replaced()),
+                        extender.schedulers().isEmpty()
+                                ? usual.asking()
+                                : Set.copyOf(extender.schedulers()),
+                        usual.state())
+                .alsoCalled(
+                        Set.copyOf(
+                                admission
+                                        .map(AdmissionConfig::schedulerAliases)
+                                        .orElse(List.of())));
     }
 }

@@ -72,10 +72,17 @@ final class AdmissionEndpoints {
         return new AdmissionEndpoints(true).all(views, scheduler, guarding);
     }
 
-    /** The webhook for pods, as the default installation has it. */
-    static Endpoint podsOnly(Supplier<ViewState> views) {
-        return new AdmissionEndpoints(true)
-                .pods(views, () -> Schedulers.of(AdmissionConfig.SCHEDULER_NAME));
+    /** The webhooks for members and for other pods, as the default installation has them. */
+    static List<Endpoint> podsOnly(Supplier<ViewState> views) {
+        return of(
+                        views,
+                        () ->
+                                Schedulers.of(AdmissionConfig.SCHEDULER_NAME)
+                                        .in(Schedulers.State.LEADING),
+                        Optional.empty())
+                .stream()
+                .filter(endpoint -> Set.of("pods", "locality").contains(endpoint.name()))
+                .toList();
     }
 
     private Endpoint pods(Supplier<ViewState> views, Supplier<Schedulers> scheduler) {
@@ -110,6 +117,7 @@ final class AdmissionEndpoints {
                                         Set.of(),
                                         (_, _) -> Optional.empty()));
         all.add(endpoint("locality", Runs.ON_VIRTUAL_THREAD, locality::review));
+        all.add(endpoint("locality-required", Runs.ON_VIRTUAL_THREAD, locality::reviewRequired));
         all.add(endpoint("probe", Runs.ON_EVENT_LOOP, ProbeWebhook::review));
         // The checks try placements, which may take long.
         all.add(endpoint("policies", Runs.ON_VIRTUAL_THREAD, new PolicyWebhook(views)::review));

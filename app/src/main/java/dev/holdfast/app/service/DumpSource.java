@@ -68,7 +68,9 @@ record DumpSource(
                 }
             }
             return new DumpSource(
-                    new ViewState.Ready(view),
+                    new ViewState.Ready(
+                            view.apply(
+                                    new Change.AliasesPut(configuration.schedulers().aliases()))),
                     read.newest().orElseGet(Instant::now),
                     configuration.schedulers(),
                     read.budgets(),

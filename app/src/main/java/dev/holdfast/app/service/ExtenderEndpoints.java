@@ -1,10 +1,12 @@
 package dev.holdfast.app.service;
 
+import dev.holdfast.cluster.live.FreshCopies;
 import dev.holdfast.cluster.object.OccupantReader;
 import dev.holdfast.extender.ClosedNodes;
 import dev.holdfast.extender.Extender;
 import dev.holdfast.extender.ExtenderAnswer;
 import dev.holdfast.extender.ExtenderOutcome;
+import dev.holdfast.extender.ViewLag;
 import dev.holdfast.extender.WorkLimit;
 import dev.holdfast.fit.Occupant;
 import dev.holdfast.guard.room.SharedNodes;
@@ -13,6 +15,7 @@ import dev.holdfast.serving.Endpoint.Runs;
 import dev.holdfast.serving.Reply;
 import dev.holdfast.serving.WarmUp;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PodState;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Future;
@@ -93,6 +96,20 @@ final class ExtenderEndpoints {
     /** Reads the whole pod of a call, but only while another scheduler holds room. */
     static ClosedNodes closedNodes(SharedNodes nodes) {
         return (view, body, victims) -> nodes.closedTo(view, () -> wholePod(body), victims);
+    }
+
+    static ViewLag lag(FreshCopies copies) {
+        return new ViewLag() {
+            @Override
+            public boolean isBehind(PodState pod) {
+                return copies.isBehind(pod);
+            }
+
+            @Override
+            public void await(PodState pod) {
+                copies.await(pod);
+            }
+        };
     }
 
     private static Optional<Occupant> wholePod(byte[] body) {

@@ -13,6 +13,7 @@ import dev.holdfast.controller.WebhookCoverage;
 import dev.holdfast.controller.autoscaler.AutoscalerHints;
 import dev.holdfast.controller.event.GenerationEvents;
 import dev.holdfast.controller.event.LabelEvents;
+import dev.holdfast.controller.event.LocalityEvents;
 import dev.holdfast.controller.event.PodEvents;
 import dev.holdfast.controller.event.PolicyEvents;
 import dev.holdfast.controller.event.SchedulerEvents;
@@ -104,6 +105,11 @@ final class LeaderService implements AutoCloseable {
         installation.add(
                 new SchedulerEvents(
                         new PodEvents(client, InstanceName.NAME, Clock.systemUTC()), schedulers));
+        installation.add(
+                new LocalityEvents(
+                        new PodEvents(client, InstanceName.NAME, Clock.systemUTC())::warn,
+                        schedulers,
+                        Clock.systemUTC()));
         PolicyStatuses statuses =
                 PolicyStatuses.of(
                         client,

@@ -2,6 +2,7 @@ package dev.holdfast.app.service;
 
 import dev.holdfast.app.config.AdmissionConfig;
 import dev.holdfast.app.config.Configuration;
+import dev.holdfast.cluster.live.FreshCopies;
 import dev.holdfast.cluster.live.LiveCluster;
 import dev.holdfast.cluster.live.LiveOptions;
 import dev.holdfast.cluster.live.LiveView;
@@ -34,7 +35,8 @@ record LiveSource(
         LiveCluster cluster,
         WebhookSetup hooks,
         WatchedSchedulers watchedSchedulers,
-        Optional<UnboundWatch> unbound)
+        Optional<UnboundWatch> unbound,
+        FreshCopies copies)
         implements ClusterSource {
     /**
      * Starts the watch, and stands for election if the configuration says so.
@@ -61,6 +63,7 @@ record LiveSource(
                                 .withLocality(
                                         configuration.locality()
                                                 == Configuration.Locality.Preferred,
+                                        configuration.schedulers().aliases(),
                                         own));
         WebhookSetup hooks = WebhookSetup.of(client, configuration, cluster.options(), registry);
         WatchedSchedulers schedulers =
@@ -70,8 +73,12 @@ record LiveSource(
                         .admission()
                         .map(AdmissionConfig::schedulerName)
                         .filter(name -> !name.isEmpty())
-                        .map(name ->
-                                resources.add(new UnboundWatch(client, name, cluster::restores)));
+                        .map(_ ->
+                                resources.add(
+                                        new UnboundWatch(
+                                                client,
+                                                configuration.schedulers(),
+                                                cluster::restores)));
         ViewListener listener = ViewListener.NONE;
         if (configuration.leader().elect()) {
             LeaderService leader =
@@ -88,9 +95,10 @@ record LiveSource(
         LiveView view =
                 resources.add(
                         cluster.start(client, new PresetFactMaker(Presets::builtIn), listener));
+        view.followRequiredPods(client);
         ControllerMetrics.register(view, registry);
         resources.add(SourceGauges.start(view::sources, registry));
-        return new LiveSource(client, cluster, hooks, schedulers, unbound);
+        return new LiveSource(client, cluster, hooks, schedulers, unbound, view.fresh());
     }
 
     @Override

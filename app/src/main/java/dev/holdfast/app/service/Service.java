@@ -115,7 +115,8 @@ public final class Service implements AutoCloseable {
                         source.live()
                                 .flatMap(LiveSource::unbound)
                                 .map(watch -> ExtenderEndpoints.closedNodes(watch.nodes()))
-                                .orElse(ClosedNodes.NONE));
+                                .orElse(ClosedNodes.NONE),
+                        source.live().map(live -> ExtenderEndpoints.lag(live.copies())));
         Optional<PodEvents> events =
                 source.client()
                         .map(client -> new PodEvents(client, InstanceName.NAME, Clock.systemUTC()));
@@ -148,7 +149,11 @@ public final class Service implements AutoCloseable {
 
         chores.add(PolicyCensus.start(source::state, registry));
 
-        WarmUp warmUp = chores.add(warmUp(configuration, shell, source, extender, guarding));
+        // Rehearsals must not ask a storage system.
+        Extender rehearsed =
+                new Extender(
+                        views, InstantSource.system(), configuration.extender().failurePolicy());
+        WarmUp warmUp = chores.add(warmUp(configuration, shell, source, rehearsed, guarding));
         shell.health().require("view", source::notReady);
         shell.health().require("warm-up", warmUp::notReady);
         shell.health().require("start", Optional::empty);
@@ -162,11 +167,11 @@ public final class Service implements AutoCloseable {
     }
 
     /**
-     * Starts a service that also has the webhook for pods on the extender's port, where curl needs
+     * Starts a service that also has the webhooks for pods on the extender's port, where curl needs
      * no certificate.
      */
     public static Service startDemo(Configuration configuration) throws CommandFailed {
-        return start(configuration, source -> List.of(AdmissionEndpoints.podsOnly(source::state)));
+        return start(configuration, source -> AdmissionEndpoints.podsOnly(source::state));
     }
 
     /** Asks about the cluster's own members, as soon as there is a view. */

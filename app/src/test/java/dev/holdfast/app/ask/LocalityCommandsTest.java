@@ -11,12 +11,14 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The commands about a pod on a1 without a policy, whose copies a Mayastor lists on b2 and c2. */
@@ -144,6 +146,7 @@ final class LocalityCommandsTest {
                 "drain-check b2",
                 "why db/db-a1",
                 "waves",
+                "locality",
                 "dump"
             })
     void anUnknownAnswerPrintsTheOption(String command) throws IOException {
@@ -197,5 +200,86 @@ final class LocalityCommandsTest {
                                 .at("/status/members/0/node")
                                 .asString())
                 .isEqualTo("b2");
+    }
+
+    @Test
+    void localityListsThePodAndEndsWithTheLabel() throws IOException {
+        assertThat(words(dump.run("locality", "-A", storage)))
+                .contains(
+                        "0 of 1 running pod",
+                        "db/db-a1 a1 b2, c2 remote the label, then a restart to b2")
+                .endsWith("kubectl label namespace db holdfast.dev/locality=Preferred ");
+        assertThat(words(dump.run("locality", "-n", "other", storage))).startsWith("No pod has");
+        assertThat(words(dump.run("advise", storage))).startsWith("Pods away from their data: 1.");
+
+        JsonNode json =
+                JsonMapper.shared()
+                        .readTree(dump.add(NAMESPACE).run("locality", "-o=json", storage).out());
+        assertThat(
+                        Stream.of("locality", "volumes/0/copies/1/node", "help/kind", "help/node")
+                                .map(path -> json.at("/pods/0/" + path).asString()))
+                .containsExactly("remote", "c2", "Restart", "b2");
+        assertThat(json.path("commands")).isEmpty();
+    }
+
+    @Test
+    void moveSaysWhoPauses() throws IOException {
+        Run run = dump.add(NAMESPACE).run("move", "--to-copies", "-A", "--dry-run", storage);
+
+        assertThat(words(run))
+                .contains("db/db-a1 a1 b2", "Who pauses:", "is down until db-a1 runs");
+        assertThat(run.exitCode()).isZero();
+        assertThat(dump.run("move", "--to-copies", "--dry-run").exitCode())
+                .isEqualTo(ExitCode.USAGE);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "kind: StatefulSet | kind: Job | a Job would lose its work",
+                "controller: true | controller: false | it has no controller",
+                "{name: data-a1, | {name: data-a1, ownerReferences: [{kind: Pod}], | an ephemeral claim",
+                "kube-system}, spec: { | db}, spec: {volumes: [{name: d, persistentVolumeClaim: {claimName: data-a1}}], | another pod uses its volume",
+                "a1, volumes | a1, schedulerName: volcano, volumes | its scheduler does not ask",
+                "holdfast.dev/locality: Preferred | a: b | label its namespace",
+                "locality: Preferred | locality: 'Off' | switched off",
+                "volumes: [ | volumes: [{name: tmp, emptyDir: {}}, | add --delete-emptydir-data",
+                "a1, volumes | a1, nodeSelector: {acme.example/site: a}, volumes | add a copy of claim data-a1 on a1. No restart helps: on b2"
+            })
+    void moveSkipsAndNamesAPodThatIsNotToBeRestarted(String text, String instead, String why)
+            throws IOException {
+        Run run =
+                dump.add(NAMESPACE)
+                        .replace(text, instead)
+                        .run("move", "--to-copies", "db/db-a1", "--dry-run", storage);
+
+        assertThat(words(run)).startsWith("No pod is restarted. Skipped: db/db-a1:").contains(why);
+        assertThat(run.exitCode()).isEqualTo(ExitCode.NO);
+    }
+
+    @Test
+    void theClientOfAnExportOfLinstorIsNotRemoteAndTheDrainOfItsServerWarns() throws IOException {
+        String copy =
+                "{name: v, node_name: %s, state: {in_use: %b}, volumes: [{state: {disk_state: UpToDate}}]}";
+        String answer =
+                "{apiVersion: holdfast.dev/v1alpha1, kind: StorageAnswer, metadata: {name: %1$s}, source: linstor, request: %1$s, answer: [%2$s]}";
+        dump.replace(
+                        "io.openebs.csi-mayastor",
+                        "linstor.csi.linbit.com, volumeAttributes: {linstor.csi.linbit.com/nfs-export: 'nfs://server/v'}")
+                .add(
+                        answer.formatted(
+                                "nodes",
+                                "{name: b2, connection_status: ONLINE}, {name: c2, connection_status: ONLINE}"))
+                .add(
+                        answer.formatted(
+                                "resources",
+                                copy.formatted("b2", true) + ", " + copy.formatted("c2", false)));
+        String recorded =
+                "--state=" + Files.writeString(folder.resolve("dump.yaml"), dump.run("dump").out());
+
+        assertThat(words(Run.of("locality", recorded))).contains("b2, c2 shared");
+        assertThat(words(Run.of("drain-check", "b2", recorded))).contains("hang");
+        assertThat(words(Run.of("drain-check", "c2", recorded))).doesNotContain("hang");
     }
 }

@@ -10,6 +10,7 @@ import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.placement.Placement;
 import dev.holdfast.placement.PlacementDecision;
 import dev.holdfast.policy.Amount;
+import dev.holdfast.policy.DataLocality;
 import dev.holdfast.presets.Presets;
 import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.replica.DataVolume;
@@ -69,7 +70,9 @@ final class PlacementLawTest {
         SmallCluster cluster =
                 new SmallCluster()
                         .nodes(NODES.toArray(String[]::new))
-                        .put(new Change.LocalityPut("ns", Optional.of(true)));
+                        .put(
+                                new Change.LocalityPut(
+                                        "ns", Optional.of(DataLocality.Mode.Preferred)));
         List<String> nodes = shuffled();
         for (int i = 0; i < size; i++) {
             cluster.db("db-" + i + "@" + nodes.get(i))

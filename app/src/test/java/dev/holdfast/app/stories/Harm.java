@@ -24,6 +24,12 @@ final class Harm extends AssertionError {
         /** A member that requires it gets a node whose disk has the last write. */
         BESIDE_DATA,
         /**
+         * Without a policy, the label Required allows only such nodes, and Preferred allows all.
+         */
+        LABEL_HOLDS,
+        /** A restart that is said to bring a pod home leads to such a node. */
+        COMES_HOME,
+        /**
          * A database is never down while the plain scheduler could start a member that brings it
          * back.
          */

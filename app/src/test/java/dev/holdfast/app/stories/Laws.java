@@ -34,6 +34,7 @@ record Laws(World world, Random random) {
 
     void check() throws IOException, Unanswerable {
         bystander();
+        world.storage.ifPresent(disks -> new StoragePromises(world, disks).withoutPolicies());
         for (PodState pod : world.pods()) {
             if (pod.ready() && !Eviction.enforcing(world.view(), pod).isEmpty()) {
                 failedRead(pod);
@@ -117,7 +118,16 @@ record Laws(World world, Random random) {
         List<Reason> reasons = world.questions(world.view()).drain(node).answer().reasons();
         for (Reason reason : reasons) {
             for (Remedy remedy : reason.remedies()) {
-                List<Change> changes = effect(remedy);
+                // A reason that names several members has a command for each.
+                List<Change> changes =
+                        reason.remedies().stream()
+                                .filter(other ->
+                                        other.equals(remedy)
+                                                || (other instanceof RiskRemedy.AcceptPause
+                                                        && remedy
+                                                                instanceof RiskRemedy.AcceptPause))
+                                .flatMap(other -> effect(other).stream())
+                                .toList();
                 if (!changes.isEmpty()) {
                     ClusterView after = world.view();
                     for (Change change : changes) {

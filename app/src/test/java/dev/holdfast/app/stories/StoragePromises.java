@@ -7,12 +7,21 @@ import dev.holdfast.app.stories.Harm.Promise;
 import dev.holdfast.dryrun.Questions;
 import dev.holdfast.dryrun.Unanswerable;
 import dev.holdfast.eviction.Eviction;
+import dev.holdfast.placement.Placement;
+import dev.holdfast.placement.PlacementDecision;
+import dev.holdfast.policy.DataLocality;
+import dev.holdfast.view.Change;
+import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
+import dev.holdfast.view.PolicyMembers;
+import dev.holdfast.whatif.WayHome;
+import dev.holdfast.whatif.WhatIf;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /** Checks what Holdfast allows against the disks that really have the last write. */
 record StoragePromises(World world, ReplicatedDisks disks) {
@@ -108,5 +117,55 @@ record StoragePromises(World world, ReplicatedDisks disks) {
                                 .equals(Optional.of(List.of(node))))
                 .forEach(claim -> destroyed.add(claim.name()));
         return destroyed;
+    }
+
+    /** What the label alone would do for the pods as they are. */
+    void withoutPolicies() {
+        ClusterView bare = world.view();
+        for (PolicyMembers policy : world.view().policies(World.NAMESPACE)) {
+            bare = bare.apply(new Change.PolicyGone(World.NAMESPACE, policy.policy().name()));
+        }
+        for (DataLocality.Mode mode :
+                List.of(DataLocality.Mode.Preferred, DataLocality.Mode.Required)) {
+            ClusterView view =
+                    bare.apply(new Change.LocalityPut(World.NAMESPACE, Optional.of(mode)));
+            world.pods().stream()
+                    .filter(pod -> pod.ready() && !holders(pod).isEmpty())
+                    .forEach(pod -> restart(view, mode, pod));
+        }
+    }
+
+    private void restart(ClusterView view, DataLocality.Mode mode, PodState pod) {
+        PodState next = WhatIf.waiting(pod);
+        PlacementDecision decision =
+                Placement.decide(view.apply(new Change.PodPut(next)), next, world.now());
+        int[] ids = world.nodes().stream().mapToInt(node -> view.nodeId(node.name())).toArray();
+        byte[] verdicts = new byte[ids.length];
+        decision.verdicts(ids, verdicts);
+        List<String> allowed =
+                IntStream.range(0, ids.length)
+                        .filter(i -> verdicts[i] == PlacementDecision.ALLOWED)
+                        .mapToObj(i -> world.nodes().get(i).name())
+                        .toList();
+        List<String> holders = holders(pod);
+        world.check(
+                mode == DataLocality.Mode.Required
+                        ? holders.containsAll(allowed)
+                        : allowed.size() == ids.length,
+                Promise.LABEL_HOLDS,
+                "with %s, %s may run on %s, and its data is on %s",
+                mode,
+                pod.name(),
+                allowed,
+                holders);
+        if (WayHome.of(view, pod, world.now()) instanceof WayHome.Restart restart) {
+            world.check(
+                    holders.contains(restart.node()),
+                    Promise.COMES_HOME,
+                    "%s would go to %s, and its data is on %s",
+                    pod.name(),
+                    restart.node(),
+                    holders);
+        }
     }
 }

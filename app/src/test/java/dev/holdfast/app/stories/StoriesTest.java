@@ -32,9 +32,10 @@ final class StoriesTest {
 
     /**
      * Advice to grow to two members, and to move a member with a role that only warns. Then copies
-     * that all move, and a member that never gets its volume.
+     * that all move, a member that never gets its volume, a new volume in the old place, and two
+     * members that must pause.
      */
-    private static final long[] RARE = {15_286, 17_579, 44_965, 58_415, -341, -691};
+    private static final long[] RARE = {15_286, 17_579, 44_965, 58_415, -341, -691, -541, -642};
 
     @Test
     void noStoryDoesHarm() {

@@ -330,7 +330,8 @@ final class World {
                                         claim.storageClass(),
                                         false,
                                         now.getEpochSecond(),
-                                        claim.access())));
+                                        claim.access(),
+                                        false)));
             }
         }
     }

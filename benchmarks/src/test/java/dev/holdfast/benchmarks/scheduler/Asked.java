@@ -47,6 +47,12 @@ final class Asked implements AutoCloseable {
 
     /** Starts whom the arm asks; returns when it answers. */
     static Asked start(Arm.Asked who, Path kubeconfig, Path folder) throws IOException {
+        return start(who, kubeconfig, folder, "");
+    }
+
+    /** The same with these entries of {@code source.storage}. */
+    static Asked start(Arm.Asked who, Path kubeconfig, Path folder, String storage)
+            throws IOException {
         int port = freePort();
         String printed = printed(port);
         return switch (who) {
@@ -77,13 +83,14 @@ final class Asked implements AutoCloseable {
                                 """
                                 extender: {listen: {host: 127.0.0.1, port: %d}}
                                 probes: {host: 127.0.0.1, port: %d}
-                                source: {kubeconfig: %s}
+                                source: {kubeconfig: %s, storage: [%s]}
                                 leader: {namespace: default, lease: %s, nominate: %b, nominationLimit: 10m}
                                 """
                                         .formatted(
                                                 port,
                                                 probes,
                                                 kubeconfig,
+                                                storage,
                                                 name,
                                                 who == Arm.Asked.NOMINATING));
                 yield new Asked(

@@ -119,9 +119,10 @@ public record LiveOptions(
     /**
      * The same with locality in all namespaces, or only in those with the label.
      *
+     * @param aliases those of Holdfast's kube-scheduler
      * @param own Holdfast's namespace
      */
-    public LiveOptions withLocality(boolean all, String own) {
+    public LiveOptions withLocality(boolean all, Set<String> aliases, String own) {
         List<String> never =
                 Stream.concat(
                                 Stream.of(own),
@@ -133,7 +134,7 @@ public record LiveOptions(
                 endpoints,
                 podSelector,
                 protect,
-                LocalityNamespaces.of(all, speakers(), never),
+                LocalityNamespaces.of(all, speakers(), never).withAliases(aliases),
                 probe,
                 staleAfter,
                 lostAfter,
@@ -150,7 +151,10 @@ public record LiveOptions(
 
     /** Whether the view has all pods of the cluster, with what they run. */
     public boolean watchesEveryPod() {
-        return protect.all().isPresent() || locality.all() || command.isPresent();
+        return protect.all().isPresent()
+                || locality.all()
+                || !locality.aliases().isEmpty()
+                || command.isPresent();
     }
 
     /**

@@ -1,9 +1,12 @@
 package dev.holdfast.cluster.live;
 
+import dev.holdfast.cluster.object.Field;
 import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.kube.ApiErrors;
 import dev.holdfast.kube.ApiResource;
 import dev.holdfast.kube.ClusterClient;
+import dev.holdfast.kube.ListRequest;
+import dev.holdfast.policy.WellKnown;
 import dev.holdfast.policy.document.Problem;
 import dev.holdfast.view.ClusterView;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
@@ -50,6 +53,7 @@ public final class LiveView implements AutoCloseable {
     private final Set<ApiResource> served = new HashSet<>();
     private final AtomicLong restores = new AtomicLong();
     private volatile boolean startsOver;
+    private volatile Optional<TreeWatch> requiredPods = Optional.empty();
     private long revision;
 
     /** Why the API server did not answer the last probe; the log has it once. */
@@ -85,6 +89,29 @@ public final class LiveView implements AutoCloseable {
                             live::probe, 0, options.probe().toMillis(), TimeUnit.MILLISECONDS);
         }
         return live;
+    }
+
+    /** From now on it also watches each namespace where a waiting pod has the label Required. */
+    public void followRequiredPods(KubernetesClient client) {
+        if (!options.watchesEveryPod()) {
+            requiredPods =
+                    Optional.of(
+                            new TreeWatch(
+                                    client,
+                                    ListRequest.of(Kinds.POD, "")
+                                            .where("spec.nodeName=")
+                                            .labelled(
+                                                    Optional.of(
+                                                            WellKnown.LOCALITY
+                                                                    + " in (Required,required,REQUIRED)")),
+                                    pod ->
+                                            updater.sawRequiredPod(
+                                                    Field.root(pod)
+                                                            .at("metadata")
+                                                            .at("namespace")
+                                                            .text()),
+                                    _ -> {}));
+        }
     }
 
     ViewUpdater updater() {
@@ -137,6 +164,11 @@ public final class LiveView implements AutoCloseable {
      */
     public long restores() {
         return restores.get();
+    }
+
+    /** What a pod may wait for. */
+    public FreshCopies fresh() {
+        return updater.fresh();
     }
 
     /** What presets read besides the view. */
@@ -198,6 +230,7 @@ public final class LiveView implements AutoCloseable {
             look(Kinds.REPORT, unknown);
             updater.tell(new ViewEvent.Looked(unknown));
             updater.sources().forEach(source -> source.ask(impatient, ResourceWatch.LAST_ATTEMPT));
+            requiredPods.ifPresent(TreeWatch::look);
         } catch (RuntimeException e) {
             LOG.atWarn().setCause(e).log("the discovery of storage systems failed");
         } finally {
@@ -239,6 +272,7 @@ public final class LiveView implements AutoCloseable {
             restores.incrementAndGet();
             try {
                 updater.sources().forEach(ResourceWatch::startOver);
+                requiredPods.ifPresent(TreeWatch::startOver);
             } finally {
                 startsOver = false;
             }
@@ -273,6 +307,7 @@ public final class LiveView implements AutoCloseable {
     public void close() {
         prober.shutdownNow();
         looker.shutdownNow();
+        requiredPods.ifPresent(TreeWatch::close);
         thread.interrupt();
         try {
             if (!thread.join(END)) {

@@ -45,6 +45,9 @@ sealed interface ViewEvent {
     record Polled(RestSource source, Map<ObjectId, List<StorageFact>> facts, long at)
             implements ViewEvent {}
 
+    /** The same for single volumes; {@code done} runs once the view has them. */
+    record Read(Map<ObjectId, List<StorageFact>> facts, Runnable done) implements ViewEvent {}
+
     /** An object has changed that presets read in a namespace. */
     record Touched(String namespace) implements ViewEvent {}
 

@@ -1,6 +1,5 @@
 package dev.holdfast.cluster.live;
 
-import dev.holdfast.cluster.LocalityNamespaces;
 import dev.holdfast.cluster.ViewAssembly;
 import dev.holdfast.cluster.object.NamespaceReader;
 import dev.holdfast.cluster.object.ObjectId;
@@ -12,6 +11,7 @@ import dev.holdfast.cluster.rest.RestSource;
 import dev.holdfast.cluster.storage.StorageReader;
 import dev.holdfast.kube.ApiResource;
 import dev.holdfast.kube.ListRequest;
+import dev.holdfast.policy.DataLocality;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.policy.document.Printable;
@@ -20,6 +20,7 @@ import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PendingPolicy;
 import dev.holdfast.view.PodState;
+import dev.holdfast.view.Schedulers;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,6 +63,11 @@ final class ViewUpdater implements Runnable {
 
     private final LiveFacts facts;
     private final QuietPods quiet;
+    private final FreshCopies fresh;
+
+    /** To be run once the next view is published. */
+    private final List<Runnable> published = new ArrayList<>();
+
     private final Map<ObjectId, List<Problem>> refused = new ConcurrentSkipListMap<>();
     private volatile ClusterView view = ClusterView.EMPTY;
     private volatile List<ResourceWatch> sources = List.of();
@@ -122,6 +128,7 @@ final class ViewUpdater implements Runnable {
                         restores,
                         namespace -> tell(new ViewEvent.Touched(namespace)));
         this.quiet = new QuietPods(maker::mayRead);
+        this.fresh = new FreshCopies(this::view, options.replicatingDrivers());
         this.facts = new LiveFacts(maker, objects, assembly, namespaces, this::mayExist, changes);
     }
 
@@ -158,6 +165,15 @@ final class ViewUpdater implements Runnable {
         if (!QuietPods.isOnlyLabelled(before, now)) {
             facts.note(change);
         }
+    }
+
+    /** As {@link WatchedNamespaces#sawRequiredPod}, from any thread. */
+    void sawRequiredPod(String namespace) {
+        tell(new ViewEvent.Call(() -> namespaces.sawRequiredPod(namespace)));
+    }
+
+    FreshCopies fresh() {
+        return fresh;
     }
 
     OperatorObjects objects() {
@@ -214,7 +230,10 @@ final class ViewUpdater implements Runnable {
 
     @Override
     public void run() {
-        options.locality().defaults().forEach(assembly::put);
+        if (options.command().isEmpty()) {
+            options.locality().defaults().forEach(assembly::put);
+            assembly.aliases(options.locality().aliases());
+        }
         lists.proceed();
         rest = options.endpoints().stream().map(this::started).toList();
         List<ViewEvent> batch = new ArrayList<>(BATCH);
@@ -251,7 +270,18 @@ final class ViewUpdater implements Runnable {
     private RestSource started(RestEndpoint endpoint) {
         return RestSource.start(
                 endpoint,
-                (source, facts, at) -> tell(new ViewEvent.Polled(source, facts, at)),
+                new RestSource.Listener() {
+                    @Override
+                    public void answered(
+                            RestSource source, Map<ObjectId, List<StorageFact>> changed, long at) {
+                        tell(new ViewEvent.Polled(source, changed, at));
+                    }
+
+                    @Override
+                    public void read(Map<ObjectId, List<StorageFact>> changed, Runnable done) {
+                        tell(new ViewEvent.Read(changed, done));
+                    }
+                },
                 RandomGenerator.getDefault());
     }
 
@@ -271,6 +301,7 @@ final class ViewUpdater implements Runnable {
         sourcesSpoke |=
                 !(event instanceof ViewEvent.Put
                         || event instanceof ViewEvent.Gone
+                        || event instanceof ViewEvent.Read
                         || event instanceof ViewEvent.Tick);
         switch (event) {
             case ViewEvent.Put(ResourceWatch source, ObjectId id, ObservedObject fact)
@@ -310,6 +341,10 @@ final class ViewUpdater implements Runnable {
                 assembly.put(facts);
                 source.heard(at);
             }
+            case ViewEvent.Read(var changed, Runnable done) -> {
+                published.add(done);
+                assembly.put(changed);
+            }
             case ViewEvent.Touched(String namespace) -> {
                 facts.touch(namespace);
                 changes.addBusy(namespace);
@@ -348,16 +383,26 @@ final class ViewUpdater implements Runnable {
                                         value,
                                         "the namespace is not protected. Set it to Warn, Enforce or Off"));
                 namespaces.locality(id.name(), locality);
-                locality.filter(value -> !LocalityNamespaces.isKnown(value))
+                locality.filter(value -> DataLocality.Mode.of(value).isEmpty())
                         .ifPresent(value ->
                                 refuseLabel(
                                         id,
                                         WellKnown.LOCALITY,
                                         value,
-                                        "pods are not placed beside their volumes. Set it to Preferred or Off"));
+                                        "pods are not placed beside their volumes. Set it to Preferred, Required or Off"));
             }
-            case ObservedObject.OfPod(PodState pod) ->
-                    assembly.put(id, new ObservedObject.OfPod(quiet.reduced(pod)));
+            case ObservedObject.OfPod(PodState pod) -> {
+                assembly.put(id, new ObservedObject.OfPod(quiet.reduced(pod)));
+                if (pod.isPending()
+                        && !pod.needs().isGated()
+                        && (pod.marked() || !pod.scheduler().equals(Schedulers.DEFAULT))) {
+                    fresh.read(assembly.view(), pod);
+                }
+            }
+            case ObservedObject.OfVolume(var volume) -> {
+                fresh.put(volume, rest, missing == null);
+                assembly.put(id, fact);
+            }
             case ObservedObject.OfOther(var node) -> {
                 listener.node(id.name(), Optional.of(node));
                 assembly.put(id, new ObjectReader(storage).read(node).orElseThrow());
@@ -376,10 +421,13 @@ final class ViewUpdater implements Runnable {
         if (id.is("", Kinds.NAMESPACE.kind())) {
             facts.noteNamespace(id.name());
             namespaces.protect(id.name(), Optional.empty());
-            namespaces.locality(id.name(), Optional.empty());
+            namespaces.forgetLocality(id.name());
             return;
         }
         assembly.remove(id);
+        if (id.type().equals("PersistentVolume")) {
+            fresh.remove(id.name());
+        }
         if (id.is(Kinds.NODE)) {
             listener.node(id.name(), Optional.empty());
         }
@@ -460,6 +508,8 @@ final class ViewUpdater implements Runnable {
             facts.proceed();
         }
         view = assembly.view();
+        published.forEach(Runnable::run);
+        published.clear();
         if (missing != null) {
             missing =
                     unlisted == null && facts.hasPending()

@@ -3,11 +3,13 @@ package dev.holdfast.cluster.live;
 import dev.holdfast.cluster.ViewAssembly;
 import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.cluster.object.ObservedObject;
+import dev.holdfast.policy.DataLocality;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.PolicySpec.Enforcement;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PendingPolicy;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +32,11 @@ final class WatchedNamespaces {
     private final FirstLists lists;
     private final Predicate<ObjectId> refused;
     private final Map<String, Watched> namespaces = new TreeMap<>();
+
+    /** The values of the label for locality, by namespace. */
+    private final Map<String, String> labels = new HashMap<>();
+
+    private final Set<String> withRequiredPods = new HashSet<>();
 
     /** Where all namespaces are protected, three watches serve them all. */
     private final @Nullable WorkloadWatches everywhere;
@@ -97,29 +104,44 @@ final class WatchedNamespaces {
         }
     }
 
-    /**
-     * Follows the label for locality.
-     *
-     * @param label empty, too, for a namespace that is gone
-     */
+    /** Follows the label for locality. */
     void locality(String namespace, Optional<String> label) {
-        boolean on = options.locality().has(namespace, label);
-        @Nullable Watched known = namespaces.get(namespace);
-        if (everywhere != null) {
-            putLocality(namespace, on);
-        } else if (on != (known != null && known.local)) {
+        labels.compute(namespace, (_, _) -> label.orElse(null));
+        followLocality(namespace);
+    }
+
+    /**
+     * A pod has the label Required, which needs none on its namespace. That is watched from now on.
+     */
+    void sawRequiredPod(String namespace) {
+        if (withRequiredPods.add(namespace)) {
+            followLocality(namespace);
+        }
+    }
+
+    /** A namespace is gone. */
+    void forgetLocality(String namespace) {
+        withRequiredPods.remove(namespace);
+        locality(namespace, Optional.empty());
+    }
+
+    private Optional<DataLocality.Mode> modeOf(String namespace) {
+        return options.locality().modeOf(namespace, Optional.ofNullable(labels.get(namespace)));
+    }
+
+    private void followLocality(String namespace) {
+        boolean on =
+                modeOf(namespace)
+                        .map(mode -> mode != DataLocality.Mode.Off)
+                        .orElse(withRequiredPods.contains(namespace));
+        if (everywhere == null && (on || namespaces.containsKey(namespace))) {
             Watched watched =
                     namespaces.computeIfAbsent(namespace, name -> new Watched(name, true));
             watched.local = on;
             settle(watched);
+        } else {
+            assembly.put(new Change.LocalityPut(namespace, modeOf(namespace)));
         }
-    }
-
-    private void putLocality(String namespace, boolean on) {
-        assembly.put(
-                new Change.LocalityPut(
-                        namespace,
-                        on == options.locality().all() ? Optional.empty() : Optional.of(on)));
     }
 
     void put(ObjectId id, DataPlacementPolicy policy) {
@@ -283,7 +305,11 @@ final class WatchedNamespaces {
         boolean fresh = watched.watches.isUpToDate(options.staleAfter());
         assembly.halfRead(watched.name, watched.isProtected() && !fresh);
         // Scores without the siblings of a pod could put them all on one node.
-        putLocality(watched.name, watched.local && fresh);
+        assembly.put(
+                new Change.LocalityPut(
+                        watched.name,
+                        modeOf(watched.name)
+                                .filter(mode -> fresh || mode != DataLocality.Mode.Preferred)));
     }
 
     /** Whether the watches that all namespaces share are behind; false where there are none. */

@@ -2,6 +2,7 @@ package dev.holdfast.cluster.object;
 
 import dev.holdfast.view.AccessModes;
 import dev.holdfast.view.ClaimState;
+import dev.holdfast.view.StorkKey;
 import java.util.Map;
 
 /** Reads a core/v1 PersistentVolumeClaim. */
@@ -20,7 +21,12 @@ final class ClaimReader {
                 spec.at("storageClassName").nonEmptyText(),
                 goesWithItsPod(claim.at("metadata")),
                 Metadata.seconds(claim.at("metadata").at("creationTimestamp")),
-                AccessModes.of(spec.at("accessModes").textItems()));
+                AccessModes.of(spec.at("accessModes").textItems()),
+                claim.at("metadata")
+                        .at("annotations")
+                        .at(StorkKey.RESTORING)
+                        .text()
+                        .equals("true"));
     }
 
     /**

@@ -142,7 +142,7 @@ final class NeedsReader {
             found.add("its resourceClaims");
         }
         if (!spec.at("schedulingGates").items().isEmpty()) {
-            found.add("its schedulingGates");
+            found.add(PodNeeds.GATES);
         }
         if (!spec.at("runtimeClassName").text().isEmpty()) {
             found.add("the nodes of its runtimeClassName");

@@ -12,7 +12,8 @@ import java.util.Map;
  * @param handle what the storage system calls it: {@code spec.csi.volumeHandle}, or the plug-in's
  *     {@code volumeID}; empty when it has none
  * @param claim {@code namespace/name} of the claim that it is reserved for, empty when free
- * @param attributes those of its CSI {@code volumeAttributes} that tell where Ceph keeps it
+ * @param attributes those of its CSI {@code volumeAttributes} that tell where Ceph keeps it, and
+ *     {@link #NFS_EXPORT}
  * @param stored its annotation {@code holdfast.dev/stored}, or empty
  */
 public record PersistentVolume(
@@ -23,4 +24,7 @@ public record PersistentVolume(
         NodeAffinity affinity,
         Map<String, String> attributes,
         String stored,
-        AccessModes access) {}
+        AccessModes access) {
+    /** The attribute of a volume that LINSTOR serves over NFS, from the node where it is in use. */
+    public static final String NFS_EXPORT = "linstor.csi.linbit.com/nfs-export";
+}

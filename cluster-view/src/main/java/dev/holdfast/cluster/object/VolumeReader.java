@@ -51,7 +51,7 @@ final class VolumeReader {
                 AffinityReader.read(spec.at("nodeAffinity").at("required")),
                 driver.endsWith("csi.ceph.com")
                         ? cephPlace(spec.at("csi").at("volumeAttributes"))
-                        : Map.of(),
+                        : export(spec.at("csi").at("volumeAttributes")),
                 volume.at("metadata").at("annotations").at(WellKnown.STORED).text(),
                 AccessModes.of(spec.at("accessModes").textItems()));
     }
@@ -62,6 +62,14 @@ final class VolumeReader {
             attributes.at(key).nonEmptyText().ifPresent(value -> place.put(key, value));
         }
         return SharedValues.of(Map.copyOf(place));
+    }
+
+    private static Map<String, String> export(Field attributes) {
+        return attributes
+                .at(PersistentVolume.NFS_EXPORT)
+                .nonEmptyText()
+                .map(url -> Map.of(PersistentVolume.NFS_EXPORT, url))
+                .orElse(Map.of());
     }
 
     private static String claim(Field reference) {

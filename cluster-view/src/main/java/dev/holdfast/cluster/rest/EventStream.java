@@ -1,29 +1,36 @@
 package dev.holdfast.cluster.rest;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Listens to one stream of server-sent events (HTML Living Standard, section 9.2) and tells that
- * something happened, not what. Connects again when the stream ends or says nothing for long; since
- * events may have been missed then, that counts as one.
+ * Listens to one stream of server-sent events (HTML Living Standard, section 9.2) and tells the
+ * data of each. Connects again when the stream ends or says nothing for long; since events may have
+ * been missed then, that counts as one without data.
  */
 final class EventStream implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(EventStream.class);
 
+    /** The rest of a longer event is dropped. */
+    private static final int LONGEST = 4096;
+
     private final RestClient client;
     private final String path;
     private final Backoff backoff;
-    private final Runnable happened;
+    private final Consumer<String> happened;
     private volatile @Nullable InputStream open;
     private volatile boolean ended;
     private volatile long heard = System.nanoTime();
 
-    EventStream(RestClient client, String path, Backoff backoff, Runnable happened) {
+    EventStream(RestClient client, String path, Backoff backoff, Consumer<String> happened) {
         this.client = client;
         this.path = path;
         this.backoff = backoff;
@@ -38,7 +45,7 @@ final class EventStream implements Runnable {
                 try (InputStream stream = client.events(path)) {
                     heard = System.nanoTime();
                     open = stream;
-                    happened.run();
+                    happened.accept("");
                     if (listen(stream)) {
                         failures = 0;
                     }
@@ -61,6 +68,7 @@ final class EventStream implements Runnable {
         boolean any = false;
         boolean startOfLine = true;
         boolean event = false;
+        ByteArrayOutputStream lines = new ByteArrayOutputStream();
         while (true) {
             int read = stream.read(buffer);
             if (read < 0) {
@@ -70,10 +78,16 @@ final class EventStream implements Runnable {
             heard = System.nanoTime();
             for (int i = 0; i < read; i++) {
                 byte b = buffer[i];
+                if (lines.size() < LONGEST) {
+                    lines.write(b);
+                }
                 if (b == '\n') {
                     if (startOfLine && event) {
-                        happened.run();
+                        happened.accept(data(lines.toString(StandardCharsets.UTF_8)));
                         event = false;
+                    }
+                    if (startOfLine) {
+                        lines.reset();
                     }
                     startOfLine = true;
                 } else if (b != '\r') {
@@ -83,6 +97,13 @@ final class EventStream implements Runnable {
                 }
             }
         }
+    }
+
+    private static String data(String event) {
+        return event.lines()
+                .filter(line -> line.startsWith("data:"))
+                .map(line -> line.substring("data:".length()))
+                .collect(Collectors.joining("\n"));
     }
 
     /** Opens no stream any more; an open one ends with its client. */

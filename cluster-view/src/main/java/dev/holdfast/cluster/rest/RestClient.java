@@ -112,7 +112,13 @@ final class RestClient implements AutoCloseable {
 
     private static void check(String name, int status) throws RestFailure {
         if (status != 200) {
-            String hint = status == 401 || status == 403 ? ": see to the token or certificate" : "";
+            String hint =
+                    switch (status) {
+                        case 401, 403 -> ": see to the token or certificate";
+                        case 301, 302, 307, 308 ->
+                                ": Holdfast follows no redirect. If the server has TLS, name that port, as 3371 of LINSTOR, and the TLS files";
+                        default -> "";
+                    };
             throw new RestFailure(status, name + " answered " + status + hint);
         }
     }

@@ -83,7 +83,7 @@ public record RestEndpoint(
      *
      * @param authority certificates that the server's must come from; by default the JVM's
      * @param certificate what we show, with {@code key}
-     * @param key its private key, PKCS#8
+     * @param key its private key
      */
     public record TlsFiles(
             Optional<Path> authority, Optional<Path> certificate, Optional<Path> key) {

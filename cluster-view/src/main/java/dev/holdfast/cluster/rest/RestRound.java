@@ -6,12 +6,14 @@ import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** One round of all requests of a profile: the objects that there are, by request and id. */
@@ -91,11 +93,44 @@ public final class RestRound {
             throw new RestFailure(
                     how.path() + " answered no list of at most " + MAX_OBJECTS + " ids");
         }
+        return each(request, how.each(), ids);
+    }
+
+    /** The objects of some volumes, by their ids. */
+    Map<String, Map<?, ?>> volumes(RestRequests.OneVolume how, Set<String> names)
+            throws IOException, InterruptedException {
+        RestRequests.Request request =
+                profile.rest().orElseThrow().requests().stream()
+                        .filter(each -> each.name().equals(how.request()))
+                        .findFirst()
+                        .orElseThrow();
+        if (how.path().isPresent()) {
+            return each(request, how.path().get(), names);
+        }
+        Map<String, Map<?, ?>> objects =
+                objects(
+                        request,
+                        client.ask(
+                                request,
+                                names.stream()
+                                        .map(name ->
+                                                how.parameter().orElseThrow()
+                                                        + "="
+                                                        + URLEncoder.encode(
+                                                                name, StandardCharsets.UTF_8))
+                                        .collect(Collectors.joining("&"))));
+        objects.keySet().removeIf(id -> !names.contains(RestRequests.OneVolume.nameIn(id)));
+        return objects;
+    }
+
+    private Map<String, Map<?, ?>> each(
+            RestRequests.Request request, String prefix, Collection<?> ids)
+            throws IOException, InterruptedException {
         Map<String, Map<?, ?>> objects = new LinkedHashMap<>();
         for (Object each : ids) {
             String id = String.valueOf(each);
             String path =
-                    how.each() + URLEncoder.encode(id, StandardCharsets.UTF_8).replace("+", "%20");
+                    prefix + URLEncoder.encode(id, StandardCharsets.UTF_8).replace("+", "%20");
             try {
                 if (!(client.get(path) instanceof Map<?, ?> object)
                         || !request.id().text(object).equals(id)) {

@@ -1,17 +1,25 @@
 package dev.holdfast.cluster.rest;
 
+import dev.holdfast.cluster.document.DocumentReader;
+import dev.holdfast.cluster.document.UnreadableDocumentException;
 import dev.holdfast.cluster.object.ObjectId;
+import dev.holdfast.cluster.object.PersistentVolume;
 import dev.holdfast.cluster.object.StorageFact;
 import dev.holdfast.cluster.storage.CopyIndex.Trust;
+import dev.holdfast.cluster.storage.RestJoin;
 import dev.holdfast.cluster.storage.RestReader;
+import dev.holdfast.cluster.storage.RestRequests;
 import dev.holdfast.cluster.storage.StorageProfile;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
@@ -20,11 +28,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One storage system that is asked over REST: in rounds, sooner after an event, later after
- * failures. Only what changed since the last round is told.
+ * One storage system that is asked over REST: in rounds, which come later after failures, and about
+ * single volumes in between. Only what has changed is told.
  */
 public final class RestSource implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RestSource.class);
+
+    /** How long a pod may wait for a read of its volumes. */
+    public static final Duration PATIENCE = Duration.ofMillis(300);
+
+    /** Names in one query, which must fit the 8 kB of a usual request line. */
+    private static final int AT_ONCE = 50;
+
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
@@ -38,7 +53,13 @@ public final class RestSource implements AutoCloseable {
     private final Semaphore happened = new Semaphore(0);
     private final List<EventStream> events = new ArrayList<>();
     private final List<Thread> threads = new ArrayList<>();
-    private Map<ObjectId, List<StorageFact>> told = Map.of();
+    private final ToldFacts told = new ToldFacts();
+    private final Optional<RestRequests.OneVolume> oneVolume;
+    private final VolumeReads reads;
+
+    /** The answers of the last round that copies are joined with. */
+    private volatile Map<String, Map<String, Map<?, ?>>> linked = Map.of();
+
     private volatile boolean answered;
     private volatile long heard = System.nanoTime();
     private volatile @Nullable String problem;
@@ -47,6 +68,14 @@ public final class RestSource implements AutoCloseable {
         this.endpoint = endpoint;
         this.listener = listener;
         this.client = new RestClient(endpoint);
+        this.oneVolume = endpoint.profile().rest().flatMap(RestRequests::oneVolume);
+        this.reads =
+                new VolumeReads(
+                        this::readVolumes,
+                        oneVolume.flatMap(RestRequests.OneVolume::parameter).isPresent()
+                                ? AT_ONCE
+                                : 1,
+                        happened::release);
         Duration poll = endpoint.timing().poll();
         this.backoff =
                 new Backoff(
@@ -61,9 +90,10 @@ public final class RestSource implements AutoCloseable {
         RestSource source = new RestSource(endpoint, listener, random);
         String name = "holdfast-storage-" + endpoint.profile().name();
         source.threads.add(Thread.ofVirtual().name(name).unstarted(source::run));
+        source.threads.add(Thread.ofVirtual().name(name + "-volumes").unstarted(source.reads));
         for (String path : endpoint.profile().rest().orElseThrow().events()) {
             EventStream stream =
-                    new EventStream(source.client, path, source.backoff, source.happened::release);
+                    new EventStream(source.client, path, source.backoff, source::event);
             source.events.add(stream);
             source.threads.add(Thread.ofVirtual().name(name + path).unstarted(stream));
         }
@@ -71,8 +101,7 @@ public final class RestSource implements AutoCloseable {
         return source;
     }
 
-    /** Told of each round that succeeded, on the source's own thread. */
-    @FunctionalInterface
+    /** Told of each answer, by one of the source's threads at a time. */
     public interface Listener {
         /**
          * A round succeeded.
@@ -82,6 +111,68 @@ public final class RestSource implements AutoCloseable {
          * @param at {@link System#nanoTime} of its end, for {@link RestSource#heard(long)}
          */
         void answered(RestSource source, Map<ObjectId, List<StorageFact>> changed, long at);
+
+        /** Single volumes were read. It runs {@code done} once the view has these changes. */
+        void read(Map<ObjectId, List<StorageFact>> changed, Runnable done);
+    }
+
+    /** The name by which a volume is read alone; empty if it cannot be. */
+    public Optional<String> nameOf(PersistentVolume volume) {
+        return oneVolume
+                .filter(_ -> profile().speaksFor(volume))
+                .map(_ -> RestRequests.OneVolume.nameIn(profile().join().key(volume)))
+                .filter(name -> !name.isEmpty());
+    }
+
+    /**
+     * Starts a read of the volume with this {@link #nameOf name}. The result completes when that is
+     * over, however it ended.
+     */
+    public CompletableFuture<?> read(String volume) {
+        return reads.now(volume);
+    }
+
+    /** Whether a read is worth waiting for. */
+    public boolean isQuick() {
+        return problem == null && !reads.isSlow();
+    }
+
+    private void event(String data) {
+        oneVolume
+                .flatMap(RestRequests.OneVolume::event)
+                .flatMap(path -> parsed(data).map(path::text))
+                .filter(name -> !name.isEmpty())
+                .ifPresentOrElse(reads::soon, happened::release);
+    }
+
+    private static Optional<Object> parsed(String data) {
+        try {
+            return Optional.ofNullable(
+                    DocumentReader.value(
+                            new ByteArrayInputStream(data.getBytes(StandardCharsets.UTF_8)),
+                            "event"));
+        } catch (UnreadableDocumentException _) {
+            return Optional.empty();
+        }
+    }
+
+    private void readVolumes(Set<String> names, Runnable done)
+            throws IOException, InterruptedException {
+        if (!answered || problem != null) {
+            happened.release();
+            done.run();
+            return;
+        }
+        long start = System.nanoTime();
+        RestRequests.OneVolume how = oneVolume.orElseThrow();
+        var objects = new RestRound(client, profile()).volumes(how, names);
+        synchronized (told) {
+            listener.read(
+                    told.volumes(
+                            RestReader.read(profile(), Map.of(how.request(), objects), linked),
+                            start),
+                    done);
+        }
     }
 
     private void run() {
@@ -101,9 +192,19 @@ public final class RestSource implements AutoCloseable {
 
     private boolean asked(RestRound round) throws InterruptedException {
         try {
-            Map<ObjectId, List<StorageFact>> facts = RestReader.read(profile(), round.ask());
-            listener.answered(this, changed(facts), System.nanoTime());
-            told = facts;
+            long start = System.nanoTime();
+            var answers = round.ask();
+            Map<ObjectId, List<StorageFact>> facts = RestReader.read(profile(), answers);
+            answers.keySet()
+                    .retainAll(
+                            profile().copies().stream()
+                                    .flatMap(rules -> rules.links().stream())
+                                    .map(RestJoin::request)
+                                    .toList());
+            synchronized (told) {
+                linked = answers;
+                listener.answered(this, told.round(facts, start, reads::soon), System.nanoTime());
+            }
             problem = null;
             return true;
         } catch (IOException e) {
@@ -122,21 +223,6 @@ public final class RestSource implements AutoCloseable {
                     .log("the storage system does not answer: {}", message);
         }
         problem = message;
-    }
-
-    private Map<ObjectId, List<StorageFact>> changed(Map<ObjectId, List<StorageFact>> facts) {
-        Map<ObjectId, List<StorageFact>> changed = new HashMap<>();
-        facts.forEach((id, said) -> {
-            if (!said.equals(told.get(id))) {
-                changed.put(id, said);
-            }
-        });
-        for (ObjectId id : told.keySet()) {
-            if (!facts.containsKey(id)) {
-                changed.put(id, List.of());
-            }
-        }
-        return changed;
     }
 
     /** Events shorten the wait for the next round, but not after a failure. */

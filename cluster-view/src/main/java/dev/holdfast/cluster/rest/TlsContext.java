@@ -1,23 +1,18 @@
 package dev.holdfast.cluster.rest;
 
+import dev.holdfast.certs.PemKeys;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
 import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
-import java.security.spec.InvalidKeySpecException;
-import java.security.spec.PKCS8EncodedKeySpec;
-import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -27,10 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /** TLS from PEM files. */
 final class TlsContext {
-    private static final Pattern KEY =
-            Pattern.compile(
-                    "-----BEGIN PRIVATE KEY-----([A-Za-z0-9+/=\\s]+)-----END PRIVATE KEY-----");
-    private static final List<String> ALGORITHMS = List.of("EC", "RSA", "EdDSA");
+
     private static final char[] NO_PASSWORD = new char[0];
 
     private TlsContext() {}
@@ -96,22 +88,9 @@ final class TlsContext {
         }
     }
 
-    private static PrivateKey key(Path file) throws IOException, GeneralSecurityException {
-        Matcher matcher = KEY.matcher(Files.readString(file, StandardCharsets.US_ASCII));
-        if (!matcher.find()) {
-            throw new RestFailure(
-                    file
-                            + " has no PRIVATE KEY block; convert it with openssl pkcs8 -topk8 -nocrypt");
-        }
-        byte[] bytes = Base64.getMimeDecoder().decode(matcher.group(1));
-        for (String algorithm : ALGORITHMS) {
-            try {
-                return KeyFactory.getInstance(algorithm)
-                        .generatePrivate(new PKCS8EncodedKeySpec(bytes));
-            } catch (InvalidKeySpecException _) {
-                // the next one may fit
-            }
-        }
-        throw new RestFailure(file + " is a key of none of " + String.join(", ", ALGORITHMS));
+    static PrivateKey key(Path file) throws IOException {
+        return PemKeys.first(Files.readString(file, StandardCharsets.ISO_8859_1))
+                .orElseThrow(() ->
+                        new RestFailure(file + " has no private key in PEM, or it is encrypted"));
     }
 }

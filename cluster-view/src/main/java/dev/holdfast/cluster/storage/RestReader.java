@@ -19,7 +19,15 @@ public final class RestReader {
      */
     public static Map<ObjectId, List<StorageFact>> read(
             StorageProfile profile, Map<String, Map<String, Map<?, ?>>> answers) {
-        StorageReader.Links links = (request, id) -> item(answers, request, id);
+        return read(profile, answers, answers);
+    }
+
+    /** The same for some objects, whose copies are joined with the objects of other answers. */
+    public static Map<ObjectId, List<StorageFact>> read(
+            StorageProfile profile,
+            Map<String, Map<String, Map<?, ?>>> answers,
+            Map<String, Map<String, Map<?, ?>>> linked) {
+        StorageReader.Links links = (request, id) -> item(linked, request, id);
         Map<ObjectId, List<StorageFact>> facts = new HashMap<>();
         answers.forEach((request, objects) -> {
             ApiResource resource = RestResources.of(profile.name(), request);

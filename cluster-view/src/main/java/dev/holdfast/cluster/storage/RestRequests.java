@@ -16,15 +16,48 @@ import org.jspecify.annotations.Nullable;
  * administrator's configuration and not the profile's.
  *
  * @param requests all of which are made, in this order, each time
- * @param events paths of server-sent event streams, on whose events everything is asked again; what
- *     the events say is not read
+ * @param events paths of server-sent event streams, on whose events a volume or everything is asked
+ *     again
  * @param services the usual ones, which commands suggest and never call by themselves
  */
 public record RestRequests(
-        @Schema.Required List<Request> requests, List<String> events, List<Service> services) {
+        @Schema.Required List<Request> requests,
+        List<String> events,
+        List<Service> services,
+        Optional<OneVolume> oneVolume) {
+    /**
+     * How to ask for single volumes. The name of a volume is its key, and the id of each of its
+     * objects, up to the first slash.
+     *
+     * @param request the one whose objects the answer has
+     * @param parameter of that request's query, which may be repeated
+     * @param path in place of it, that of a volume's one object, up to its name
+     * @param event where the data of an event has the name
+     */
+    public record OneVolume(
+            String request,
+            Optional<String> parameter,
+            Optional<String> path,
+            Optional<ValuePath> event) {
+        public OneVolume {
+            if (parameter.isPresent() == path.isPresent()) {
+                throw new IllegalArgumentException("rest.oneVolume needs either parameter or path");
+            }
+            path.ifPresent(RestRequests::checkPath);
+        }
 
-    /** A Service of the server, in one of the profile's namespaces. */
-    public record Service(String name, int port) {}
+        /** The name in a key or an id. */
+        public static String nameIn(String key) {
+            int slash = key.indexOf('/');
+            return slash < 0 ? key : key.substring(0, slash);
+        }
+    }
+
+    /**
+     * A Service of the server, in one of the profile's namespaces. With {@code tls} it wants a
+     * client certificate.
+     */
+    public record Service(String name, int port, Optional<Boolean> tls) {}
 
     public RestRequests {
         requests = List.copyOf(requests);

@@ -52,6 +52,7 @@ public record StorageProfile(
         if (copies.isEmpty() && nodes.isEmpty()) {
             throw new IllegalArgumentException("a profile needs copies or nodes");
         }
+        rest.flatMap(RestRequests::oneVolume).ifPresent(one -> checkAsked(rest, one.request()));
         UnaryOperator<ApiResource> own = own(name, rest);
         copies = copies.map(c -> c.from(own));
         copies.stream()

@@ -139,7 +139,14 @@ record VolumeReading(
                         said.stream()
                                 .flatMap(one -> one.share().stream())
                                 .findFirst()
-                                .map(nodeName),
+                                .map(nodeName)
+                                .or(() ->
+                                        Optional.of(writer)
+                                                .filter(_ ->
+                                                        volume.attributes()
+                                                                .containsKey(
+                                                                        PersistentVolume
+                                                                                .NFS_EXPORT))),
                         said.stream().findFirst().map(VolumeOf::habits).orElse(Map.of()));
         return traits.equals(VolumeState.Traits.NONE) ? VolumeState.Traits.NONE : traits;
     }

@@ -5,7 +5,8 @@ drivers: [linstor.csi.linbit.com]
 namespaces: [piraeus-datastore, linbit-sds, cozy-linstor]
 join: {by: VolumeHandle, pattern: "^([^/]+)(?:/([0-9]+))?$", key: "{1}/{2|0}"}
 rest:
-  services: [{name: linstor-controller, port: 3370}]
+  # With TLS, the plain port only redirects.
+  services: [{name: linstor-controller, port: 3371, tls: true}, {name: linstor-controller, port: 3370}]
   requests:
   - {name: nodes, path: /v1/nodes, id: name}
   # Without pages: the controller fetches the sizes of all volumes for each page.
@@ -13,6 +14,7 @@ rest:
     path: /v1/view/resources
     id: "{name}/{node_name}"
   events: [/v1/events/drbd/promotion, /v1/events/nodes]
+  oneVolume: {request: resources, parameter: resources, event: resource_name}
 copies:
   request: resources
   items: volumes

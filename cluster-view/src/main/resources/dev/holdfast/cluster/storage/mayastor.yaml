@@ -12,6 +12,7 @@ rest:
     items: entries
     id: spec.uuid
     paging: {size: 500, limit: max_entries, start: starting_token, next: next_token}
+  oneVolume: {request: volumes, path: /v0/volumes/}
 copies:
   request: volumes
   items: state.replica_topology

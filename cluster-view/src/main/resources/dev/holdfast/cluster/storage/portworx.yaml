@@ -16,6 +16,7 @@ rest:
     id: volume.id
     # The request has no pages, and the gateway may refuse an answer of more than 4 MB.
     oneByOne: {path: /v1/volumes, ids: volume_ids, each: /v1/volumes/inspect/}
+  oneVolume: {request: volumes, path: /v1/volumes/inspect/}
 copies:
   request: volumes
   key: volume.id

@@ -6,12 +6,14 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.cluster.object.ObjectId;
+import dev.holdfast.policy.DataLocality;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.Software;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
@@ -72,28 +74,30 @@ final class ProtectedNamespacesIT {
         start(USUAL);
 
         namespace("shop", "holdfast.dev/locality: Preferred");
-        await(view -> view.locality("shop").orElse(false));
-        assertThat(told)
-                .filteredOn(view -> view.locality("shop").orElse(false))
-                .allMatch(has("shop", 1));
+        await(view -> hasLocality(view, "shop"));
+        assertThat(told).filteredOn(view -> hasLocality(view, "shop")).allMatch(has("shop", 1));
 
         namespace("shop", "holdfast.dev/locality: Required");
-        await(view -> !view.locality("shop").orElse(true) && server.watches("pods") == 0);
-        assertThat(live().refused().values().toString()).contains("Set it to Preferred or Off");
+        await(view -> view.locality("shop").orElseThrow() == DataLocality.Mode.Required);
+
+        namespace("shop", "holdfast.dev/locality: Always");
+        await(view -> !hasLocality(view, "shop") && server.watches("pods") == 0);
+        assertThat(live().refused().values().toString())
+                .contains("Set it to Preferred, Required or Off");
     }
 
     @Test
     void localityEverywhereLeavesOutOffAndTheNamespacesThatHoldfastNeeds() {
         namespace("lab", "holdfast.dev/locality: 'Off'");
         namespace("openebs", "holdfast.dev/locality: Preferred");
-        start(USUAL.withLocality(true, "holdfast"));
+        start(USUAL.withLocality(true, Set.of(), "holdfast"));
 
         assertThat(List.of("shop", "lab", "openebs", "holdfast", "kube-system"))
-                .filteredOn(name -> view().locality(name).orElseThrow())
+                .filteredOn(name -> hasLocality(view(), name))
                 .containsExactly("shop");
 
         namespace("lab", "");
-        await(view -> view.locality("lab").orElse(false));
+        await(view -> hasLocality(view, "lab"));
     }
 
     @Test
@@ -295,5 +299,9 @@ final class ProtectedNamespacesIT {
                   roles: [{replication: {factor: 3}, survive: [{lose: {zone: 1}}]}]
                 """
                         .formatted(namespace));
+    }
+
+    private static boolean hasLocality(ClusterView view, String namespace) {
+        return view.locality(namespace).orElseThrow() != DataLocality.Mode.Off;
     }
 }

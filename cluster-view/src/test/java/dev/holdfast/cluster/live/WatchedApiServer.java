@@ -79,7 +79,9 @@ final class WatchedApiServer implements AutoCloseable {
 
     synchronized void put(String plural, String yaml) {
         // The client ends a watch at an object without its kind.
-        ObjectNode object = (ObjectNode) YAML.readTree("%s\n%s".formatted(KINDS.get(plural), yaml));
+        ObjectNode object =
+                (ObjectNode)
+                        YAML.readTree("%s\n%s".formatted(KINDS.getOrDefault(plural, ""), yaml));
         String key =
                 object.at("/metadata/namespace").asString("")
                         + "/"

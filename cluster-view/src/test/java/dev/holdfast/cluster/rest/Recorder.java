@@ -55,6 +55,12 @@ final class Recorder implements RestSource.Listener {
         rounds++;
     }
 
+    @Override
+    public synchronized void read(Map<ObjectId, List<StorageFact>> changed, Runnable done) {
+        assembly.put(changed);
+        done.run();
+    }
+
     synchronized int rounds() {
         return rounds;
     }

@@ -379,7 +379,9 @@ final class RestSourceIT {
         try (RestClient client = new RestClient(endpoint(profile, SLOW))) {
             Thread reader =
                     Thread.ofVirtual()
-                            .start(new EventStream(client, EVENTS, never, events::incrementAndGet));
+                            .start(
+                                    new EventStream(
+                                            client, EVENTS, never, _ -> events.incrementAndGet()));
             assertThat(rested.await(20, TimeUnit.SECONDS)).isTrue();
             reader.interrupt();
         }

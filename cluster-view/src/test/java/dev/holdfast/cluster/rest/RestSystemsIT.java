@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -195,5 +196,39 @@ final class RestSystemsIT {
                 new RestEndpoint(profile, server.url(), token, Optional.empty(), QUICK, 1 << 20),
                 recorder,
                 new Random(1));
+    }
+
+    @Test
+    void mayastorIsAskedForOneVolumeByItsPathAndA404ErasesNothing() throws IOException {
+        StorageProfile mayastor = inPagesOfTwo();
+        server.recorded("/v0/nodes", "mayastor/nodes.json");
+        server.on(VOLUMES, exchange -> StorageServer.send(exchange, 200, page(exchange)));
+        server.on(
+                VOLUMES + "/new",
+                exchange ->
+                        StorageServer.send(
+                                exchange,
+                                200,
+                                "{'spec': {'uuid': 'new', 'num_replicas': 1}, 'state': {'replica_topology': {'r': {'node': 'n1', 'state': 'Online'}}}}"
+                                        .replace('\'', '"')));
+        Recorder recorder = new Recorder(mayastor, "io.openebs.csi-mayastor", "v-serving", "new");
+        try (RestSource source =
+                RestSource.start(
+                        new RestEndpoint(
+                                mayastor,
+                                server.url(),
+                                Optional.empty(),
+                                Optional.empty(),
+                                RestEndpoint.Timing.DEFAULT,
+                                1 << 20),
+                        recorder,
+                        new Random(1))) {
+            Recorder.await(() -> recorder.rounds() > 0, "a round");
+
+            CompletableFuture.allOf(source.read("new"), source.read("v-serving")).join();
+
+            assertThat(states(recorder.copies(source, "new"))).containsExactly(Copy.State.Current);
+            assertThat(states(recorder.copies(source, "v-serving"))).hasSize(3);
+        }
     }
 }

@@ -18,6 +18,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.security.KeyPairGenerator;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +26,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
+import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -128,7 +130,7 @@ final class RestTlsIT {
                         Optional.of(empty));
         assertThatThrownBy(() -> ask(noKey))
                 .hasMessageContaining(empty.toString())
-                .hasMessageContaining("openssl pkcs8");
+                .hasMessageContaining("has no private key in PEM");
         assertThatThrownBy(() ->
                         ask(
                                 new TlsFiles(
@@ -166,5 +168,18 @@ final class RestTlsIT {
                 Optional.of(folder.resolve(authority + ".crt")),
                 own.map(name -> folder.resolve(name + ".crt")),
                 own.map(name -> folder.resolve(name + ".key")));
+    }
+
+    @Test
+    void aKeyInTheOlderFormThatCertManagerWritesIsRead() throws Exception {
+        Path key = folder.resolve("older.key");
+        KeyPairGenerator keys = KeyPairGenerator.getInstance("RSA");
+        keys.initialize(1024);
+        try (var out = new JcaPEMWriter(Files.newBufferedWriter(key))) {
+            out.writeObject(keys.generateKeyPair().getPrivate());
+        }
+
+        assertThat(key).content().contains("BEGIN RSA PRIVATE KEY");
+        assertThat(TlsContext.key(key).getAlgorithm()).isEqualTo("RSA");
     }
 }

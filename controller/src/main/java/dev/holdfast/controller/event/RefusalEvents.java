@@ -106,14 +106,14 @@ public final class RefusalEvents implements AutoCloseable {
     }
 
     /**
-     * Writes an event on a pod whose policy refuses the only node where it could start now.
+     * Writes an event on a pod that is refused the only node where it could start now.
      *
      * @param pod {@code namespace/name}
      */
     public void tellOfVolume(String pod, VolumeInUse volume) {
         String[] name = pod.split("/", 2);
         String note =
-                "This pod cannot start while %s, because a Required rule of its policy refuses that node. To start it, %s."
+                "This pod cannot start while %s, because a Required locality or spread refuses that node. To start it, %s."
                         .formatted(
                                 volume.text(),
                                 Obstacle.of(Obstacle.Kind.VolumeInUse, volume.user().name())

@@ -2,7 +2,6 @@ package dev.holdfast.controller.event;
 
 import dev.holdfast.controller.LeaderTask;
 import dev.holdfast.placement.MissingScheduler;
-import dev.holdfast.reason.ToDo;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.Schedulers;
@@ -53,12 +52,7 @@ public final class SchedulerEvents implements LeaderTask {
     }
 
     private void tell(MissingScheduler missing) {
-        ToDo toDo = missing.toDo();
-        String note =
-                missing.text()
-                        + " To do: "
-                        + toDo.text()
-                        + toDo.commands().stream().map(": "::concat).collect(Collectors.joining());
+        String note = missing.text() + " To do: " + missing.toDo().inOneLine();
         if (events.warn(
                 missing.pod(), new PodEvents.Warning("SchedulerMissing", "Scheduling", note))) {
             told.add(missing.pod().uid());

@@ -7,6 +7,7 @@ import dev.holdfast.guard.room.ClearedRoom;
 import dev.holdfast.guard.room.SharedNodes;
 import dev.holdfast.guard.room.UnboundPods;
 import dev.holdfast.kube.ListRequest;
+import dev.holdfast.view.Schedulers;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.time.InstantSource;
@@ -43,14 +44,13 @@ public final class UnboundWatch implements AutoCloseable {
     /**
      * Starts without waiting. The client stays the caller's.
      *
-     * @param scheduler the name of ours
      * @param restores how many times etcd was restored from a backup
      */
-    public UnboundWatch(KubernetesClient client, String scheduler, LongSupplier restores) {
+    public UnboundWatch(KubernetesClient client, Schedulers schedulers, LongSupplier restores) {
         this.restores = restores;
         this.cleared = new ClearedRoom(InstantSource.system(), () -> listener.run());
         this.pods = new ApiServerPods(client);
-        UnboundPods unbound = new UnboundPods(scheduler, cleared);
+        UnboundPods unbound = new UnboundPods(schedulers, cleared);
         this.nodes =
                 new SharedNodes(
                         unbound,

@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
 
 /** The webhook configurations in the cluster. */
 final class ConfigurationObjects {
-    private static final String FIRST = "zz-holdfast-pods";
+    static final String FIRST = "zz-holdfast-pods";
     private static final String MANAGER = "holdfast";
     private static final int MOST_CAUSES = 3;
     private static final Logger LOG = LoggerFactory.getLogger(ConfigurationObjects.class);

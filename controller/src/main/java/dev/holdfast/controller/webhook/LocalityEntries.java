@@ -1,6 +1,7 @@
 package dev.holdfast.controller.webhook;
 
 import dev.holdfast.cluster.LocalityNamespaces;
+import dev.holdfast.policy.DataLocality;
 import dev.holdfast.policy.WellKnown;
 import io.fabric8.kubernetes.api.model.LabelSelectorBuilder;
 import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;
@@ -14,33 +15,42 @@ import java.util.TreeSet;
  */
 record LocalityEntries(WebhookEntries entries, LocalityNamespaces wanted) {
 
+    /** The entry for the namespaces without the label. */
+    static final String EVERYWHERE = "locality-everywhere";
+
     List<MutatingWebhook> all() {
-        MutatingWebhook labelled =
-                entry("locality", "In", WebhookSelectors.spellings(WellKnown.PREFERRED));
-        return wanted.all()
-                ? List.of(labelled, entry("locality-everywhere", "DoesNotExist", List.of()))
-                : List.of(labelled);
+        LabelSelectorRequirement unlabelled =
+                new LabelSelectorRequirement(WellKnown.LOCALITY, "DoesNotExist", List.of());
+        LabelSelectorRequirement required = label("In", DataLocality.Mode.Required);
+        LabelSelectorRequirement notOff = label("NotIn", DataLocality.Mode.Off);
+        return List.of(
+                entry("locality", "locality", label("In", DataLocality.Mode.Preferred), notOff),
+                entry("locality-required", "locality-required", required, notOff),
+                wanted.all()
+                        ? entry(EVERYWHERE, "locality", unlabelled, notOff)
+                        : entry("locality-of-pods", "locality", unlabelled, required));
     }
 
-    private MutatingWebhook entry(String name, String operator, List<String> values) {
-        return entries.mutating(name, "locality", WebhookEntries.rule("", "v1", "pods", "CREATE"))
+    private static LabelSelectorRequirement label(String operator, DataLocality.Mode mode) {
+        return new LabelSelectorRequirement(
+                WellKnown.LOCALITY, operator, WebhookSelectors.spellings(mode.name()));
+    }
+
+    private MutatingWebhook entry(
+            String name,
+            String path,
+            LabelSelectorRequirement namespaces,
+            LabelSelectorRequirement pods) {
+        return entries.mutating(name, path, WebhookEntries.rule("", "v1", "pods", "CREATE"))
                 .withTimeoutSeconds(FirstPodEntries.TIMEOUT_SECONDS)
                 .withNamespaceSelector(
                         new LabelSelectorBuilder()
                                 .withMatchExpressions(
-                                        new LabelSelectorRequirement(
-                                                WellKnown.LOCALITY, operator, values),
+                                        namespaces,
                                         WebhookSelectors.otherNamespaces(
                                                 new TreeSet<>(wanted.never())))
                                 .build())
-                .withObjectSelector(
-                        new LabelSelectorBuilder()
-                                .withMatchExpressions(
-                                        new LabelSelectorRequirement(
-                                                WellKnown.LOCALITY,
-                                                "NotIn",
-                                                WebhookSelectors.spellings(WellKnown.OFF)))
-                                .build())
+                .withObjectSelector(new LabelSelectorBuilder().withMatchExpressions(pods).build())
                 .withMatchConditions(
                         Cel.condition(
                                 "has-a-claim-and-no-node",

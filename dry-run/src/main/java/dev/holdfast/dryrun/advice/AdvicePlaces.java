@@ -19,9 +19,10 @@ import org.jspecify.annotations.Nullable;
  */
 record AdvicePlaces(ClusterView start, Instant now) {
 
-    /** The same answer as {@code why} would give in that view. */
+    /** Where a member's policy wants it in that view. */
     PodPlaces of(ClusterView view, PodState member) {
-        return PodPlaces.of(view, new NodeFit(start).in(view, member.namespace()), member, now);
+        return PodPlaces.of(view, new NodeFit(start).in(view, member.namespace()), member, now)
+                .byPolicies();
     }
 
     /** The best node; empty when there is none. */

@@ -13,6 +13,7 @@ public final class AdviceText {
     /** The whole answer. */
     public static Lines of(Advice advice) {
         Lines lines = new Lines();
+        advice.locality().addTo(lines);
         for (OfRole role : advice.roles()) {
             lines.gap().add("", role.policy() + " " + role.name());
             Advice.Footing footing = advice.footing(role);
@@ -51,7 +52,7 @@ public final class AdviceText {
                         role.removal().stream().map(AdviceText::row).toList());
             }
         }
-        advice.locality().addTo(lines);
+
         return lines;
     }
 

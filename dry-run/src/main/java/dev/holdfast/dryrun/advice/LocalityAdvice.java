@@ -1,36 +1,20 @@
 package dev.holdfast.dryrun.advice;
 
+import dev.holdfast.dryrun.locality.Locality;
 import dev.holdfast.dryrun.text.Lines;
-import dev.holdfast.placement.LocalityDecision;
-import dev.holdfast.policy.WellKnown;
-import dev.holdfast.replica.DataVolume;
-import dev.holdfast.replica.VolumeInUse;
-import dev.holdfast.status.DataDistance;
-import dev.holdfast.view.ClusterView;
-import dev.holdfast.view.PodState;
-import dev.holdfast.view.Schedulers;
-import dev.holdfast.whatif.PodPlaces;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-import java.util.function.Predicate;
 
 /**
- * The pods that a restart would bring to their data. Each is tried alone.
+ * The pods that a restart would bring to their data.
  *
- * @param restarts by name
+ * @param restarts in their order
  * @param untried how many more pods are away from their data, and were not tried
+ * @param others how many were, and need more than a restart
  */
-public record LocalityAdvice(List<Restart> restarts, int untried) {
+public record LocalityAdvice(List<Restart> restarts, int untried, int others) {
 
     /** Nothing to say. */
-    public static final LocalityAdvice NONE = new LocalityAdvice(List.of(), 0);
-
-    /** Each costs a look at every node. */
-    private static final int MOST = 500;
+    public static final LocalityAdvice NONE = new LocalityAdvice(List.of(), 0, 0);
 
     public LocalityAdvice {
         restarts = List.copyOf(restarts);
@@ -43,57 +27,24 @@ public record LocalityAdvice(List<Restart> restarts, int untried) {
      */
     public record Restart(String pod, String from, String to) {}
 
-    /**
-     * Tries the pods that are away from their data.
-     *
-     * @param view with the policies that the cluster has, and no assumed ones
-     * @param shown takes the key of a pod
-     */
-    public static LocalityAdvice of(ClusterView view, Predicate<String> shown, Instant now) {
-        List<PodState> away = new ArrayList<>();
-        view.forEachPod(pod -> {
-            if (DataDistance.of(view, pod)
-                            .filter(distance -> distance != DataDistance.BESIDE)
-                            .isPresent()
-                    && isSteered(view, pod)
-                    && shown.test(pod.key())) {
-                away.add(pod);
-            }
-        });
-        return new LocalityAdvice(
+    /** What advice says of that list. */
+    public static LocalityAdvice of(Locality all) {
+        List<Locality.OfPod> away =
+                all.pods().stream().filter(one -> one.place().isAway()).toList();
+        List<Restart> restarts =
                 away.stream()
-                        .sorted(Comparator.comparing(PodState::key))
-                        .limit(MOST)
-                        .flatMap(pod -> restart(view, pod, now).stream())
-                        .toList(),
-                Math.max(0, away.size() - MOST));
-    }
-
-    /** Whether another pod takes its place and its data, and Holdfast is asked about that one. */
-    private static boolean isSteered(ClusterView view, PodState pod) {
-        return pod.owner()
-                        .filter(owner -> !Set.of("Job", "DaemonSet").contains(owner.kind()))
-                        .isPresent()
-                && Schedulers.of(WellKnown.SCHEDULER).willAskAbout(pod)
-                && DataVolume.allOf(view, pod).stream().noneMatch(data -> data.goesWith(pod))
-                && VolumeInUse.of(view, pod).isEmpty()
-                && (LocalityDecision.covers(view, pod) || !view.policiesOf(pod).isEmpty());
-    }
-
-    /** Each of the best nodes must have the data: kube-scheduler may choose any of them. */
-    private static Optional<Restart> restart(ClusterView view, PodState pod, Instant now) {
-        PodPlaces places = PodPlaces.of(view, pod, now);
-        return places.best()
-                .filter(best ->
-                        places.possible()
-                                .filter(one ->
-                                        places.decision()
-                                                        .compare(one.id(), view.nodeId(best.name()))
-                                                >= 0)
-                                .allMatch(one ->
-                                        DataDistance.on(view, pod, one.node())
-                                                .equals(Optional.of(DataDistance.BESIDE))))
-                .map(best -> new Restart(pod.key(), pod.node().orElseThrow(), best.name()));
+                        .flatMap(one ->
+                                one
+                                        .home()
+                                        .map(to ->
+                                                new Restart(
+                                                        one.pod().key(),
+                                                        one.pod().node().orElseThrow(),
+                                                        to))
+                                        .stream())
+                        .toList();
+        int untried = (int) away.stream().filter(one -> one.way().isEmpty()).count();
+        return new LocalityAdvice(restarts, untried, away.size() - restarts.size() - untried);
     }
 
     void addTo(Lines lines) {
@@ -103,16 +54,16 @@ public record LocalityAdvice(List<Restart> restarts, int untried) {
                     List.of("POD", "NODE", "NODE WITH A COPY"),
                     2,
                     restarts.stream().map(one -> List.of(one.pod, one.from, one.to)).toList());
-            lines.add(
-                    "  ",
-                    "A pod is down while it restarts. Check each with holdfast drain-check NAMESPACE/POD, and delete one pod at a time.");
+            lines.add("  ", "holdfast move --to-copies restarts them one at a time.");
         }
-        if (untried > 0) {
+        if (untried + others > 0) {
             lines.gap()
                     .add(
                             "",
-                            "More pods are away from their data, and were not tried: %d. Ask about one namespace with -n."
-                                    .formatted(untried));
+                            "%s away from their data: %d. holdfast locality says whether a label or a copy helps."
+                                    .formatted(
+                                            restarts.isEmpty() ? "Pods" : "Other pods",
+                                            untried + others));
         }
     }
 }

@@ -9,9 +9,7 @@ import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.dryrun.text.NodeNames;
 import dev.holdfast.fit.NodeFit;
 import dev.holdfast.fit.Obstacle;
-import dev.holdfast.placement.LocalityDecision;
 import dev.holdfast.policy.Domain;
-import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.reason.Kubectl;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ReasonCode;
@@ -43,7 +41,7 @@ final class PlannedPlacement {
             Set.of(ReasonCode.COPIES_UNKNOWN, ReasonCode.GROUP_UNKNOWN);
 
     private final Situation situation;
-    private final Databases databases;
+
     private final PlanObjections objections;
     private final NodeFit room;
     private final Set<String> leaving = new HashSet<>();
@@ -63,13 +61,12 @@ final class PlannedPlacement {
      */
     PlannedPlacement(
             Situation situation,
-            Databases databases,
             ClusterView view,
             List<NodeState> leaving,
             PlanObjections objections) {
         leaving.forEach(node -> this.leaving.add(node.name()));
         this.situation = situation;
-        this.databases = databases;
+
         this.view = view;
         this.objections = objections;
         this.room = new NodeFit(view);
@@ -105,7 +102,7 @@ final class PlannedPlacement {
         }
         PodState pod = member.reservedOn(Optional.empty());
         view = view.apply(new Change.PodPut(pod));
-        PodPlaces places = places(pod);
+        PodPlaces places = PodPlaces.of(view, room, pod, situation.now());
         List<Refusal> refused = NodeRefusals.of(places);
         Optional<NodeState> likely = places.likely();
         if (likely.isEmpty()) {
@@ -114,7 +111,7 @@ final class PlannedPlacement {
         Optional<String> node = likely.map(NodeState::name);
         doubt(pod, likely.get());
         if (!places.decision().enforced()) {
-            free.add(new Free(pod, places.best().isPresent()));
+            free.add(new Free(pod, places.byPolicies().best().isPresent()));
         }
         room.take(pod, likely.get());
         PodState running = pod.runningOn(node.get());
@@ -122,14 +119,6 @@ final class PlannedPlacement {
         Optional<String> before = before(pod);
         Move change = before.isEmpty() ? Move.NEW : before.equals(node) ? Move.KEEP : Move.MOVED;
         return placed(running, change, node.get(), refused);
-    }
-
-    private PodPlaces places(PodState pod) {
-        PodPlaces places = PodPlaces.of(view, room, pod, situation.now());
-        boolean drawn =
-                databases.isPlacedByLocality(pod)
-                        && new LocalityDecision(view, pod).abstention().isEmpty();
-        return drawn ? places.byLocality() : places;
     }
 
     private Optional<String> before(PodState pod) {

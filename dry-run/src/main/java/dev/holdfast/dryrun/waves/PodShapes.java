@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.fit.NodeFit;
-import dev.holdfast.policy.DataLocality;
 import dev.holdfast.replica.DataVolume;
+import dev.holdfast.replica.PodLocality;
 import dev.holdfast.replica.UsableNodes;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeAffinity;
@@ -92,8 +92,7 @@ final class PodShapes {
                         policy.rolesOf(pod).stream()
                                 .limit(1)
                                 .map(role -> policy.roles().get(role).role()))
-                .filter(role -> role.dataLocality().mode() == DataLocality.Mode.Required)
-                .flatMap(role -> DataVolume.of(view, role, pod).stream())
+                .flatMap(role -> PodLocality.required(view, role, pod).stream())
                 .filter(DataVolume::isListed)
                 .map(data -> (VolumeState.Copies.Listed) requireNonNull(data.copies()))
                 .map(listed ->

@@ -65,8 +65,7 @@ public record PreferredNodes(List<String> nodes, int score, int lowest, Set<Pref
                     case UNKNOWN -> "no storage system lists a current copy.";
                     case NO_GAIN -> "its volume has no copy yet, or a file server shares it.";
 
-                    case SIBLING_PENDING ->
-                            "another pod of its controller waits for a node, and kube-scheduler keeps them apart.";
+                    case DISABLED -> "it has Stork's annotation disableHyperconvergence.";
                 };
     }
 

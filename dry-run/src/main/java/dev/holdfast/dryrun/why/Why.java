@@ -22,6 +22,7 @@ import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.reason.Remedy;
 import dev.holdfast.reason.ToDo;
+import dev.holdfast.replica.PodLocality;
 import dev.holdfast.status.DataDistance;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
@@ -42,8 +43,8 @@ import java.util.function.Predicate;
  * On which nodes a pod may run, and why not on the others.
  *
  * @param pod {@code namespace/name}
- * @param applies whether a policy covers the pod; if not, only Kubernetes refuses nodes
- * @param enforced whether the policy refuses nodes, or only warns
+ * @param applies whether a policy covers the pod
+ * @param enforced whether Holdfast refuses nodes, or only warns
  * @param runsOn the node that it has now; the answer is about a pod that takes its place
  * @param parked whether somebody parked the member
  * @param awaitsPolicyUntil present while the pod waits for the policy of its new database
@@ -123,10 +124,8 @@ public record Why(
             Databases databases, PodState pod, Schedulers.State scheduler, Instant now) {
         ClusterView view = databases.view();
         Optional<MissingScheduler> missing =
-                MissingScheduler.of(
-                        view, pod, Schedulers.of(WellKnown.SCHEDULER).in(scheduler), now);
-        PodPlaces byPolicies = PodPlaces.of(view, pod, now);
-        PodPlaces places = databases.isPlacedByLocality(pod) ? byPolicies.byLocality() : byPolicies;
+                MissingScheduler.of(view, pod, Schedulers.usualIn(view).in(scheduler), now);
+        PodPlaces places = PodPlaces.of(view, pod, now);
         int[] scores = places.scores();
         PlacementDecision decision = places.decision();
         Set<String> afterWait = Set.copyOf(places.afterWait());
@@ -156,7 +155,7 @@ public record Why(
                 missing,
                 nodes,
                 PreferredNodes.of(places, scores),
-                decision instanceof LocalityDecision local ? Optional.of(local) : Optional.empty(),
+                decision.locality(),
                 refusals(places),
                 missing.map(MissingScheduler::toDo)
                         .or(() -> newClaims(view, pod, now))
@@ -165,7 +164,7 @@ public record Why(
                 VolumeCopies.of(view, pod),
                 databases
                         .assumed(pod)
-                        .filter(_ -> !(decision instanceof LocalityDecision))
+                        .filter(_ -> decision.locality().isEmpty())
                         .map(text -> text + withoutLocality(view, pod)),
                 databases.evidence(pod),
                 databases.reports(
@@ -175,7 +174,7 @@ public record Why(
 
     /** The preferences of an assumed policy steer nothing. */
     private static String withoutLocality(ClusterView view, PodState pod) {
-        return LocalityDecision.mayCover(pod) && DataDistance.of(view, pod).isPresent()
+        return PodLocality.mayHave(pod) && DataDistance.of(view, pod).isPresent()
                 ? " Holdfast starts it beside its data only with a policy, or with the label %s=%s on its namespace."
                         .formatted(WellKnown.LOCALITY, WellKnown.PREFERRED)
                 : "";
@@ -296,8 +295,9 @@ public record Why(
             remarks.add(
                     "No policy covers "
                             + pod
-                            + ". Locality is switched on, so Holdfast scores its nodes and refuses none.");
-        } else if (!applies) {
+                            + ". Locality is switched on, so Holdfast scores its nodes and refuses "
+                            + (enforced ? "some." : "none."));
+        } else if (!applies && !enforced) {
             remarks.add("No policy covers " + pod + ", so only the rules of Kubernetes apply.");
         } else if (!enforced && assumed.isEmpty() && unenforced) {
             remarks.add("The policy only warns: kube-scheduler may use the other nodes too.");

@@ -368,7 +368,8 @@ final class MoveCheckTest {
                                 Optional.empty(),
                                 false,
                                 NOW.getEpochSecond() - secondsAgo,
-                                AccessModes.UNKNOWN)));
+                                AccessModes.UNKNOWN,
+                                false)));
     }
 
     @Test

@@ -141,6 +141,7 @@ final class LocalityKT {
 
             assertThat(cluster.in(namespace).pod(name + "-0").getSpec().getSchedulerName())
                     .isEqualTo(WellKnown.SCHEDULER);
+            assertThat(scored).contains(nodes.getFirst());
             assertThat(Set.copyOf(scored)).hasSizeGreaterThanOrEqualTo(Set.copyOf(alone).size());
             assertThat(zones(scored)).isGreaterThanOrEqualTo(zones(alone));
         }

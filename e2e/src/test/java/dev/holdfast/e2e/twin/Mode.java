@@ -4,6 +4,8 @@ package dev.holdfast.e2e.twin;
 enum Mode {
     Off,
     Locality,
+    /** Locality with that value, and no policy. */
+    Required,
     Warn,
     Enforce
 }

@@ -7,7 +7,8 @@ import java.util.function.Consumer;
 /**
  * Steps that work without Holdfast, wherever kube-scheduler puts the pods.
  *
- * @param promisedWaits the workloads that Enforce may keep waiting, and what an event must then say
+ * @param promisedWaits the workloads that Enforce or Required may keep waiting, and what an event
+ *     must then say
  */
 record Scenario(
         String name, List<Mode> modes, Consumer<Trial> steps, Map<String, String> promisedWaits) {

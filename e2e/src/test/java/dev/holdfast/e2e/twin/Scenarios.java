@@ -36,7 +36,8 @@ final class Scenarios {
                             trial.start(deployment("web", 12).cores(4));
                             trial.start(database("db", 1).cores(12).priority(5));
                         },
-                        Locality),
+                        Locality,
+                        Mode.Required),
                 Scenario.of(
                         "the first member takes the last room, and the second preempts",
                         trial -> {
@@ -144,6 +145,7 @@ final class Scenarios {
                                                     .cores(1)
                                                     .requiringItsCopy());
                                 },
+                                Mode.Required,
                                 Warn,
                                 Enforce)
                         .waiting("shop", "HF1004"),

@@ -56,8 +56,10 @@ final class Trial implements AutoCloseable {
         if (mode != Mode.Off) {
             patch(
                     client.namespaces().withName(namespace),
-                    "{'metadata': {'labels': {'holdfast.dev/locality': 'Preferred', 'holdfast.dev/protect': '%s'}}}"
-                            .formatted(mode == Mode.Locality ? Mode.Off : mode));
+                    "{'metadata': {'labels': {'holdfast.dev/locality': '%s', 'holdfast.dev/protect': '%s'}}}"
+                            .formatted(
+                                    mode == Mode.Required ? mode : "Preferred",
+                                    mode.compareTo(Mode.Warn) < 0 ? Mode.Off : mode));
             await(this::preparesPods, "the webhooks, which fail open, follow the labels");
         }
         this.pods = client.pods().inNamespace(namespace).inform(new Victims());

@@ -63,7 +63,9 @@ record Twins(Cluster cluster, Installed holdfast, List<String> nodes, ZonalDisks
                     new Trial(
                             this,
                             mode,
-                            mode == Mode.Enforce ? scenario.promisedWaits() : Map.of())) {
+                            mode == Mode.Enforce || mode == Mode.Required
+                                    ? scenario.promisedWaits()
+                                    : Map.of())) {
                 scenario.steps().accept(with);
                 ready.forEach(with::awaitReady);
                 assertThat(with.usedHoldfastsScheduler())

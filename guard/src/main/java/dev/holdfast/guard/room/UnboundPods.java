@@ -1,6 +1,7 @@
 package dev.holdfast.guard.room;
 
 import dev.holdfast.fit.Occupant;
+import dev.holdfast.view.Schedulers;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,7 +17,7 @@ public final class UnboundPods {
     /** A binding looks at no more of the others' pods. */
     private static final int MOST_RIVALS = 1000;
 
-    private final String scheduler;
+    private final Schedulers schedulers;
     private final ClearedRoom cleared;
     private final Map<String, Own> ours = new HashMap<>();
     private final SequencedMap<String, Occupant> others = new LinkedHashMap<>();
@@ -33,11 +34,10 @@ public final class UnboundPods {
     private record Own(Occupant pod, long departures, boolean refused) {}
 
     /**
-     * @param scheduler the name of ours
      * @param cleared is told of each change
      */
-    public UnboundPods(String scheduler, ClearedRoom cleared) {
-        this.scheduler = scheduler;
+    public UnboundPods(Schedulers schedulers, ClearedRoom cleared) {
+        this.schedulers = schedulers;
         this.cleared = cleared;
     }
 
@@ -82,7 +82,7 @@ public final class UnboundPods {
     }
 
     boolean isOurs(Occupant pod) {
-        return pod.pod().scheduler().equals(scheduler);
+        return schedulers.isOwn(pod.pod().scheduler());
     }
 
     /** An empty uid stands for any. */

@@ -9,6 +9,7 @@ import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodNeeds;
 import dev.holdfast.view.PodState;
+import dev.holdfast.view.Schedulers;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,7 +35,7 @@ final class SharedNodesTest implements SharedNodes.Pods {
     private final List<Occupant> bound = new ArrayList<>();
     private final Map<String, Occupant> stored = new HashMap<>();
     private final ClearedRoom cleared = new ClearedRoom(() -> now, () -> {});
-    private final UnboundPods unbound = new UnboundPods("ours", cleared);
+    private final UnboundPods unbound = new UnboundPods(Schedulers.of("ours"), cleared);
     private final SharedNodes nodes =
             new SharedNodes(unbound, cleared, this, () -> now, this::sleep);
     private Runnable meanwhile = () -> {};

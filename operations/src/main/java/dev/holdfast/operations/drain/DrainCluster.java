@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * A running cluster and its time. Calls about single nodes and pods are safe for concurrent use. A
@@ -57,6 +58,16 @@ interface DrainCluster {
 
     /** When the kubelet last renewed its Lease; empty when that cannot be read. */
     Optional<String> heartbeat(String node) throws CommandFailed;
+
+    /** The same for those of some nodes that have one. */
+    default Map<String, Instant> renewals(List<String> nodes) throws CommandFailed {
+        return ParallelRequests.each(
+                        nodes,
+                        node -> heartbeat(node).map(time -> Map.entry(node, Instant.parse(time))))
+                .stream()
+                .flatMap(Optional::stream)
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
 
     /**
      * Changes the cordon and the marks of a node in one write, on condition that nobody has written

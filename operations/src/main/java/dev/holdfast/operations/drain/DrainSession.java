@@ -19,7 +19,6 @@ import dev.holdfast.view.PodState;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -42,9 +41,7 @@ public final class DrainSession {
     private final PrintWriter out;
     private final PrintWriter err;
     private final DrainProgress progress;
-    private final Set<String> warned = new HashSet<>();
-    private final StringWriter warnings = new StringWriter();
-    private final PrintWriter notes = new PrintWriter(warnings);
+    private final Warnings warnings;
 
     public DrainSession(
             ClusterReader reader,
@@ -59,6 +56,7 @@ public final class DrainSession {
         this.format = format;
         this.out = out;
         this.err = err;
+        this.warnings = new Warnings(err);
         this.progress = new DrainProgress(out, format == OutputFormat.json, Instant::now);
     }
 
@@ -101,7 +99,7 @@ public final class DrainSession {
 
     public void run() throws CommandFailed, Unanswerable {
         DrainListener listener = new DrainListener();
-        ClusterReader.Watched watched = reader.watch(listener, options.consent(), notes);
+        ClusterReader.Watched watched = reader.watch(listener, options.consent(), warnings.notes);
         try (CommandView view = watched.view();
                 KubernetesClient client = reader.kubeconfig().client(0)) {
             Questions read = first(watched);
@@ -197,24 +195,17 @@ public final class DrainSession {
         } catch (InterruptedException _) {
             throw ParallelRequests.interrupted();
         } finally {
-            warn();
+            warnings.say();
         }
     }
 
     private Questions asked(ClusterReader.Watched watched, Predicate<PodState> about)
             throws CommandFailed {
         try {
-            return reader.asked(watched.questions(), about, notes);
+            return reader.asked(watched.questions(), about, warnings.notes);
         } finally {
-            warn();
+            warnings.say();
         }
-    }
-
-    /** Says each warning once: the cluster is judged many times. */
-    private void warn() {
-        warnings.toString().lines().filter(warned::add).forEach(err::println);
-        warnings.getBuffer().setLength(0);
-        err.flush();
     }
 
     private void interrupted(NodeWrites marks, LeaseJournal journal) {

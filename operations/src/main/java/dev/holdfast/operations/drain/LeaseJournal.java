@@ -90,6 +90,33 @@ final class LeaseJournal implements DrainJournal, AutoCloseable {
     }
 
     /**
+     * The wiped copies, for a command that must not run beside a drain; none without the
+     * permission.
+     *
+     * @throws CommandFailed when a drain runs
+     */
+    static List<WipedNode> wipedWhileIdle(PatientApi api) throws CommandFailed {
+        PatientApi.Answer answer = api.get(LEASE);
+        if (!answer.isOk()) {
+            return List.of();
+        }
+        String holder = holder(answer.body());
+        if (!holder.isEmpty()
+                && answer.body()
+                        .at("spec")
+                        .at("renewTime")
+                        .nonEmptyText()
+                        .filter(time -> Instant.parse(time).plus(LASTS).isAfter(Instant.now()))
+                        .isPresent()) {
+            throw new CommandFailed(
+                    ExitCode.NO,
+                    "a drain runs on %s; run this again when it has ended"
+                            .formatted(place(holder)));
+        }
+        return wiped(answer.body()).orElse(List.of());
+    }
+
+    /**
      * Waits until no other drain runs.
      *
      * @throws CommandFailed when another one still runs after the timeout, or does the same as this

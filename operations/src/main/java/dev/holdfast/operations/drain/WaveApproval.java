@@ -15,7 +15,6 @@ import dev.holdfast.view.VolumeState.Copies;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -110,7 +109,7 @@ final class WaveApproval {
                         leases.among(
                                         affected.countedOn(seen.databases().view()),
                                         context.cluster().now(),
-                                        this::renewals)
+                                        context.cluster()::renewals)
                                 .all());
         refusal =
                 objection(seen, nodes)
@@ -150,18 +149,6 @@ final class WaveApproval {
     private boolean wasSeen(PodState pod) {
         @Nullable PodState known = seen.situation().view().pod(pod.namespace(), pod.name());
         return known != null && known.uid().equals(pod.uid()) && known.node().equals(pod.node());
-    }
-
-    private Map<String, Instant> renewals(List<String> nodes) throws CommandFailed {
-        return ParallelRequests.each(
-                        nodes,
-                        node ->
-                                context.cluster()
-                                        .heartbeat(node)
-                                        .map(time -> Map.entry(node, Instant.parse(time))))
-                .stream()
-                .flatMap(Optional::stream)
-                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
     private Questions withSilentDead() {

@@ -8,17 +8,15 @@ import dev.holdfast.exit.ExitCode;
 import dev.holdfast.move.check.MoveDecision.Go;
 import dev.holdfast.move.check.MoveDecision.Way;
 import dev.holdfast.operations.ClusterReader;
+import dev.holdfast.operations.Terminal;
 import dev.holdfast.view.ClusterView;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimSpec;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import java.io.Console;
 import java.io.PrintWriter;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** A running cluster, and the user at the terminal. */
 public final class MoveSession implements MoveEnvironment {
@@ -117,24 +115,12 @@ public final class MoveSession implements MoveEnvironment {
         return templates;
     }
 
-    // Since Java 25 there is again no console without a terminal.
-    @SuppressWarnings("SystemConsoleNull")
     @Override
     public void confirm(Go go) throws CommandFailed {
-        if (yes) {
-            return;
-        }
-        @Nullable Console console = System.console();
-        if (console == null || !console.isTerminal()) {
-            throw new CommandFailed(
-                    ExitCode.USAGE,
-                    "this deletes the data of %s, and there is no terminal to ask on; add --yes"
-                            .formatted(name));
-        }
-        @Nullable String answer =
-                console.readLine("Delete the data of %s? You cannot undo this. [y/N] ", name);
-        if (answer == null
-                || !List.of("y", "yes").contains(answer.strip().toLowerCase(Locale.ROOT))) {
+        if (!yes
+                && !Terminal.agrees(
+                        "this deletes the data of " + name,
+                        "Delete the data of %s? You cannot undo this.".formatted(name))) {
             throw new CommandFailed(ExitCode.NO, "you did not agree; nothing was deleted");
         }
     }

@@ -3,6 +3,7 @@ package dev.holdfast.operations.report;
 import dev.holdfast.cluster.StorageServers;
 import dev.holdfast.cluster.rest.RestEndpoint;
 import dev.holdfast.cluster.rest.RestRound;
+import dev.holdfast.cluster.storage.RestRequests;
 import dev.holdfast.cluster.storage.StorageProfile;
 import dev.holdfast.exit.CommandFailed;
 import dev.holdfast.kube.ApiErrors;
@@ -157,7 +158,6 @@ public record StorageAsker(
                         + profile.name()
                         + "="
                         + cluster.flatMap(its -> usual(its, profile))
-                                .map(ServiceName::toString)
                                 .orElse("NAMESPACE/SERVICE:PORT");
         if (forDump) {
             DatabaseAsker.warn(
@@ -167,18 +167,21 @@ public record StorageAsker(
     }
 
     /** Only the profile's namespaces count: any tenant may give a Service the usual name. */
-    private static Optional<ServiceName> usual(Kubeconfig cluster, StorageProfile profile) {
+    private static Optional<String> usual(Kubeconfig cluster, StorageProfile profile) {
         try (KubernetesClient client = cluster.client(1)) {
-            return profile.namespaces().stream()
-                    .flatMap(namespace ->
-                            profile.rest().orElseThrow().services().stream()
-                                    .map(each ->
-                                            new ServiceName(namespace, each.name(), each.port())))
-                    .filter(name ->
-                            service(client, name)
-                                    .flatMap(service -> port(service, name))
-                                    .isPresent())
-                    .findFirst();
+            for (String namespace : profile.namespaces()) {
+                for (RestRequests.Service usual : profile.rest().orElseThrow().services()) {
+                    ServiceName name = new ServiceName(namespace, usual.name(), usual.port());
+                    if (service(client, name).flatMap(service -> port(service, name)).isPresent()) {
+                        return Optional.of(
+                                name
+                                        + (usual.tls().orElse(false)
+                                                ? ",ca=FILE,certificate=FILE,key=FILE"
+                                                : ""));
+                    }
+                }
+            }
+            return Optional.empty();
         } catch (KubernetesClientException | CommandFailed _) {
             return Optional.empty();
         }

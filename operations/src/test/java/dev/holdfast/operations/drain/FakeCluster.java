@@ -73,6 +73,9 @@ final class FakeCluster implements DrainCluster, DrainJournal, NodeCommands {
     /** Whether the scheduler takes the first node that it may, and not the emptiest zone. */
     boolean stubborn;
 
+    /** Whether it follows Holdfast's scores. */
+    boolean scores;
+
     /** Whether another drain holds the journal. */
     boolean takenOver;
 
@@ -257,6 +260,8 @@ final class FakeCluster implements DrainCluster, DrainJournal, NodeCommands {
     private void schedule(PodState pod) {
         ClusterView view = state.view();
         PlacementDecision decision = Placement.decide(view, pod, now);
+        Comparator<String> byScore =
+                (one, other) -> scores ? decision.compare(view.nodeId(other), view.nodeId(one)) : 0;
         Comparator<String> emptiest =
                 Comparator.comparingLong((String node) ->
                                 zones().chars().filter(zone -> zone == node.charAt(0)).count())
@@ -270,7 +275,7 @@ final class FakeCluster implements DrainCluster, DrainJournal, NodeCommands {
                 .map(NodeState::name)
                 .filter(node ->
                         !decision.enforced() || decision.refusal(view.nodeId(node)).isEmpty())
-                .min(stubborn ? Comparator.<String>reverseOrder() : emptiest)
+                .min(stubborn ? Comparator.<String>reverseOrder() : byScore.thenComparing(emptiest))
                 .ifPresent(node -> {
                     zoneOf.put(pod.name(), node.substring(0, 1));
                     state.change(pod.name(), it -> it.node = Optional.of(node));

@@ -96,7 +96,8 @@ final class SimulatedMember implements MemberApi {
                                 Optional.empty(),
                                 false,
                                 0,
-                                AccessModes.ONE_NODE)));
+                                AccessModes.ONE_NODE,
+                                false)));
     }
 
     private PodState state() {

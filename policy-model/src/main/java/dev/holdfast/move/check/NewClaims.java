@@ -12,10 +12,12 @@ import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.SchedulingConstraints;
 import dev.holdfast.view.StatefulSetState;
+import dev.holdfast.view.VolumeState;
 import dev.holdfast.whatif.WhatIf;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -104,6 +106,20 @@ record NewClaims(List<ClaimState> old, ClusterView view, PodState pod) {
                                         "use a class with volumeBindingMode: WaitForFirstConsumer")));
             }
         }
-        return Optional.empty();
+        return old.stream()
+                .flatMap(claim -> claim.volume().map(view::volume).stream())
+                .flatMap(volume ->
+                        volume.copies() instanceof VolumeState.Copies.Listed listed
+                                        && volume.affinity().isEmpty()
+                                ? Stream.of(listed.system())
+                                : Stream.empty())
+                .findFirst()
+                .map(system ->
+                        Refused.of(
+                                Cause.UNSTEERED,
+                                "%s chooses where the copies of a new volume lie".formatted(system),
+                                ToDo.of(
+                                        "let it move the copies of %s to the better place; that deletes no data"
+                                                .formatted(pod.name()))));
     }
 }

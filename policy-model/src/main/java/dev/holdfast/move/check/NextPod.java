@@ -3,7 +3,6 @@ package dev.holdfast.move.check;
 import dev.holdfast.fit.NodeFit;
 import dev.holdfast.move.check.MoveDecision.Cause;
 import dev.holdfast.move.check.MoveDecision.Refused;
-import dev.holdfast.policy.WellKnown;
 import dev.holdfast.reason.PolicyRemedy;
 import dev.holdfast.reason.ToDo;
 import dev.holdfast.status.Wording;
@@ -33,10 +32,8 @@ final class NextPod {
         this.pod = pod;
         NodeFit left = room.in(view, pod.namespace());
         PodState waiting = WhatIf.waiting(pod);
-        this.places = PodPlaces.of(view, left, waiting, now);
-        this.steered =
-                places.decision().enforced()
-                        && Schedulers.of(WellKnown.SCHEDULER).willAskAbout(pod);
+        this.places = PodPlaces.of(view, left, waiting, now).byPolicies();
+        this.steered = places.decision().enforced() && Schedulers.usualIn(view).willAskAbout(pod);
         this.possible =
                 places.nodes().stream()
                         .filter(one ->

@@ -1,7 +1,6 @@
 package dev.holdfast.presets.discovery;
 
 import dev.holdfast.eviction.StorageDrain;
-import dev.holdfast.placement.LocalityDecision;
 import dev.holdfast.policy.GeneratedState;
 import dev.holdfast.policy.Role;
 import dev.holdfast.policy.document.Printable;
@@ -411,20 +410,5 @@ public record Databases(
                                     : "No policy covers %s. %s. %s";
                     return form.formatted(pod.key(), database.database(), basis.text()).strip();
                 });
-    }
-
-    /** Whether the cluster itself has a policy with a role for a pod. */
-    private boolean hasPolicy(PodState pod) {
-        return view().policiesOf(pod).stream()
-                .anyMatch(policy ->
-                        !policy.rolesOf(pod).isEmpty()
-                                && !known().containsKey(policy.policy().key()));
-    }
-
-    /** Whether the extender gives a pod the scores of locality, where a preset assumes a policy. */
-    public boolean isPlacedByLocality(PodState pod) {
-        return LocalityDecision.covers(view(), pod)
-                && !view().policiesOf(pod).isEmpty()
-                && !hasPolicy(pod);
     }
 }

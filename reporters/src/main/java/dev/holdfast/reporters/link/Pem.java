@@ -2,10 +2,9 @@ package dev.holdfast.reporters.link;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import dev.holdfast.certs.PemKeys;
 import dev.holdfast.reporters.ask.Unanswered;
 import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.io.StringReader;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.cert.Certificate;
@@ -14,10 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
-import org.bouncycastle.openssl.PEMKeyPair;
-import org.bouncycastle.openssl.PEMParser;
-import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
 
 /** Reads certificates and keys. One text may hold both, as MongoDB wants it. */
 final class Pem {
@@ -50,17 +45,7 @@ final class Pem {
 
     /** The first key, as PKCS#8, PKCS#1 or SEC1. */
     static PrivateKey key(String pem) throws Unanswered {
-        try (PEMParser parser = new PEMParser(new StringReader(pem))) {
-            for (Object block = parser.readObject(); block != null; block = parser.readObject()) {
-                Object key = block instanceof PEMKeyPair pair ? pair.getPrivateKeyInfo() : block;
-                if (key instanceof PrivateKeyInfo info) {
-                    return new JcaPEMKeyConverter().getPrivateKey(info);
-                }
-            }
-        } catch (IOException | RuntimeException _) {
-            throw noKey();
-        }
-        throw noKey();
+        return PemKeys.first(pem).orElseThrow(Pem::noKey);
     }
 
     private static Unanswered noKey() {

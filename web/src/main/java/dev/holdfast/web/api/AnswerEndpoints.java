@@ -27,8 +27,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * {@code survive}, {@code why}, {@code drain-check} and {@code waves} by GET, for whoever may list
- * the pods that an answer is about. They are answered as the command line does.
+ * {@code survive}, {@code why}, {@code locality}, {@code drain-check} and {@code waves} by GET, for
+ * whoever may list the pods that an answer is about. They are answered as the command line does.
  */
 public final class AnswerEndpoints {
     /** The header with the exit code of the command. */
@@ -80,6 +80,7 @@ public final class AnswerEndpoints {
         api.add(routes, "survive", AnswerEndpoints::survive);
         api.add(routes, "why", AnswerEndpoints::why);
         api.add(routes, "drain-check", AnswerEndpoints::drainCheck);
+        api.add(routes, "locality", AnswerEndpoints::locality);
         api.add(routes, "waves", AnswerEndpoints::waves);
     }
 
@@ -101,6 +102,17 @@ public final class AnswerEndpoints {
                                 // others.
                                 namespace.isEmpty() ? cluster.coverage() : NamespaceScope.ALL,
                                 failOn));
+    }
+
+    private static Asked locality(RoutedRequest request) {
+        String namespace = request.parameter("namespace");
+        return new Asked(
+                namespace,
+                true,
+                (cluster, _) ->
+                        Printout.of(
+                                cluster.questions().locality(namespace),
+                                namespace.isEmpty() ? cluster.coverage() : NamespaceScope.ALL));
     }
 
     private static Asked why(RoutedRequest request) throws Unanswerable {

@@ -99,9 +99,7 @@ public final class Pages {
                             view.answer().getFirst(),
                             Html.all(
                                     view.content(),
-                                    LocalityView.of(
-                                            known.snapshot().questions().situation().view(),
-                                            namespace)),
+                                    LocalityView.of(known.snapshot().questions(), namespace)),
                             about(known));
                 });
     }

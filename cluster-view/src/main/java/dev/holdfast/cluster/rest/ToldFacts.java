@@ -1,0 +1,91 @@
+package dev.holdfast.cluster.rest;
+
+import dev.holdfast.cluster.object.ObjectId;
+import dev.holdfast.cluster.object.StorageFact;
+import dev.holdfast.cluster.storage.RestRequests;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * What the view has of one REST server. Rounds and reads of single volumes overlap, and of two
+ * answers the one that was asked for later stands. Not thread-safe.
+ */
+final class ToldFacts {
+    private final NavigableMap<ObjectId, List<StorageFact>> told = new TreeMap<>();
+
+    /** For an object of each volume that was read alone, when that was asked for. */
+    private final Map<ObjectId, Long> readAlone = new HashMap<>();
+
+    private long roundAsked = System.nanoTime();
+
+    /**
+     * Enters a round, and returns what it changes. An object that is gone has no facts.
+     *
+     * @param asked {@link System#nanoTime} of its start
+     * @param doubtful is told the volumes of which a later read has said something else
+     */
+    Map<ObjectId, List<StorageFact>> round(
+            Map<ObjectId, List<StorageFact>> facts, long asked, Consumer<String> doubtful) {
+        roundAsked = asked;
+        readAlone.values().removeIf(at -> at - asked < 0);
+        Map<ObjectId, List<StorageFact>> changed = differences(told.keySet(), facts);
+        for (ObjectId id : List.copyOf(changed.keySet())) {
+            if (readAlone.containsKey(volumeOf(id))) {
+                changed.remove(id);
+                doubtful.accept(volumeOf(id).name());
+            }
+        }
+        return enter(changed);
+    }
+
+    /** The same for all objects of some volumes. Only a round tells that a whole volume is gone. */
+    Map<ObjectId, List<StorageFact>> volumes(Map<ObjectId, List<StorageFact>> facts, long asked) {
+        if (asked - roundAsked < 0) {
+            return Map.of();
+        }
+        Set<ObjectId> before = new HashSet<>();
+        for (ObjectId id : facts.keySet()) {
+            ObjectId volume = volumeOf(id);
+            readAlone.put(volume, asked);
+            before.addAll(
+                    told.subMap(
+                                    named(id, volume.name() + '/'),
+                                    named(id, volume.name() + (char) ('/' + 1)))
+                            .keySet());
+        }
+        return enter(differences(before, facts));
+    }
+
+    private static ObjectId volumeOf(ObjectId id) {
+        return named(id, RestRequests.OneVolume.nameIn(id.name()));
+    }
+
+    private static ObjectId named(ObjectId id, String name) {
+        return new ObjectId(id.group(), id.kind(), "", name);
+    }
+
+    private Map<ObjectId, List<StorageFact>> differences(
+            Set<ObjectId> before, Map<ObjectId, List<StorageFact>> facts) {
+        Map<ObjectId, List<StorageFact>> changed = new HashMap<>();
+        facts.forEach((id, said) -> {
+            if (!said.equals(told.get(id))) {
+                changed.put(id, said);
+            }
+        });
+        before.stream()
+                .filter(id -> !facts.containsKey(id))
+                .forEach(id -> changed.put(id, List.of()));
+        return changed;
+    }
+
+    private Map<ObjectId, List<StorageFact>> enter(Map<ObjectId, List<StorageFact>> changed) {
+        changed.forEach((id, said) -> told.compute(id, (_, _) -> said.isEmpty() ? null : said));
+        return changed;
+    }
+}

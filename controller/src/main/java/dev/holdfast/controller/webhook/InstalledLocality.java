@@ -1,0 +1,73 @@
+package dev.holdfast.controller.webhook;
+
+import dev.holdfast.cluster.LocalityNamespaces;
+import dev.holdfast.policy.WellKnown;
+import dev.holdfast.view.Change;
+import io.fabric8.kubernetes.api.model.admissionregistration.v1.MutatingWebhook;
+import io.fabric8.kubernetes.api.model.admissionregistration.v1.MutatingWebhookConfiguration;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a command learns of an installation from its webhook configuration.
+ *
+ * @param settings give a view its aliases, and the locality of the namespaces without the label
+ * @param absent whether it is known that no webhook prepares pods
+ */
+public record InstalledLocality(List<Change> settings, boolean absent) {
+    /** Nothing is learnt where the configuration cannot be read. */
+    public static InstalledLocality read(KubernetesClient client) {
+        @Nullable MutatingWebhookConfiguration read;
+        try {
+            read =
+                    client.resources(MutatingWebhookConfiguration.class)
+                            .withName(ConfigurationObjects.FIRST)
+                            .get();
+        } catch (KubernetesClientException _) {
+            return new InstalledLocality(List.of(), false);
+        }
+        if (read == null || read.getWebhooks().isEmpty()) {
+            return new InstalledLocality(List.of(), true);
+        }
+        List<MutatingWebhook> entries =
+                read.getWebhooks().stream()
+                        .filter(entry -> entry.getName().startsWith("locality"))
+                        .toList();
+        List<Change> settings =
+                new ArrayList<>(
+                        new LocalityNamespaces(
+                                        entries.stream()
+                                                .anyMatch(entry ->
+                                                        entry.getName()
+                                                                .startsWith(
+                                                                        LocalityEntries
+                                                                                .EVERYWHERE)),
+                                        entries.stream()
+                                                .flatMap(entry ->
+                                                        entry
+                                                                .getNamespaceSelector()
+                                                                .getMatchExpressions()
+                                                                .stream())
+                                                .filter(term ->
+                                                        term.getKey()
+                                                                        .equals(
+                                                                                "kubernetes.io/metadata.name")
+                                                                && term.getOperator()
+                                                                        .equals("NotIn"))
+                                                .flatMap(term -> term.getValues().stream())
+                                                .collect(Collectors.toSet()),
+                                        Set.of())
+                                .defaults());
+        Optional.ofNullable(read.getMetadata().getAnnotations().get(WellKnown.SCHEDULER_ALIASES))
+                .ifPresent(names ->
+                        settings.add(
+                                new Change.AliasesPut(Set.copyOf(List.of(names.split(",", -1))))));
+        return new InstalledLocality(settings, false);
+    }
+}

@@ -1,0 +1,166 @@
+package dev.holdfast.dryrun.locality;
+
+import dev.holdfast.policy.WellKnown;
+import dev.holdfast.reason.ShellCommand;
+import dev.holdfast.replica.DataVolume;
+import dev.holdfast.status.DataDistance;
+import dev.holdfast.view.Change;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.NamedPlaces;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.VolumeState;
+import dev.holdfast.whatif.WayHome;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.ListIterator;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * The pods with replicated volumes.
+ *
+ * @param pods those that a restart brings home come first, in the order in which it does
+ * @param unlabelled the namespaces where some of them need the label for locality, sorted
+ */
+public record Locality(List<OfPod> pods, List<String> unlabelled) {
+    /** Pods that are tried, times the nodes: some seconds. */
+    private static final int MOST_WORK = 500_000;
+
+    /** Where a pod is. The names are those in JSON. */
+    public enum Place {
+        remote,
+        /** In the zone of a copy. */
+        zone,
+        unknown,
+        pending,
+        /** A file server is between the pod and the copies. */
+        shared,
+        beside;
+
+        /** Whether it is known to lack a copy on its node. */
+        public boolean isAway() {
+            return this == remote || this == zone;
+        }
+    }
+
+    /**
+     * One row of the list.
+     *
+     * @param volumes its replicated ones
+     * @param way present if it is away, and was tried
+     */
+    public record OfPod(
+            PodState pod, Place place, List<DataVolume> volumes, Optional<WayHome> way) {
+        /** The node that a restart brings it to, with the labels as they are. */
+        public Optional<String> home() {
+            return way.orElse(null) instanceof WayHome.Restart restart && !restart.needsLabel()
+                    ? Optional.of(restart.node())
+                    : Optional.empty();
+        }
+    }
+
+    /**
+     * Tries the pods that are away one after the other, because one may make way for the next.
+     *
+     * @param view with the policies that the cluster has, and no assumed ones
+     * @param shown takes the key of a pod
+     * @param restarts tests whether a pod is restarted where that helps
+     */
+    public static Locality of(
+            ClusterView view, Predicate<String> shown, Predicate<PodState> restarts, Instant now) {
+        List<OfPod> rest = new ArrayList<>();
+        view.forEachPod(pod -> {
+            List<DataVolume> volumes =
+                    DataVolume.allOf(view, pod).stream().filter(Locality::isReplicated).toList();
+            if (!volumes.isEmpty()
+                    && !pod.finished()
+                    && !pod.terminating()
+                    && shown.test(pod.key())) {
+                rest.add(new OfPod(pod, place(view, pod), volumes, Optional.empty()));
+            }
+        });
+        rest.sort(
+                Comparator.comparing((OfPod one) -> one.place.isAway() ? Place.remote : one.place)
+                        .thenComparing(one -> one.pod.key()));
+        List<OfPod> all = takeRestarts(view, rest, restarts, now);
+        all.addAll(rest);
+        return new Locality(
+                List.copyOf(all),
+                all.stream()
+                        .filter(one ->
+                                one.place != Place.shared && WayHome.needsLabel(view, one.pod))
+                        .map(one -> one.pod.namespace())
+                        .distinct()
+                        .sorted()
+                        .toList());
+    }
+
+    /** Takes those out of the list that go home, and gives the others their ways. */
+    private static List<OfPod> takeRestarts(
+            ClusterView view, List<OfPod> rest, Predicate<PodState> restarts, Instant now) {
+        List<OfPod> taken = new ArrayList<>();
+        ClusterView after = view;
+        int tries = MOST_WORK / Math.max(100, view.nodeCount());
+        for (int before = -1; before < taken.size(); ) {
+            before = taken.size();
+            for (ListIterator<OfPod> each = rest.listIterator(); each.hasNext() && tries > 0; ) {
+                OfPod one = each.next();
+                if (one.place.isAway()) {
+                    tries--;
+                    WayHome way = WayHome.of(after, one.pod, now);
+                    OfPod tried = new OfPod(one.pod, one.place, one.volumes, Optional.of(way));
+                    if (way instanceof WayHome.Restart restart && restarts.test(one.pod)) {
+                        after = after.apply(new Change.PodPut(one.pod.runningOn(restart.node())));
+                        taken.add(tried);
+                        each.remove();
+                    } else {
+                        each.set(tried);
+                    }
+                }
+            }
+        }
+        return taken;
+    }
+
+    private static boolean isReplicated(DataVolume data) {
+        return (data.isListed() && data.copies() instanceof VolumeState.Copies.Listed listed)
+                ? listed.wanted() > 1
+                        || !NamedPlaces.of(data.affinity()).isOne(NamedPlaces.Kind.Nodes)
+                : data.copies() instanceof VolumeState.Copies.Unknown unknown && unknown.silent();
+    }
+
+    private static Place place(ClusterView view, PodState pod) {
+        if (pod.isPending()) {
+            return Place.pending;
+        }
+        if (DataDistance.isUnknown(view, pod) || pod.node().map(view::node).isEmpty()) {
+            return Place.unknown;
+        }
+        return DataDistance.of(view, pod)
+                .map(distance ->
+                        switch (distance) {
+                            case BESIDE -> Place.beside;
+                            case ZONE -> Place.zone;
+                            case REMOTE -> Place.remote;
+                        })
+                .orElseGet(() ->
+                        DataVolume.allOf(view, pod).stream().anyMatch(DataVolume::isListed)
+                                ? Place.shared
+                                : Place.unknown);
+    }
+
+    /** The commands that switch locality on where it is needed. */
+    public List<String> commands() {
+        return unlabelled.stream()
+                .map(namespace ->
+                        ShellCommand.of(
+                                "kubectl",
+                                "label",
+                                "namespace",
+                                namespace,
+                                WellKnown.LOCALITY + "=" + WellKnown.PREFERRED))
+                .toList();
+    }
+}

@@ -1,0 +1,63 @@
+package dev.holdfast.dryrun.locality;
+
+import dev.holdfast.dryrun.situation.NamespaceScope;
+import dev.holdfast.replica.DataVolume;
+import dev.holdfast.view.VolumeState;
+import dev.holdfast.whatif.WayHome;
+import java.util.List;
+import java.util.Optional;
+
+/** {@link Locality} for programs. An empty optional is left out. */
+public record LocalityJson(
+        List<OfPod> pods, List<String> commands, Optional<List<String>> namespaces) {
+    /** The same answer. */
+    public static LocalityJson of(Locality answer, NamespaceScope coverage) {
+        return new LocalityJson(
+                answer.pods().stream().map(OfPod::of).toList(),
+                answer.commands(),
+                coverage.namespaces());
+    }
+
+    record OfPod(
+            String pod,
+            Optional<String> node,
+            String locality,
+            List<OfVolume> volumes,
+            Optional<Help> help) {
+        static OfPod of(Locality.OfPod one) {
+            return new OfPod(
+                    one.pod().key(),
+                    one.pod().node(),
+                    one.place().name(),
+                    one.volumes().stream().map(OfVolume::of).toList(),
+                    one.way()
+                            .map(way ->
+                                    way instanceof WayHome.Restart(String to, boolean needsLabel)
+                                            ? new Help(
+                                                    needsLabel ? "LabelAndRestart" : "Restart",
+                                                    to,
+                                                    LocalityText.help(one))
+                                            : new Help(
+                                                    "Copy",
+                                                    one.pod().node().orElseThrow(),
+                                                    LocalityText.help(one))));
+        }
+    }
+
+    record Help(String kind, String node, String text) {}
+
+    record OfVolume(String claim, List<OfCopy> copies, Optional<String> unknown) {
+        static OfVolume of(DataVolume data) {
+            return new OfVolume(
+                    data.mount().claim(),
+                    data.copies() instanceof VolumeState.Copies.Listed listed
+                            ? listed.copies().stream()
+                                    .map(copy -> new OfCopy(copy.node(), copy.state().name()))
+                                    .toList()
+                            : List.of(),
+                    Optional.ofNullable(data.unknownCause()));
+        }
+    }
+
+    record OfCopy(String node, String state) {}
+}

@@ -1,0 +1,159 @@
+package dev.holdfast.dryrun.locality;
+
+import dev.holdfast.dryrun.locality.Locality.OfPod;
+import dev.holdfast.dryrun.locality.Locality.Place;
+import dev.holdfast.dryrun.situation.NamespaceScope;
+import dev.holdfast.dryrun.text.Lines;
+import dev.holdfast.reason.ShellCommand;
+import dev.holdfast.reason.ToDo;
+import dev.holdfast.replica.DataVolume;
+import dev.holdfast.status.Wording;
+import dev.holdfast.view.VolumeState;
+import dev.holdfast.whatif.RemoteCause;
+import dev.holdfast.whatif.WayHome;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** {@link Locality} for people. The page has the same cells. */
+public final class LocalityText {
+    private LocalityText() {}
+
+    /** The whole answer. It ends with the label to set. */
+    public static Lines of(Locality answer, NamespaceScope coverage) {
+        Lines lines = new Lines().add("", summary(answer));
+        if (!answer.pods().isEmpty()) {
+            lines.gap()
+                    .rows(
+                            List.of("POD", "NODE", "COPIES", "LOCALITY", "WHAT HELPS"),
+                            answer.pods().stream()
+                                    .map(one -> cells(one).stream().map(Lines.Cell::of).toList())
+                                    .toList());
+        }
+        coverage.note().ifPresent(note -> lines.gap().add("", note));
+        next(answer)
+                .forEach(step -> {
+                    lines.gap().add("", step.text());
+                    step.commands().forEach(lines::command);
+                });
+        return lines;
+    }
+
+    /** The first sentences. */
+    public static String summary(Locality answer) {
+        List<Place> places = answer.pods().stream().map(OfPod::place).toList();
+        if (places.isEmpty()) {
+            return "No pod has a replicated volume.";
+        }
+        int unknown = Collections.frequency(places, Place.unknown);
+        int beside = Collections.frequency(places, Place.beside);
+        int away = (int) places.stream().filter(Place::isAway).count();
+        return (unknown > 0
+                        ? "The copies of %s are unknown. ".formatted(Wording.count(unknown, "pod"))
+                        : "")
+                + "Beside a current copy: %d of %s."
+                        .formatted(beside, Wording.count(beside + away + unknown, "running pod"));
+    }
+
+    /** What to type next, each after a sentence. */
+    public static List<ToDo> next(Locality answer) {
+        List<ToDo> steps = new ArrayList<>();
+        List<String> namespaces =
+                answer.pods().stream()
+                        .filter(one -> one.way().orElse(null) instanceof WayHome.Restart)
+                        .map(one -> one.pod().namespace())
+                        .distinct()
+                        .toList();
+        if (!namespaces.isEmpty()) {
+            steps.add(
+                    ToDo.of(
+                            "This restarts them one at a time, after asking:",
+                            "holdfast move --to-copies "
+                                    + (namespaces.size() > 1
+                                            ? "-A"
+                                            : ShellCommand.of("-n", namespaces.getFirst()))));
+        }
+        if (!answer.unlabelled().isEmpty()) {
+            steps.add(
+                    new ToDo(
+                            (steps.isEmpty()
+                                            ? "For new pods to start beside their copies,"
+                                            : "Before that,")
+                                    + " install Holdfast and set this label:",
+                            answer.commands()));
+        }
+        return steps;
+    }
+
+    /** The pod, its node, its copies, where it is, and what helps. */
+    public static List<String> cells(OfPod one) {
+        return List.of(
+                one.pod().key(),
+                one.pod().node().orElse("-"),
+                one.volumes().stream()
+                        .map(LocalityText::copies)
+                        .distinct()
+                        .collect(Collectors.joining(" + ")),
+                one.place() == Place.zone ? "remote, in zone" : one.place().name(),
+                help(one));
+    }
+
+    private static String copies(DataVolume data) {
+        return data.copies() instanceof VolumeState.Copies.Listed listed
+                ? listed.copies().stream()
+                        .filter(copy -> copy.state() != VolumeState.Copy.State.TieBreaker)
+                        .map(copy ->
+                                copy.node()
+                                        + (copy.state() == VolumeState.Copy.State.Current
+                                                ? ""
+                                                : " (" + copy.state() + ")"))
+                        .collect(Collectors.joining(", "))
+                : "unknown";
+    }
+
+    /** What helps, as a clause; empty where nothing is wrong. */
+    public static String help(OfPod one) {
+        return switch (one.place()) {
+            case beside, pending -> "";
+            case shared -> "nothing: it reads through a file server";
+            case unknown ->
+                    one.volumes().stream()
+                            .flatMap(data -> Stream.ofNullable(data.unknownCause()))
+                            .findFirst()
+                            .orElse("check its node, and the storage system there");
+            case remote, zone ->
+                    switch (one.way().orElse(null)) {
+                        case null -> "not tried; ask about one namespace";
+                        case WayHome.Restart(String node, boolean needsLabel) ->
+                                (needsLabel ? "the label, then a restart to " : "a restart, to ")
+                                        + node;
+                        case WayHome.Stays why -> addCopy(one) + ". No restart: " + why.text();
+                        case WayHome.NoBetterNode(var causes) ->
+                                addCopy(one) + ". No restart helps: " + RemoteCause.text(causes);
+                    };
+        };
+    }
+
+    private static String addCopy(OfPod one) {
+        String node = one.pod().node().orElseThrow();
+        List<String> steps = new ArrayList<>();
+        for (DataVolume data : one.volumes()) {
+            if (data.attracts()
+                    && data.copies() instanceof VolumeState.Copies.Listed listed
+                    && listed.serving().noneMatch(node::equals)) {
+                String verb = listed.withData().anyMatch(node::equals) ? "rebuild the" : "add a";
+                steps.add(
+                        "%s copy of claim %s on %s"
+                                .formatted(
+                                        listed.has(node, VolumeState.Copy.State.Rebuilding)
+                                                ? "wait for the"
+                                                : verb,
+                                        data.mount().claim(),
+                                        node));
+            }
+        }
+        return String.join(", and ", steps);
+    }
+}

@@ -1,0 +1,32 @@
+package dev.holdfast.operations;
+
+import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.exit.ExitCode;
+import java.io.Console;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/** Asks the person who runs a command. */
+public final class Terminal {
+    private Terminal() {}
+
+    /**
+     * Whether the answer is yes.
+     *
+     * @param effect what the command does, as a clause
+     * @throws CommandFailed when there is no terminal
+     */
+    // Since Java 25 there is again no console without a terminal.
+    @SuppressWarnings("SystemConsoleNull")
+    public static boolean agrees(String effect, String question) throws CommandFailed {
+        @Nullable Console console = System.console();
+        if (console == null || !console.isTerminal()) {
+            throw new CommandFailed(
+                    ExitCode.USAGE, effect + ", and there is no terminal to ask on; add --yes");
+        }
+        @Nullable String answer = console.readLine("%s [y/N] ", question);
+        return answer != null
+                && List.of("y", "yes").contains(answer.strip().toLowerCase(Locale.ROOT));
+    }
+}

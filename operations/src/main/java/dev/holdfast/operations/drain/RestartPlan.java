@@ -1,0 +1,165 @@
+package dev.holdfast.operations.drain;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.holdfast.dryrun.Questions;
+import dev.holdfast.dryrun.Unanswerable;
+import dev.holdfast.dryrun.drain.BudgetHold;
+import dev.holdfast.dryrun.drain.DrainCheck;
+import dev.holdfast.dryrun.locality.Locality;
+import dev.holdfast.dryrun.locality.LocalityText;
+import dev.holdfast.dryrun.text.Lines;
+import dev.holdfast.exit.ExitCode;
+import dev.holdfast.policy.WellKnown;
+import dev.holdfast.reason.Reason;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PodState;
+import dev.holdfast.whatif.WayHome;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/**
+ * The restarts of {@code move --to-copies}.
+ *
+ * @param steps in their order
+ * @param skipped by pod, why it stays
+ * @param held whether a restart would help one of those, and is not allowed now
+ */
+public record RestartPlan(List<Step> steps, Map<String, String> skipped, boolean held) {
+    /**
+     * @param warnings who pauses, and what else goes with the pod
+     */
+    record Step(PodState pod, String to, List<String> warnings) {}
+
+    /**
+     * Which pods are meant.
+     *
+     * @param namespace empty: all
+     * @param emptyDirs whether pods may lose these
+     */
+    public record Choice(String namespace, Optional<String> pod, boolean emptyDirs) {
+        /** Whether the pod {@code namespace/name} is among them. */
+        public boolean has(String key) {
+            return pod.map(name -> key.equals(namespace + "/" + name))
+                    .orElse(namespace.isEmpty() || key.startsWith(namespace + "/"));
+        }
+    }
+
+    /**
+     * Plans them.
+     *
+     * @param absence why Holdfast would place no pod now
+     * @throws Unanswerable when the named pod is not there, or the cluster was not read whole
+     */
+    public static RestartPlan of(Questions cluster, Choice choice, Optional<String> absence)
+            throws Unanswerable {
+        ClusterView view = cluster.situation().view();
+        if (choice.pod.filter(name -> view.pod(choice.namespace, name) == null).isPresent()) {
+            throw new Unanswerable(
+                    Unanswerable.Cause.NOT_FOUND,
+                    "there is no pod " + choice.namespace + "/" + choice.pod.get());
+        }
+        Map<String, DrainCheck> checks = new HashMap<>();
+        Function<PodState, DrainCheck> check =
+                pod -> checks.computeIfAbsent(pod.key(), _ -> check(cluster, pod));
+        Function<PodState, Optional<String>> hold =
+                pod -> absence.or(() -> hold(pod, check.apply(pod), choice));
+        List<Step> steps = new ArrayList<>();
+        Map<String, String> skipped = new TreeMap<>();
+        boolean held = false;
+        for (Locality.OfPod one :
+                cluster.locality(
+                                choice::has,
+                                pod -> !WayHome.needsLabel(view, pod) && hold.apply(pod).isEmpty())
+                        .pods()) {
+            Optional<String> why =
+                    one.home().isPresent() ? hold.apply(one.pod()) : withoutHome(one);
+            if (why.isPresent()) {
+                skipped.put(one.pod().key(), why.get());
+                held |= one.home().isPresent() || choice.pod.isPresent();
+            } else {
+                one.home()
+                        .ifPresent(to ->
+                                steps.add(
+                                        new Step(
+                                                one.pod(),
+                                                to,
+                                                check.apply(one.pod()).answer().warnings())));
+            }
+        }
+        return new RestartPlan(steps, skipped, held);
+    }
+
+    static DrainCheck check(Questions cluster, PodState pod) {
+        return DrainCheck.of(
+                cluster.situation(),
+                cluster.databases(),
+                requireNonNull(cluster.databases().view().pod(pod.namespace(), pod.name())));
+    }
+
+    private static Optional<String> withoutHome(Locality.OfPod one) {
+        if (one.way().orElse(null) instanceof WayHome.Restart) {
+            return Optional.of(
+                    "Holdfast would not place its successor; label its namespace with %s=%s"
+                            .formatted(WellKnown.LOCALITY, WellKnown.PREFERRED));
+        }
+        return one.place().isAway() || one.place() == Locality.Place.unknown
+                ? Optional.of(LocalityText.help(one))
+                : Optional.empty();
+    }
+
+    private static Optional<String> hold(PodState pod, DrainCheck check, Choice choice) {
+        if (!pod.ready()) {
+            return Optional.of("it is not Ready");
+        }
+        if (pod.needs().emptyDir() && !choice.emptyDirs) {
+            return Optional.of("its emptyDir would be deleted; add --delete-emptydir-data");
+        }
+        return check.answer().allowed()
+                ? check.budgets().stream().findFirst().map(BudgetHold::text)
+                : Optional.of(Reason.withFixes(check.answer().reasons()));
+    }
+
+    /** What the command ends with if all steps succeed. */
+    public int exitCode() {
+        return held ? ExitCode.NO : ExitCode.OK;
+    }
+
+    /** For people. */
+    public String text() {
+        Lines lines = new Lines();
+        if (steps.isEmpty()) {
+            lines.add(
+                    "",
+                    skipped.isEmpty()
+                            ? "No pod runs away from its copies."
+                            : "No pod is restarted.");
+        } else {
+            lines.add("", "A restart brings these pods to their copies, one at a time:")
+                    .table(
+                            List.of("POD", "FROM", "TO"),
+                            0,
+                            steps.stream()
+                                    .map(step ->
+                                            List.of(
+                                                    step.pod.key(),
+                                                    step.pod.node().orElseThrow(),
+                                                    step.to))
+                                    .toList());
+            List<String> warnings = steps.stream().flatMap(step -> step.warnings.stream()).toList();
+            lines.gap()
+                    .add("", warnings.isEmpty() ? "Their databases keep serving." : "Who pauses:");
+            warnings.forEach(warning -> lines.add("  ", warning));
+        }
+        if (!skipped.isEmpty()) {
+            lines.gap().add("", "Skipped:");
+            skipped.forEach((pod, why) -> lines.add("  ", pod + ": " + why));
+        }
+        return lines.text();
+    }
+}

@@ -1,0 +1,126 @@
+package dev.holdfast.operations.drain;
+
+import dev.holdfast.cluster.live.CommandView;
+import dev.holdfast.cluster.live.Kinds;
+import dev.holdfast.cluster.object.Field;
+import dev.holdfast.cluster.object.ObjectId;
+import dev.holdfast.dryrun.Questions;
+import dev.holdfast.dryrun.Unanswerable;
+import dev.holdfast.eviction.WipedNode;
+import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.exit.ExitCode;
+import dev.holdfast.kube.ResourceList;
+import dev.holdfast.operations.ClusterReader;
+import dev.holdfast.operations.Terminal;
+import dev.holdfast.policy.DataLocality;
+import dev.holdfast.policy.WellKnown;
+import dev.holdfast.presets.facts.DrainConsent;
+import dev.holdfast.status.Wording;
+import dev.holdfast.view.Change;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * One call of {@code move --to-copies} in a running cluster.
+ *
+ * @param client stays the caller's
+ * @param settings those of the installation for locality
+ * @param absence tells why Holdfast would place no pod now
+ * @param timeout for each pod
+ */
+public record RestartSession(
+        ClusterReader reader,
+        KubernetesClient client,
+        List<Change> settings,
+        Supplier<Optional<String>> absence,
+        Duration timeout,
+        PrintWriter out,
+        PrintWriter err) {
+    /** Prints the plan, asks, and carries it out. Returns the exit code. */
+    public int run(RestartPlan.Choice choice, boolean yes) throws CommandFailed, Unanswerable {
+        Warnings warnings = new Warnings(err);
+        DrainProgress progress = new DrainProgress(out, false, Instant::now);
+        PatientApi api = new PatientApi(client, timeout, progress);
+        DrainListener listener = new DrainListener();
+        ClusterReader.Watched watched = reader.watch(listener, DrainConsent.NONE, warnings.notes);
+        try (CommandView view = watched.view()) {
+            // Whoever begins rather hears at once that the cluster cannot be read.
+            view.refresh();
+            DrainCluster cluster =
+                    new ApiDrainCluster(
+                            api,
+                            view,
+                            listener,
+                            about -> {
+                                try {
+                                    return completed(
+                                            reader.asked(
+                                                    watched.questions(), about, warnings.notes),
+                                            view,
+                                            api);
+                                } finally {
+                                    warnings.say();
+                                }
+                            },
+                            true);
+            Questions first = cluster.look(pod -> choice.has(pod.key()));
+            RestartPlan plan = RestartPlan.of(first, choice, absence.get());
+            out.print(plan.text());
+            out.flush();
+            if (!plan.steps().isEmpty()) {
+                String pods = Wording.count(plan.steps().size(), "pod");
+                if (!yes && !Terminal.agrees("this restarts " + pods, "Restart " + pods + "?")) {
+                    throw new CommandFailed(ExitCode.NO, "you did not agree; no pod was evicted");
+                }
+                int home = new RestartsInTurn(cluster, first, progress, timeout, absence).run(plan);
+                progress.say(
+                        DrainProgress.Event.done,
+                        List.of(),
+                        "Done: %d of %s brought to a copy".formatted(home, pods));
+            }
+            return plan.exitCode();
+        } catch (KubernetesClientException e) {
+            throw reader.kubeconfig().unavailable(e);
+        } catch (InterruptedException _) {
+            throw ParallelRequests.interrupted();
+        }
+    }
+
+    /**
+     * With what the watch lacks: the labels of namespaces, and the copies that drains have wiped.
+     */
+    private Questions completed(Questions state, CommandView view, PatientApi api)
+            throws CommandFailed {
+        List<Change> changes =
+                new ArrayList<>(
+                        WipedNode.corrections(
+                                state.situation().view(), LeaseJournal.wipedWhileIdle(api)));
+        if (view.objects(Kinds.NAMESPACE, "") instanceof ResourceList.Found(var namespaces)) {
+            for (Map<?, ?> namespace : namespaces) {
+                Field.root(namespace)
+                        .at("metadata")
+                        .at("labels")
+                        .at(WellKnown.LOCALITY)
+                        .nonEmptyText()
+                        .ifPresent(label ->
+                                changes.add(
+                                        new Change.LocalityPut(
+                                                ObjectId.of(namespace).name(),
+                                                DataLocality.Mode.of(label)
+                                                        .or(() ->
+                                                                Optional.of(
+                                                                        DataLocality.Mode.Off)))));
+            }
+        }
+        changes.addAll(settings);
+        return state.supposing(changes);
+    }
+}

@@ -1,0 +1,256 @@
+package dev.holdfast.operations.drain;
+
+import dev.holdfast.dryrun.Questions;
+import dev.holdfast.eviction.EvictionAnswer;
+import dev.holdfast.eviction.MemberLag;
+import dev.holdfast.eviction.NodeLeases;
+import dev.holdfast.eviction.SilentNodes;
+import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.exit.ExitCode;
+import dev.holdfast.operations.drain.DrainProgress.Event;
+import dev.holdfast.reason.HoldfastCommand;
+import dev.holdfast.reason.Reason;
+import dev.holdfast.status.DataDistance;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PodState;
+import dev.holdfast.whatif.WayHome;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Evicts the pods of a {@link RestartPlan} one at a time, and waits for each successor. */
+final class RestartsInTurn {
+    /** For what will hardly end by itself. */
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+    private static final Duration LOOK_AGAIN = Duration.ofSeconds(1);
+
+    private final DrainCluster cluster;
+    private final DrainProgress progress;
+    private final Duration timeout;
+    private final Duration patience;
+    private final Supplier<Optional<String>> absence;
+    private final NodeLeases leases = new NodeLeases();
+    private Questions seen;
+
+    /**
+     * @param timeout for each pod
+     * @param absence tells why Holdfast would place no pod now
+     */
+    RestartsInTurn(
+            DrainCluster cluster,
+            Questions seen,
+            DrainProgress progress,
+            Duration timeout,
+            Supplier<Optional<String>> absence) {
+        this.cluster = cluster;
+        this.seen = seen;
+        this.progress = progress;
+        this.timeout = timeout;
+        this.patience = Collections.min(List.of(PATIENCE, timeout));
+        this.absence = absence;
+    }
+
+    /**
+     * Returns how many pods have come home.
+     *
+     * @throws CommandFailed when one may not go, does not come back, or comes back remote
+     */
+    int run(RestartPlan plan) throws CommandFailed {
+        int home = 0;
+        for (RestartPlan.Step step : plan.steps()) {
+            PodState pod = step.pod();
+            if (evict(pod)) {
+                progress.say(
+                        Event.evicted,
+                        List.of(),
+                        "Evicted %s from %s".formatted(pod.key(), pod.node().orElseThrow()));
+                awaitReturn(pod);
+                home++;
+            } else {
+                progress.say(
+                        Event.note,
+                        List.of(),
+                        "Skipped %s: it is gone, or a restart no longer helps"
+                                .formatted(pod.key()));
+            }
+        }
+        return home;
+    }
+
+    /** False if there is no reason for it any more. */
+    private boolean evict(PodState pod) throws CommandFailed {
+        Instant start = cluster.now();
+        List<String> node = pod.node().stream().toList();
+        while (true) {
+            Optional<String> refusal = absence.get();
+            cluster.confirm(AffectedData.of(seen, node));
+            seen = cluster.look(other -> other.key().equals(pod.key()));
+            if (!stillGains(pod)) {
+                return false;
+            }
+            if (refusal.isEmpty()) {
+                refusal = objection(pod, AffectedData.of(seen, node));
+            }
+            if (refusal.isEmpty()) {
+                refusal = cluster.evict(pod);
+            }
+            // An eviction whose answer was lost may have happened.
+            if (refusal.isEmpty() || hasGone(pod)) {
+                return true;
+            }
+            await(start, patience, "%s may not go: %s".formatted(pod.key(), refusal.get()));
+            cluster.pause(LOOK_AGAIN);
+        }
+    }
+
+    private boolean hasGone(PodState pod) throws CommandFailed {
+        return cluster.readPods(pod.node().orElseThrow()).stream()
+                .noneMatch(other -> other.uid().equals(pod.uid()) && !other.terminating());
+    }
+
+    private boolean stillGains(PodState planned) {
+        ClusterView view = seen.situation().view();
+        @Nullable PodState pod = view.pod(planned.namespace(), planned.name());
+        return pod != null
+                && pod.uid().equals(planned.uid())
+                && DataDistance.of(view, pod)
+                        .filter(distance -> distance != DataDistance.BESIDE)
+                        .isPresent()
+                && WayHome.of(view, pod, cluster.now()) instanceof WayHome.Restart restart
+                && !restart.needsLabel();
+    }
+
+    private Optional<String> objection(PodState pod, AffectedData affected) throws CommandFailed {
+        ClusterView view = seen.situation().view();
+        List<String> silent =
+                List.copyOf(
+                        leases.among(
+                                        affected.countedOn(seen.databases().view()),
+                                        cluster.now(),
+                                        cluster::renewals)
+                                .all());
+        EvictionAnswer answer = RestartPlan.check(seen, pod).answer();
+        // The successor must not be sent to a dead node either.
+        boolean toSilent =
+                silent.stream()
+                        .flatMap(name -> Stream.ofNullable(view.node(name)))
+                        .anyMatch(node -> DataDistance.isBeside(view, pod, node));
+        if (answer.allowed()
+                && !silent.isEmpty()
+                && (toSilent
+                        || !RestartPlan.check(seen.supposing(SilentNodes.deaths(view, silent)), pod)
+                                .answer()
+                                .allowed())) {
+            answer = SilentNodes.needing(silent);
+        }
+        if (!answer.allowed()) {
+            return Optional.of(Reason.withFixes(answer.reasons()));
+        }
+        return affected.hasSuffered(view, cluster.view())
+                ? Optional.of("other members or their copies have just changed")
+                : Optional.empty();
+    }
+
+    private void awaitReturn(PodState pod) throws CommandFailed {
+        Instant start = cluster.now();
+        List<RoleBaseline> roles =
+                RoleBaseline.of(seen, Set.of(pod.node().orElseThrow())).stream()
+                        .filter(role ->
+                                role.namespace().equals(pod.namespace())
+                                        && role.taken().contains(pod.name()))
+                        .map(role -> role.taking(pod.name()))
+                        .toList();
+        PodState next = awaitReady(pod, start);
+        while (true) {
+            seen = cluster.look(other -> other.key().equals(next.key()));
+            ClusterView view = seen.databases().view();
+            if (DataDistance.of(view, next).filter(DataDistance.BESIDE::equals).isEmpty()) {
+                throw stopped(
+                        "%s has come back on %s, which is not known to have a current copy; kubectl describe pod shows the cause"
+                                .formatted(next.key(), next.node().orElseThrow()));
+            }
+            Optional<MemberLag> lag =
+                    roles.stream().flatMap(role -> role.awaited(view).stream()).findFirst();
+            if (lag.isEmpty()) {
+                progress.say(
+                        Event.moved,
+                        List.of(),
+                        "%s is Ready on %s, beside its copy"
+                                .formatted(next.key(), next.node().orElseThrow()));
+                return;
+            }
+            await(
+                    start,
+                    timeout,
+                    "%s/%s %s".formatted(pod.namespace(), lag.get().member(), lag.get().text()));
+            cluster.pause(LOOK_AGAIN);
+        }
+    }
+
+    private PodState awaitReady(PodState pod, Instant start) throws CommandFailed {
+        Instant hopeful = start;
+        while (true) {
+            Optional<PodState> next = successor(pod);
+            if (next.filter(PodState::ready).isPresent()) {
+                return next.get();
+            }
+            if (next.filter(its -> !its.unschedulable().isEmpty()).isPresent()) {
+                await(
+                        hopeful,
+                        patience,
+                        "%s has no node; %s says why"
+                                .formatted(
+                                        next.get().key(),
+                                        HoldfastCommand.why(pod.namespace(), next.get().name())));
+            } else {
+                hopeful = cluster.now();
+                await(
+                        start,
+                        timeout,
+                        next.map(its -> its.key() + " is not Ready")
+                                .orElse(pod.key() + " has no successor"));
+            }
+            cluster.awaitChange(LOOK_AGAIN);
+            cluster.confirm(new AffectedData(Set.of(), List.of(), Set.of(), Set.of()));
+        }
+    }
+
+    /** That of a Deployment has another name, and the same claims. */
+    private Optional<PodState> successor(PodState pod) {
+        ClusterView view = cluster.view();
+        return view.podsOf(pod.namespace(), pod.claims().getFirst().claim()).stream()
+                .flatMap(name -> Stream.ofNullable(view.pod(pod.namespace(), name)))
+                .filter(other ->
+                        !other.uid().equals(pod.uid())
+                                && !other.terminating()
+                                && !other.finished()
+                                && other.isOwnedBy(pod.owner().orElseThrow().kind())
+                                && other.claims().containsAll(pod.claims()))
+                .findFirst();
+    }
+
+    /** Says what is awaited, or fails when its time is over. */
+    private void await(Instant start, Duration limit, String what) throws CommandFailed {
+        if (cluster.now().isAfter(start.plus(limit))) {
+            throw stopped("after %s, %s".formatted(DrainProgress.text(limit), what));
+        }
+        if (cluster.now().isAfter(start.plus(LOOK_AGAIN))) {
+            progress.waiting(List.of(), "Waiting: " + what, start.plus(limit));
+        }
+    }
+
+    private static CommandFailed stopped(String why) {
+        return CommandFailed.ofLines(
+                ExitCode.NO,
+                List.of(
+                        why,
+                        "No further pod was evicted. The same command goes on with those that are left."));
+    }
+}

@@ -1,0 +1,106 @@
+package dev.holdfast.operations.drain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.holdfast.dryrun.Unanswerable;
+import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.policy.Amount;
+import dev.holdfast.status.DataDistance;
+import dev.holdfast.testkit.SmallCluster;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * {@code move --to-copies} with three members, each in the zone of its copies. No guard is
+ * installed.
+ */
+final class RestartsInTurnTest {
+    private final SmallCluster state =
+            new SmallCluster()
+                    .nodes("a1", "a2", "a3", "b1", "b2", "b3", "c1", "c2", "c3")
+                    .db("db-0@a3", "db-1@b3", "db-2@c1")
+                    .policy(
+                            "p",
+                            "{selector: {}, roles: [{replication: {factor: 3}, survive: [{lose: {zone: 1}}]}]}")
+                    .replicated("db-0", Amount.Word.One, "a1", "a2")
+                    .replicated("db-1", Amount.Word.One, "b1", "b2")
+                    .replicated("db-2", Amount.Word.One, "c1", "c2");
+    private final FakeCluster cluster = new FakeCluster(state);
+    private final RestartPlan plan;
+
+    RestartsInTurnTest() throws Unanswerable {
+        cluster.scores = true;
+        plan =
+                RestartPlan.of(
+                        cluster.look(_ -> true),
+                        new RestartPlan.Choice("", Optional.empty(), false),
+                        Optional.empty());
+    }
+
+    private int run() throws CommandFailed {
+        return new RestartsInTurn(
+                        cluster,
+                        cluster.look(_ -> true),
+                        new DrainProgress(new PrintWriter(new StringWriter()), false, cluster::now),
+                        Duration.ofMinutes(5),
+                        Optional::empty)
+                .run(plan);
+    }
+
+    private void assertStops(String because, String... evicted) {
+        assertThatThrownBy(this::run)
+                .isInstanceOf(CommandFailed.class)
+                .hasMessageContaining(because);
+        assertThat(cluster.evictions).containsExactly(evicted);
+    }
+
+    @Test
+    void oneGoesAfterTheOtherIsBack() throws CommandFailed {
+        assertThat(run()).isEqualTo(2);
+
+        assertThat(cluster.zonesDown).isOne();
+        assertThat(DataDistance.byNamespace(state.view()).get("ns"))
+                .isEqualTo(Map.of(DataDistance.BESIDE, 3));
+    }
+
+    @Test
+    void itStopsAtAPodThatComesBackRemote() {
+        cluster.stubborn = true;
+        assertStops("ns/db-0 has come back on c3", "db-0");
+    }
+
+    @Test
+    void itStopsAtAPodThatDoesNotComeBack() {
+        cluster.tolerant.add("db-0");
+        assertStops("after 5m, ns/db-0 is not Ready", "db-0");
+    }
+
+    @Test
+    void aMemberThatHasFailedSinceThePlanHoldsAllUp() {
+        state.change("db-2", pod -> pod.ready = false);
+        assertStops("HF4001");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"c1", "a1"})
+    void soDoesASilentNodeWithAMemberOrWithTheCopy(String node) {
+        cluster.silent.add(node);
+        assertStops("no Lease was renewed");
+    }
+
+    @Test
+    void aPodThatNoLongerGainsIsLeftAlone() throws CommandFailed {
+        List.of("a1", "a2").forEach(cluster::cordon);
+
+        assertThat(run()).isOne();
+        assertThat(cluster.evictions).containsExactly("db-1");
+    }
+}

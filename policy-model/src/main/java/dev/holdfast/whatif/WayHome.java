@@ -1,0 +1,138 @@
+package dev.holdfast.whatif;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.holdfast.fit.NodeFit;
+import dev.holdfast.policy.DataLocality;
+import dev.holdfast.replica.DataVolume;
+import dev.holdfast.replica.PodLocality;
+import dev.holdfast.replica.VolumeInUse;
+import dev.holdfast.status.DataDistance;
+import dev.holdfast.view.Change;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.Schedulers;
+import dev.holdfast.view.StorkKey;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** What brings a bound pod and its copies together. */
+public sealed interface WayHome {
+    /**
+     * Its successor would start beside its copies.
+     *
+     * @param needsLabel only once its namespace has locality
+     */
+    record Restart(String node, boolean needsLabel) implements WayHome {}
+
+    /** No restart helps, so its node needs a copy. */
+    record NoBetterNode(List<RemoteCause> causes) implements WayHome {}
+
+    /** It is not to be restarted, so its node needs a copy. */
+    enum Stays implements WayHome {
+        NO_CONTROLLER("it has no controller that starts it on another node"),
+        JOB("a Job would lose its work"),
+        MACHINE("it runs a virtual machine, which KubeVirt can migrate"),
+        EPHEMERAL("an ephemeral claim is deleted with it"),
+        SHARED("another pod uses its volume"),
+        OTHER_SCHEDULER("its scheduler does not ask Holdfast"),
+        OFF("its locality is switched off");
+
+        private final String text;
+
+        Stays(String text) {
+            this.text = text;
+        }
+
+        /** Why, as a clause. */
+        public String text() {
+            return text;
+        }
+    }
+
+    /**
+     * The way of one pod while all others stay. It looks at every node.
+     *
+     * @param view with the policies that the cluster has, and no assumed ones
+     */
+    static WayHome of(ClusterView view, PodState pod, Instant now) {
+        boolean needsLabel = needsLabel(view, pod);
+        ClusterView on = needsLabel ? labelled(view, pod.namespace()) : view;
+        return stays(on, pod)
+                .<WayHome>map(why -> why)
+                .or(() -> nextNode(on, pod, now).map(node -> new Restart(node, needsLabel)))
+                .orElseGet(() -> new NoBetterNode(RemoteCause.ofCopies(on, pod, now)));
+    }
+
+    /** Whether Holdfast would place a pod's successor only with a label on its namespace. */
+    static boolean needsLabel(ClusterView view, PodState pod) {
+        return !isPlaced(view, pod)
+                && PodLocality.mayHave(pod)
+                && view.policiesOf(pod).isEmpty()
+                && !pod.namespace().equals("kube-system")
+                && view.ownLocality(pod.namespace()).isEmpty()
+                && view.locality(pod.namespace()).orElse(DataLocality.Mode.Off)
+                        == DataLocality.Mode.Off;
+    }
+
+    private static ClusterView labelled(ClusterView view, String namespace) {
+        Change label = new Change.LocalityPut(namespace, Optional.of(DataLocality.Mode.Preferred));
+        return view.shared(ClusterView.class, label, () -> view.apply(label));
+    }
+
+    /** Whether a policy or the label draws a pod to its copies. */
+    static boolean isPlaced(ClusterView view, PodState pod) {
+        return view.policiesOf(pod).stream()
+                .flatMap(policy ->
+                        policy.rolesOf(pod).stream().map(role -> policy.roles().get(role).role()))
+                .findFirst()
+                .map(role -> role.dataLocality().mode() != DataLocality.Mode.Off)
+                .orElseGet(() ->
+                        PodLocality.of(view, pod) != DataLocality.Mode.Off
+                                && !StorkKey.NO_SCORES.isSet(view, pod));
+    }
+
+    private static Optional<Stays> stays(ClusterView view, PodState pod) {
+        return switch (pod.owner().map(PodState.Owner::kind).orElse("")) {
+            case "", "Node", "DaemonSet", "Pod" -> Optional.of(Stays.NO_CONTROLLER);
+            case "Job", "Workflow", "TaskRun" -> Optional.of(Stays.JOB);
+            case "VirtualMachineInstance" -> Optional.of(Stays.MACHINE);
+            default -> staysDespiteController(view, pod);
+        };
+    }
+
+    private static Optional<Stays> staysDespiteController(ClusterView view, PodState pod) {
+        List<DataVolume> volumes = DataVolume.allOf(view, pod);
+        if (volumes.stream().anyMatch(data -> data.goesWith(pod))) {
+            return Optional.of(Stays.EPHEMERAL);
+        }
+        if (!VolumeInUse.sharers(view, pod).isEmpty()
+                || volumes.stream()
+                        .anyMatch(data ->
+                                data.attracts()
+                                        && view.usersOf(requireNonNull(data.volume()).name()).size()
+                                                > 1)) {
+            return Optional.of(Stays.SHARED);
+        }
+        if (!Schedulers.usualIn(view).willAskAbout(pod)) {
+            return Optional.of(Stays.OTHER_SCHEDULER);
+        }
+        return isPlaced(view, pod) ? Optional.empty() : Optional.of(Stays.OFF);
+    }
+
+    /** Each of the best nodes must have the data: kube-scheduler may choose any of them. */
+    private static Optional<String> nextNode(ClusterView view, PodState pod, Instant now) {
+        NodeFit room = new NodeFit(view);
+        PodPlaces places = PodPlaces.of(view, room, pod, now);
+        List<PodPlaces.OfNode> open =
+                places.possible().filter(one -> room.takes(pod, one.node())).toList();
+        return open.stream()
+                .max(places.byScore())
+                .filter(best ->
+                        open.stream()
+                                .filter(one -> places.byScore().compare(one, best) >= 0)
+                                .allMatch(one -> DataDistance.isBeside(view, pod, one.node())))
+                .map(best -> best.node().name());
+    }
+}
