@@ -202,7 +202,7 @@ components:
               type: object
               x-kubernetes-preserve-unknown-fields: true
             apply:
-              description: "An object or a List of objects that are taken as applied: StatefulSets, resources of CloudNativePG, Strimzi and ECK, ConfigMaps, policies, nodes, StorageClasses or claims."
+              description: "An object or a List of objects that are taken as applied: StatefulSets, Deployments, Jobs, Pods, resources of CloudNativePG, Strimzi and ECK, ConfigMaps, policies, nodes, StorageClasses or claims."
               type: object
               x-kubernetes-preserve-unknown-fields: true
             replicas:
@@ -545,6 +545,31 @@ components:
               description: "What the answer assumes without reports, and how to get them. Only with `?fields=all`."
               type: string
               maxLength: 2048
+            objects:
+              description: "Each object of `apply`, and what became of it. Only with `?fields=all`."
+              type: array
+              maxItems: 100000
+              x-kubernetes-list-type: atomic
+              items:
+                description: An object of `apply`.
+                type: object
+                required:
+                - kind
+                - name
+                - use
+                properties:
+                  kind:
+                    description: Its kind.
+                    type: string
+                    maxLength: 2048
+                  name:
+                    description: "`NAMESPACE/NAME`, or only the name."
+                    type: string
+                    maxLength: 2048
+                  use:
+                    description: "`planned`: its pods get nodes. `used`: it changes the cluster. `unrelated`: it is of no concern to placement. `unplanned`: it makes or limits pods, and is left out."
+                    type: string
+                    maxLength: 2048
     DrainCheck:
       type: object
       required:

@@ -146,7 +146,8 @@ final class GuardWebhooksTest {
                                                 false,
                                                 0,
                                                 AccessModes.ONE_NODE,
-                                                false)))
+                                                false,
+                                                ClaimState.Request.UNKNOWN)))
                         .mount("db-2", "data");
         for (String node : List.of("a1", "c1")) {
             cluster.put(

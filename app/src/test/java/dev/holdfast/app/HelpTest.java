@@ -40,6 +40,7 @@ final class HelpTest {
     private static String offline(String help, String call) {
         boolean asksCluster = help.contains("--state");
         return call.replace("-f -", "-f store.yaml")
+                        .replace("--to-copies", "--to-copies --dry-run")
                         .replace("sts/store", "sts/store --state store.yaml")
                 + (asksCluster && !call.contains("cluster.yaml") ? " --state cluster.yaml" : "");
     }

@@ -2,15 +2,20 @@ package dev.holdfast.cluster;
 
 import dev.holdfast.cluster.document.ObjectSink;
 import dev.holdfast.cluster.object.Field;
+import dev.holdfast.cluster.object.ListedFactReader;
 import dev.holdfast.cluster.object.MalformedObjectException;
 import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.cluster.object.ObjectReader;
 import dev.holdfast.cluster.object.ObservedObject;
+import dev.holdfast.cluster.object.WorkloadManifest;
 import dev.holdfast.cluster.operator.Operators;
 import dev.holdfast.cluster.storage.StorageReader;
 import dev.holdfast.policy.document.Problem;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.ManifestObject;
+import dev.holdfast.view.ManifestObject.Use;
+import dev.holdfast.view.PodState;
 import dev.holdfast.view.Rollout;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -23,17 +28,42 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Objects that are taken as applied to a cluster, as changes of its view: StatefulSets, policies,
- * reports, nodes, StorageClasses, claims and pods. ConfigMaps and custom resources are kept for
- * operators and presets. Others, as a Helm chart has them, change nothing.
+ * Objects that are taken as applied to a cluster: as changes of its view, and as workloads.
+ * ConfigMaps and custom resources are kept for operators and presets. Others, as a Helm chart has
+ * them, are only accounted for.
  */
 public final class AppliedObjects implements ObjectSink {
+    private static final Set<String> WITHOUT_NAMESPACE =
+            Set.of(
+                    "Node",
+                    "Namespace",
+                    "PersistentVolume",
+                    "StorageClass",
+                    "CSIDriver",
+                    "CSINode",
+                    "VolumeAttachment",
+                    "ClusterRole",
+                    "ClusterRoleBinding",
+                    "CustomResourceDefinition",
+                    "PriorityClass",
+                    "RuntimeClass",
+                    "IngressClass",
+                    "MutatingWebhookConfiguration",
+                    "ValidatingWebhookConfiguration");
+
+    /** They may change or refuse pods. */
+    private static final Set<String> LIMITING =
+            Set.of("LimitRange", "ResourceQuota", "RuntimeClass", "PriorityClass");
+
     private final ObjectReader reader = new ObjectReader(new StorageReader(List.of()), true);
     private final String namespace;
     private final List<Change> changes = new ArrayList<>();
     private final List<Map<String, Object>> objects = new ArrayList<>();
     private final Map<ObjectId, Map<?, ?>> resources = new TreeMap<>();
     private final Map<ObjectId, Database> databases = new TreeMap<>();
+    private final Map<ObjectId, WorkloadManifest> workloads = new LinkedHashMap<>();
+    private final Map<ObjectId, ManifestObject> accounts = new LinkedHashMap<>();
+    private final Map<String, List<Change>> volumes = new TreeMap<>();
     private final Set<String> otherKinds = new TreeSet<>();
     private final List<DumpFinding> errors = new ArrayList<>();
 
@@ -60,16 +90,80 @@ public final class AppliedObjects implements ObjectSink {
         }
         try {
             Map<String, Object> placed = placed(object, id);
-            Optional<Change> change = reader.read(placed).flatMap(AppliedObjects::change);
-            if (change.isPresent()) {
-                changes.add(change.get());
+            ObjectId named = named(placed);
+            Use use = read(named, placed).orElseGet(() -> keep(placed, file, line));
+            Optional<PodState> pod =
+                    use == Use.unrelated
+                            ? WorkloadManifest.guess(named, placed)
+                            : Optional.ofNullable(workloads.get(named))
+                                    .map(WorkloadManifest::example);
+            if (use == Use.unrelated && (pod.isPresent() || LIMITING.contains(id.kind()))) {
+                use = Use.unplanned;
                 objects.add(placed);
-            } else {
-                keep(placed, file, line);
             }
+            accounts.put(
+                    named,
+                    new ManifestObject(
+                            id.kind(),
+                            WITHOUT_NAMESPACE.contains(id.kind())
+                                    ? named.name()
+                                    : named.namespace() + "/" + named.name(),
+                            use,
+                            pod));
         } catch (MalformedObjectException e) {
             report(e, file, line, id);
         }
+    }
+
+    private static ObjectId named(Map<String, Object> object) {
+        ObjectId id = ObjectId.of(object);
+        return id.name().isEmpty()
+                ? new ObjectId(
+                        id.group(),
+                        id.kind(),
+                        id.namespace(),
+                        Field.root(object)
+                                .at("metadata")
+                                .at("generateName")
+                                .text()
+                                .replaceFirst("-$", ""))
+                : id;
+    }
+
+    /** Empty for an object that changes no view. */
+    private Optional<Use> read(ObjectId id, Map<String, Object> object) {
+        Optional<WorkloadManifest> workload = WorkloadManifest.of(id, object);
+        if (workload.isPresent()) {
+            if (id.name().isEmpty()) {
+                throw new MalformedObjectException("metadata.name", "is needed");
+            }
+            workloads.put(id, workload.get());
+            objects.add(object);
+            return Optional.of(Use.planned);
+        }
+        Optional<ObservedObject> fact = reader.read(object);
+        List<Change> own = new ArrayList<>(fact.flatMap(AppliedObjects::change).stream().toList());
+        if (own.isEmpty()) {
+            fact.filter(it ->
+                            it instanceof ObservedObject.OfVolume
+                                    || it instanceof ObservedObject.OfNamespace)
+                    .ifPresent(it -> new ViewAssembly(List.of(), own::add).put(id, it));
+            (id.type().equals("PersistentVolume")
+                            ? Optional.of(ListedFactReader.free(Field.root(object)))
+                            : ListedFactReader.read(id, object))
+                    .ifPresent(it -> own.add(new Change.ListedPut(List.of(it))));
+        }
+        if (own.isEmpty()) {
+            return Optional.empty();
+        }
+        if (id.type().equals("PersistentVolume")) {
+            volumes.put(id.name(), own);
+        } else {
+            changes.addAll(own);
+        }
+        objects.add(object);
+        return Optional.of(
+                own.getFirst() instanceof Change.StatefulSetPut ? Use.planned : Use.used);
     }
 
     private void report(MalformedObjectException e, String file, int line, ObjectId id) {
@@ -78,7 +172,7 @@ public final class AppliedObjects implements ObjectSink {
         }
     }
 
-    private void keep(Map<String, Object> object, String file, int line) {
+    private Use keep(Map<String, Object> object, String file, int line) {
         ObjectId id = ObjectId.of(object);
         if (id.type().equals("ConfigMap") || id.group().contains(".")) {
             resources.put(id, object);
@@ -95,6 +189,7 @@ public final class AppliedObjects implements ObjectSink {
                                     .put(id, object);
                         },
                         () -> otherKinds.add(id.kind()));
+        return Operators.databaseOf(object).isPresent() ? Use.planned : Use.unrelated;
     }
 
     @Override
@@ -130,6 +225,7 @@ public final class AppliedObjects implements ObjectSink {
                     ObservedObject.OfNamespace _,
                     ObservedObject.OfDrivers _,
                     ObservedObject.OfDrains _,
+                    ObservedObject.OfListed _,
                     ObservedObject.OfOther _ ->
                     Optional.empty();
         };
@@ -140,7 +236,25 @@ public final class AppliedObjects implements ObjectSink {
         return List.copyOf(changes);
     }
 
-    /** The objects of the changes, each with its namespace. */
+    /** The changes by the PersistentVolumes that a cluster does not have yet. */
+    public List<Change> newVolumes(ClusterView view) {
+        return volumes.entrySet().stream()
+                .filter(each -> view.volume(each.getKey()) == null)
+                .flatMap(each -> each.getValue().stream())
+                .toList();
+    }
+
+    /** The Deployments, Jobs and Pods, in their order. */
+    public Map<ObjectId, WorkloadManifest> workloads() {
+        return Collections.unmodifiableMap(workloads);
+    }
+
+    /** Every object, in its order. What presets read of them is not known here. */
+    public Map<ObjectId, ManifestObject> accounts() {
+        return Collections.unmodifiableMap(accounts);
+    }
+
+    /** The objects of the changes and of workloads, each with its namespace. */
     public List<Map<String, Object>> objects() {
         return List.copyOf(objects);
     }

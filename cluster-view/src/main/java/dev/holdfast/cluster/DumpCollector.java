@@ -6,6 +6,7 @@ import dev.holdfast.cluster.document.ObjectSink;
 import dev.holdfast.cluster.document.TracedTree;
 import dev.holdfast.cluster.object.BudgetReader;
 import dev.holdfast.cluster.object.Field;
+import dev.holdfast.cluster.object.ListedFactReader;
 import dev.holdfast.cluster.object.MalformedObjectException;
 import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.cluster.object.ObjectReader;
@@ -18,9 +19,11 @@ import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.document.Problem;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.ListedFact;
 import dev.holdfast.view.PodState;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +58,7 @@ final class DumpCollector implements ObjectSink {
     private final Map<String, Optional<String>> meant = new HashMap<>();
     private final Set<BundleGap> misspelt = new LinkedHashSet<>();
 
+    private final IdentityHashMap<ObjectVersions.Seen, ListedFact> listed = new IdentityHashMap<>();
     private final PodLists lists = new PodLists();
 
     DumpCollector(Dump.Options options) {
@@ -98,8 +102,10 @@ final class DumpCollector implements ObjectSink {
                 return;
             }
             TracedTree traced = new TracedTree(object);
-            Optional<ObservedObject> fact =
-                    reader.read(copies.isPresent() ? traced.object() : object);
+            Map<?, ?> tree = copies.isPresent() ? traced.object() : object;
+            Optional<ObservedObject> usual = reader.read(tree);
+            Optional<ListedFact> more = ListedFactReader.read(id, tree);
+            Optional<ObservedObject> fact = usual.or(() -> more.map(ObservedObject.OfListed::new));
             if (fact.isPresent()) {
                 if (fact.get() instanceof ObservedObject.OfPod(PodState pod)) {
                     lists.see(pod);
@@ -109,6 +115,7 @@ final class DumpCollector implements ObjectSink {
                 seen.add(
                         new ObjectVersions.Seen(
                                 id, fact.get(), ObjectVersions.of(object), file, line, copy));
+                more.ifPresent(it -> listed.put(seen.getLast(), it));
             } else {
                 skip(id, file, line);
             }
@@ -176,6 +183,7 @@ final class DumpCollector implements ObjectSink {
         List<DataPlacementPolicy> policies = new ArrayList<>();
         Map<ObjectId, Map<?, ?>> wanted = new TreeMap<>();
         List<WipedNode> wiped = new ArrayList<>();
+        List<ListedFact> facts = new ArrayList<>(List.of(new ListedFact.Listing()));
         for (ObjectVersions.Seen each :
                 new ObjectVersions(files::isOfBundle, errors::add, warnings::add).newest(seen)) {
             if (each.fact() instanceof ObservedObject.OfPolicy(var policy)) {
@@ -186,6 +194,7 @@ final class DumpCollector implements ObjectSink {
                 assembly.put(each.id(), each.fact());
             }
             gaps.see(each.id(), each.fact());
+            Optional.ofNullable(listed.get(each)).ifPresent(facts::add);
             if (!each.copy().isEmpty()) {
                 copied.put(each.id(), each.copy());
             }
@@ -197,7 +206,8 @@ final class DumpCollector implements ObjectSink {
         }
         answers.putInto(assembly);
         copied.putAll(answers.copies());
-        ClusterView view = assembly.view().withPolicies(policies);
+        ClusterView view =
+                assembly.view().withPolicies(policies).apply(new Change.ListedPut(facts));
         for (Change correction : WipedNode.corrections(view, wiped)) {
             view = view.apply(correction);
         }

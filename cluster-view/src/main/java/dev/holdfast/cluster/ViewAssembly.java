@@ -101,7 +101,8 @@ public final class ViewAssembly {
             case ObservedObject.OfStorage(var facts) -> put(Map.of(id, facts));
             case ObservedObject.OfNamespace(_, var label, _) ->
                     put(new Change.LocalityPut(id.name(), byLabel.modeOf(id.name(), label)));
-            case ObservedObject.OfDrains _ -> {} // it corrects a whole view
+            case ObservedObject.OfDrains _,
+                    ObservedObject.OfListed _ -> {} // they are added to a whole view
             case ObservedObject.OfOther _ -> {} // no rule reads it
         }
     }

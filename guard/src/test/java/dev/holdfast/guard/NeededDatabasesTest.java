@@ -38,7 +38,8 @@ final class NeededDatabasesTest {
                 "{selector: {matchLabels: {app: keeper}}, roles: [{%s}]}".formatted(MAJORITY));
         var found =
                 Map.of("ns/p", List.of(new DatabaseNeed("Keeper", "ns/keeper", Set.of(), true)));
-        var needs = new DatabaseFacts.Needs(found, Map.of(), Map.of(), Map.of(), Map.of());
+        var needs =
+                new DatabaseFacts.Needs(found, Map.of(), Map.of(), Map.of(), Map.of(), Map.of());
         cluster.put(
                 new Change.FactsPut(
                         "ns",

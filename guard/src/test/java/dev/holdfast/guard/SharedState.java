@@ -334,7 +334,8 @@ class SharedState implements CurrentState {
                             false,
                             0,
                             AccessModes.ONE_NODE,
-                            false));
+                            false,
+                            ClaimState.Request.UNKNOWN));
         }
     }
 

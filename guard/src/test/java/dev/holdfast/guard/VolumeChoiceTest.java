@@ -76,7 +76,8 @@ class VolumeChoiceTest {
                 false,
                 0,
                 AccessModes.ONE_NODE,
-                false);
+                false,
+                ClaimState.Request.UNKNOWN);
     }
 
     private static Verdict ask(

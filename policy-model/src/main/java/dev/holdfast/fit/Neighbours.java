@@ -1,24 +1,22 @@
 package dev.holdfast.fit;
 
+import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodNeeds;
 import dev.holdfast.view.PodState;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The pods on the nodes: those that are bound, with some changes. They take room, and they keep
- * others away by required podAntiAffinity (kube-scheduler, plug-in InterPodAffinity). A pod is
- * never in its own way. For one thread.
+ * The pods on the nodes: those that are bound, with some changes. A pod is never in its own way.
+ * For one thread.
  */
 final class Neighbours {
     private final ClusterView view;
@@ -36,15 +34,9 @@ final class Neighbours {
     private final Map<String, Map<String, PlacedPod>> keepingAway = new HashMap<>();
 
     private final Map<String, Map<String, Long>> usedMore = new HashMap<>();
-    private @Nullable PodState asked;
 
-    /** The node labels that are closed to the pod that was asked about, each with who closes it. */
-    private Map<Map.Entry<String, String>, String> closed = Map.of();
-
-    private @Nullable PodState spreading;
-
-    /** The nodes that the spread constraints of that pod allow. */
-    private Set<String> even = Set.of();
+    /** The same for all that are on a node: by that node, and by their keys. */
+    private final Map<String, Map<String, PlacedPod>> arrived = new HashMap<>();
 
     Neighbours(ClusterView view, NodeFit.Requested requested) {
         this.view = view;
@@ -80,12 +72,12 @@ final class Neighbours {
         find(pod).ifPresent(it -> count(it, -1));
         place.ifPresent(it -> count(it, 1));
         changed.computeIfAbsent(pod.namespace(), _ -> new HashMap<>()).put(pod.name(), place);
-        asked = null;
-        spreading = null;
     }
 
     private void count(PlacedPod placed, int sign) {
         PodState pod = placed.pod();
+        arrived.computeIfAbsent(placed.node().name(), _ -> new HashMap<>())
+                .compute(pod.key(), (_, _) -> sign > 0 ? placed : null);
         Map<String, Long> sum =
                 usedMore.computeIfAbsent(placed.node().name(), _ -> new HashMap<>());
         pod.needs()
@@ -133,58 +125,43 @@ final class Neighbours {
                 node, resource -> used(node, resource) - own.getOrDefault(resource, 0L));
     }
 
-    /** The key of a pod that this one must keep apart from, in one of the node's domains. */
-    Optional<String> inTheWay(PodState pod, NodeState node) {
-        if (!pod.equals(asked)) {
-            closed = closedTo(pod);
-            asked = pod;
-        }
-        if (closed.isEmpty()) {
-            return Optional.empty();
-        }
-        return node.labels().entrySet().stream()
-                .map(closed::get)
-                .filter(Objects::nonNull)
-                .min(Comparator.naturalOrder());
+    /** Whether a pod counts as on a node. */
+    boolean isPlaced(PodState pod) {
+        return find(pod).isPresent();
     }
 
-    /** Whether the pod would break one of its topologySpreadConstraints on a node of a view. */
-    boolean skews(ClusterView nodes, PodState pod, NodeState node) {
-        if (!pod.equals(spreading)) {
-            even =
-                    Skew.allowed(
-                            pod,
-                            nodes.nodes(),
-                            others(pod, view.pods(pod.namespace()), placedIn(pod.namespace())));
-            spreading = pod;
-        }
-        return !even.contains(node.name());
+    /** The other pods on a node. */
+    List<PlacedPod> on(NodeState node, PodState pod) {
+        return others(
+                pod,
+                view.podsOn(node.name()),
+                arrived.getOrDefault(node.name(), Map.of()).values().stream());
     }
 
-    private Map<Map.Entry<String, String>, String> closedTo(PodState pod) {
-        Map<Map.Entry<String, String>, String> labels = new HashMap<>();
-        for (PodNeeds.Apart term : pod.needs().apart()) {
-            for (String namespace : term.namespacesFor(pod.namespace())) {
-                for (PlacedPod other :
-                        others(pod, view.pods(namespace, term.selector()), placedIn(namespace))) {
-                    if (term.matches(pod.namespace(), other.pod())) {
-                        close(term, other, labels);
-                    }
-                }
-            }
-        }
-        for (PlacedPod other :
-                others(
-                        pod,
-                        view.keepingAway(pod.namespace()),
-                        keepingAway.getOrDefault(pod.namespace(), Map.of()).values().stream())) {
-            for (PodNeeds.Apart term : other.pod().needs().apart()) {
-                if (term.matches(other.pod().namespace(), pod)) {
-                    close(term, other, labels);
-                }
-            }
-        }
-        return labels;
+    /** The other pods that were put on a node. */
+    List<PlacedPod> arrived(PodState pod) {
+        return others(
+                pod, List.of(), arrived.values().stream().flatMap(pods -> pods.values().stream()));
+    }
+
+    /** The other pods of a namespace that a selector may select. */
+    List<PlacedPod> in(String namespace, LabelSelector selector, PodState pod) {
+        return namespace.equals(PodNeeds.Apart.ANY_NAMESPACE)
+                ? Stream.concat(view.namespaces().stream(), changed.keySet().stream())
+                        .distinct()
+                        .flatMap(each -> in(each, selector, pod).stream())
+                        .toList()
+                : others(pod, view.pods(namespace, selector), placedIn(namespace));
+    }
+
+    /** The other pods whose required podAntiAffinity may be about this one. */
+    List<PlacedPod> keepingAway(PodState pod) {
+        return others(
+                pod,
+                view.keepingAway(pod.namespace()),
+                Stream.of(pod.namespace(), PodNeeds.Apart.ANY_NAMESPACE)
+                        .flatMap(namespace ->
+                                keepingAway.getOrDefault(namespace, Map.of()).values().stream()));
     }
 
     private Stream<PlacedPod> placedIn(String namespace) {
@@ -207,16 +184,5 @@ final class Neighbours {
                         !other.pod().name().equals(pod.name())
                                 || !other.pod().namespace().equals(pod.namespace()))
                 .toList();
-    }
-
-    private static void close(
-            PodNeeds.Apart term, PlacedPod other, Map<Map.Entry<String, String>, String> labels) {
-        @Nullable String value = other.node().labels().get(term.topologyKey());
-        if (value != null) {
-            labels.merge(
-                    Map.entry(term.topologyKey(), value),
-                    other.pod().key(),
-                    BinaryOperator.minBy(Comparator.naturalOrder()));
-        }
     }
 }

@@ -1,11 +1,9 @@
 package dev.holdfast.fit;
 
 import dev.holdfast.fit.Obstacle.Kind;
-import dev.holdfast.replica.DataVolume;
 import dev.holdfast.replica.UsableNodes;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
-import dev.holdfast.view.PodNeeds;
 import dev.holdfast.view.PodState;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -17,16 +15,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Kubernetes' own reasons against a node, as far as the pods and nodes of a view tell: whether it
- * takes pods, its taints, the affinity of the pod and of its volumes, required podAntiAffinity,
- * spread constraints, and what is left of its resources. For one thread.
+ * takes pods, its taints, the affinity of the pod and of its volumes, other pods, spread
+ * constraints, host ports, and what is left of its resources and storage. For one thread.
  */
 public final class NodeFit {
     private final ClusterView view;
     private final Neighbours neighbours;
     private final Map<String, Integer> lowest = new HashMap<>();
+    private @Nullable PodFit asked;
 
     /** What the pods on a node request, in thousandths of the resource's unit. */
     @FunctionalInterface
@@ -74,38 +74,25 @@ public final class NodeFit {
     public Optional<Obstacle> obstacle(PodState pod, NodeState node) {
         return ofBoth(view, pod, node)
                 .map(kind -> Obstacle.of(kind, ""))
-                .or(() ->
-                        neighbours
-                                .inTheWay(pod, node)
-                                .map(other -> Obstacle.of(Kind.PodAntiAffinity, other)))
-                .or(() ->
-                        followsSpread(view, pod) && neighbours.skews(view, pod, node)
-                                ? Optional.of(
-                                        Obstacle.of(
-                                                Kind.TopologySpread, Skew.missingLabel(pod, node)))
-                                : Optional.empty())
+                .or(() -> of(pod).obstacle(node))
                 .or(() -> tooLittle(pod, node));
+    }
+
+    private PodFit of(PodState pod) {
+        if (asked == null || !asked.pod.equals(pod)) {
+            asked = new PodFit(view, neighbours, pod);
+        }
+        return asked;
     }
 
     /** What may exclude more nodes for a pod, and is not checked. */
     public static List<String> notModelled(ClusterView view, PodState pod) {
-        return pod.needs().notModelled().stream()
-                .filter(what -> !what.equals(PodNeeds.SPREAD) || !followsSpread(view, pod))
-                .filter(what ->
-                        !what.equals(PodNeeds.rulesOf(pod.scheduler()))
-                                || !view.aliases().contains(pod.scheduler()))
-                .toList();
+        return new NodeFit(view).of(pod).unchecked();
     }
 
-    /**
-     * Only while the pod waits already, or its volumes are still to be made. Pods that volumes tie
-     * to a domain get their nodes in an order that nobody knows, and one order may fail where
-     * another does not.
-     */
-    private static boolean followsSpread(ClusterView view, PodState pod) {
-        return !pod.needs().spread().isEmpty()
-                && (!pod.unschedulable().isEmpty()
-                        || DataVolume.allOf(view, pod).stream().allMatch(DataVolume::unbound));
+    /** What is taken for granted about a pod's volumes, as sentences. */
+    public static List<String> assumed(ClusterView view, PodState pod) {
+        return new NodeFit(view).of(pod).volumes.assumed();
     }
 
     /** Whether a node would take a pod if nothing else ran in the cluster. */
@@ -121,7 +108,7 @@ public final class NodeFit {
         if (!node.ready()) {
             return Optional.of(Kind.NotReady);
         }
-        if (!node.schedulable()) {
+        if (!node.schedulable() && !passesCordon(pod, node)) {
             return Optional.of(Kind.Cordoned);
         }
         if (!pod.constraints().affinity().matches(node)) {
@@ -133,6 +120,19 @@ public final class NodeFit {
         return pod.constraints().toleratesTaintsOf(node)
                 ? Optional.empty()
                 : Optional.of(Kind.Taint);
+    }
+
+    /** A pod that has run is asked about for a drain, where a cordoned node is no way out. */
+    private static boolean passesCordon(PodState pod, NodeState node) {
+        return pod.past() != PodState.Past.WAS_READY && toleratesCordon(pod, node);
+    }
+
+    /** A cordon that is only supposed has no taint. */
+    private static boolean toleratesCordon(PodState pod, NodeState node) {
+        return node.taints().stream()
+                .anyMatch(taint ->
+                        taint.key().equals(NodeState.Taint.UNSCHEDULABLE)
+                                && pod.constraints().tolerates(List.of(taint)));
     }
 
     private Optional<Obstacle> tooLittle(PodState pod, NodeState node) {
@@ -169,7 +169,9 @@ public final class NodeFit {
 
     /** Whether a node is Ready, schedulable, and has no taint that the pod does not tolerate. */
     public static boolean isOpenTo(PodState pod, NodeState node) {
-        return node.ready() && node.schedulable() && pod.constraints().toleratesTaintsOf(node);
+        return node.ready()
+                && (node.schedulable() || passesCordon(pod, node))
+                && pod.constraints().toleratesTaintsOf(node);
     }
 
     /** One part of {@link #fits}: whether the node has what the pod requests, or does not say. */
@@ -239,9 +241,11 @@ public final class NodeFit {
                                 .orElse(Integer.MAX_VALUE));
     }
 
-    /** Another part: whether no required podAntiAffinity keeps the pod from the node. */
+    /** Another part: whether the other pods let it come there when its own node is drained. */
     public boolean isApart(PodState pod, NodeState node) {
-        return neighbours.inTheWay(pod, node).isEmpty();
+        PodFit fit = of(pod);
+        return fit.clash(node).isEmpty()
+                && (fit.affinities.leavesWithPartner() || fit.affinities.isNear(node));
     }
 
     /** Whether the pod could start on the node now, without any preemption. */
@@ -254,8 +258,7 @@ public final class NodeFit {
      * spread constraints tell, whatever its volumes are.
      */
     public boolean takes(PodState pod, NodeState node) {
-        return fits(pod, node)
-                && (pod.needs().spread().isEmpty() || !neighbours.skews(view, pod, node));
+        return fits(pod, node) && !of(pod).skews(node);
     }
 
     /** How much is left on the node, to choose between equals; more is better. */
@@ -265,11 +268,13 @@ public final class NodeFit {
 
     /** Counts the pod as on no node from here on. */
     public void remove(PodState pod) {
+        asked = null;
         neighbours.put(pod, Optional.empty());
     }
 
     /** Counts the pod as placed on the node from here on. */
     public void take(PodState pod, NodeState node) {
+        asked = null;
         neighbours.put(pod, Optional.of(new PlacedPod(pod, node)));
     }
 

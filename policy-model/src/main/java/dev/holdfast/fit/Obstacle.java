@@ -26,6 +26,14 @@ public record Obstacle(
         NotReady,
         /** A required podAntiAffinity, of the pod or of another. */
         PodAntiAffinity,
+        /** The pod's required podAffinity. */
+        PodAffinity,
+        /** Another pod has one of its host ports. */
+        HostPort,
+        /** The node has as many volumes of a driver as it can attach. */
+        VolumeLimit,
+        /** A new volume finds no room there, and none is free. */
+        StorageFull,
         /** A topologySpreadConstraint of the pod with DoNotSchedule. */
         TopologySpread,
         /** The node has less than the pod asks for. */
@@ -37,7 +45,9 @@ public record Obstacle(
         /** The node affinity of a volume, or the topology of its StorageClass. */
         Volume,
         /** Another pod uses a volume of the pod on another node, or one that is for one pod. */
-        VolumeInUse
+        VolumeInUse,
+        /** A volume of the pod can be mounted nowhere now. */
+        VolumeUnavailable
     }
 
     /** One that is no matter of numbers. */
@@ -58,6 +68,11 @@ public record Obstacle(
                             ? "the pod's topologySpreadConstraints exclude the node"
                             : "the node lacks the label %s of the pod's topologySpreadConstraints"
                                     .formatted(subject);
+            case PodAffinity -> "no pod that its required podAffinity asks for is near";
+            case HostPort -> "another pod has one of its host ports";
+            case VolumeLimit -> "the node can attach no more volumes of " + subject;
+            case StorageFull -> "StorageClass " + subject + " has no room for its volume there";
+            case VolumeUnavailable -> "the volume of claim " + subject + " cannot be mounted now";
             case TooSmall -> "the node has too little " + subject;
             case Taint -> "the pod does not tolerate a taint of the node";
             case NodeAffinity -> "the pod's nodeSelector or node affinity excludes the node";
@@ -84,6 +99,18 @@ public record Obstacle(
                             ? "give the pod a node in the domain with the fewest pods, or relax its topologySpreadConstraints"
                             : "give the nodes the label %s, or remove that constraint from the pod template"
                                     .formatted(subject);
+            case PodAffinity ->
+                    "start the pods that its required podAffinity asks for, or relax that";
+            case HostPort -> "free its host ports on " + node + ", or add a node like it";
+            case VolumeLimit ->
+                    "move a pod with a volume away from " + node + ", or add a node like it";
+            case StorageFull ->
+                    "add storage of StorageClass "
+                            + subject
+                            + " on "
+                            + node
+                            + ", or ask for a smaller volume";
+            case VolumeUnavailable -> "make the volume of claim " + subject + " available";
             case TooSmall ->
                     "ask for less " + subject + ", or add a node that is larger than " + node;
             case Taint -> "remove the taint of " + node + ", or tolerate it in the pod template";

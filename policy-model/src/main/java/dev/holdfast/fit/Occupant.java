@@ -1,33 +1,27 @@
 package dev.holdfast.fit;
 
+import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
  * A pod of any namespace and scheduler that has room on a node, or wants some.
  *
- * @param hostPorts each as {@code address/protocol/port}; the address is empty for all
  * @param preempted a scheduler has chosen it as a victim
  * @param deadline when its grace period ends, seconds since the epoch; 0 unless it terminates
  * @param attempt how its scheduler's last attempt ended
  */
-public record Occupant(
-        PodState pod, Set<String> hostPorts, boolean preempted, long deadline, Attempt attempt) {
+public record Occupant(PodState pod, boolean preempted, long deadline, Attempt attempt) {
     /** By the condition PodScheduled. */
     public enum Attempt {
         NONE,
         GATED,
         UNSCHEDULABLE,
         FAILED
-    }
-
-    public Occupant {
-        hostPorts = Set.copyOf(hostPorts);
     }
 
     /** That of its pod. */
@@ -84,18 +78,16 @@ public record Occupant(
     }
 
     private boolean clashes(Occupant other, NodeState node) {
-        return repels(other, node) || other.repels(this, node);
+        return pod.needs().sharesPortWith(other.pod.needs())
+                || repels(other, node)
+                || other.repels(this, node);
     }
 
     private boolean repels(Occupant other, NodeState node) {
-        return hostPorts.stream()
-                        .anyMatch(port ->
-                                other.hostPorts.contains(port)
-                                        || other.hostPorts.contains(
-                                                port.substring(port.indexOf('/'))))
-                || pod.needs().apart().stream()
-                        .anyMatch(term ->
-                                node.labels().containsKey(term.topologyKey())
-                                        && term.matches(pod.namespace(), other.pod));
+        return pod.needs().apart().stream()
+                .anyMatch(term ->
+                        node.labels().containsKey(term.topologyKey())
+                                && term.matches(ClusterView.EMPTY, pod.namespace(), other.pod)
+                                        .orElse(false));
     }
 }

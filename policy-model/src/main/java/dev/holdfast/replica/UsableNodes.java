@@ -71,15 +71,17 @@ public final class UsableNodes {
         for (PodState.Mount mount : pod.claims()) {
             @Nullable ClaimState claim = view.claim(pod.namespace(), mount.claim());
             if (claim != null) {
-                (claim.volume().isPresent()
-                                ? claim.volume().map(view::volume).map(VolumeState::driver)
-                                : claim.storageClass()
-                                        .map(view::storageClass)
-                                        .map(StorageClassState::provisioner))
-                        .ifPresent(drivers::add);
+                driver(view, claim).ifPresent(drivers::add);
             }
         }
         return drivers;
+    }
+
+    /** The same for one claim. */
+    public static Optional<String> driver(ClusterView view, ClaimState claim) {
+        return claim.volume().isPresent()
+                ? claim.volume().map(view::volume).map(VolumeState::driver)
+                : claim.storageClass().map(view::storageClass).map(StorageClassState::provisioner);
     }
 
     /** The first of a pod's {@link #drivers} that a node does not have. */

@@ -131,7 +131,8 @@ public record VolumeInUse(String claim, PodState user, NodeState node, boolean a
         return pod.node().map(view::node).filter(NodeState::ready).isPresent();
     }
 
-    private static boolean attachesToOneNode(ClusterView view, DataVolume data) {
+    /** Whether a volume must leave one node before another can have it. */
+    public static boolean attachesToOneNode(ClusterView view, DataVolume data) {
         @Nullable ClaimState claim = data.claim();
         @Nullable VolumeState volume = data.volume();
         if (claim == null) {
@@ -154,9 +155,13 @@ public record VolumeInUse(String claim, PodState user, NodeState node, boolean a
                                 .map(view::storageClass)
                                 .map(StorageClassState::provisioner)
                                 .orElse("");
-        return access == AccessModes.ONE_NODE
-                && !VolumeState.isCloudService(driver)
-                && NOT_ATTACHED.stream().noneMatch(driver::contains);
+        return access == AccessModes.ONE_NODE && !isSharedFileSystem(driver);
+    }
+
+    /** Whether the name of a driver says that many nodes can mount its volumes. */
+    public static boolean isSharedFileSystem(String driver) {
+        return VolumeState.isCloudService(driver)
+                || NOT_ATTACHED.stream().anyMatch(driver::contains);
     }
 
     /** For people, as a clause. */

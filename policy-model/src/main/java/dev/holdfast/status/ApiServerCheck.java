@@ -41,11 +41,13 @@ final class ApiServerCheck {
 
     /**
      * The goals of a role, of which those no longer hold that need the API server in a failure that
-     * stops it.
+     * stops it, or the restart of a {@linkplain StuckMembers stuck member}.
      */
     static List<GoalReport> goals(
             ClusterView view, PolicyMembers policy, int role, List<GoalReport> own) {
-        return own.stream().map(goal -> goal(view, policy, role, goal)).toList();
+        return StuckMembers.goals(view, policy, role, own).stream()
+                .map(goal -> goal(view, policy, role, goal))
+                .toList();
     }
 
     private static GoalReport goal(
@@ -151,7 +153,10 @@ final class ApiServerCheck {
                     lost.isEmpty()
                             ? Optional.empty()
                             : certain(
-                                    KEEP_PRIMARY + " (Patroni's failsafe_mode needs all members)");
+                                    KEEP_PRIMARY
+                                            + (how.operator().isPresent()
+                                                    ? " (its isolation check needs all instances)"
+                                                    : " (Patroni's failsafe_mode needs all members)"));
             case UNKNOWN ->
                     lost.isEmpty()
                             ? doubtful(KEEP_PRIMARY, "Patroni's failsafe_mode was not read")
@@ -186,7 +191,7 @@ final class ApiServerCheck {
                         new Survival.Needed(etcd, failed(own, failure, lost, Optional.empty()))));
     }
 
-    private static GoalReport failed(
+    static GoalReport failed(
             GoalReport own,
             List<DomainValue> failure,
             List<Operation> lost,

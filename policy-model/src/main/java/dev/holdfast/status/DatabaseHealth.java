@@ -70,7 +70,7 @@ public record DatabaseHealth(
                                         partly,
                                         goal.goal().afterFailover(),
                                         List.of(),
-                                        Optional.empty(),
+                                        now.needed().map(Survival.Needed::need),
                                         now.reported());
                         // The policy may ask for less than the table says of "works".
                         case UNKNOWN -> unknown(Remark.texts(now.unknown()));

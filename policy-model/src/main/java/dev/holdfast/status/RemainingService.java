@@ -68,7 +68,8 @@ public enum RemainingService {
                         alone(
                                 view,
                                 policy,
-                                IntStream.range(0, policy.roles().size()).filter(roles)),
+                                IntStream.range(0, policy.roles().size()).filter(roles),
+                                true),
                         DatabaseHealth::and);
     }
 
@@ -85,7 +86,7 @@ public enum RemainingService {
         if (policy == null) {
             return DatabaseHealth.unknown(List.of(need.text() + ": no policy judges it"));
         }
-        DatabaseHealth its = alone(view, policy, neededRoles(view, policy, need));
+        DatabaseHealth its = alone(view, policy, neededRoles(view, policy, need), false);
         if (its.result() == Result.UNKNOWN) {
             return DatabaseHealth.unknown(
                     its.unknown().stream().map(cause -> need.text() + ": " + cause).toList());
@@ -119,7 +120,9 @@ public enum RemainingService {
                                 && Survival.isInUse(view, policy, role));
     }
 
-    private DatabaseHealth alone(ClusterView view, PolicyMembers policy, IntStream roles) {
+    /** The guard asks about needed databases, so for those no {@link NeededPods} count. */
+    private DatabaseHealth alone(
+            ClusterView view, PolicyMembers policy, IntStream roles, boolean withPods) {
         PolicyMembers asked = policy.withGoals(this::goals);
         return roles.mapToObj(
                         role -> {
@@ -131,9 +134,13 @@ public enum RemainingService {
                                             this == NOW
                                                     ? own
                                                     : ApiServerCheck.goals(view, asked, role, own));
+                            List<GoalReport> whole =
+                                    withPods
+                                            ? NeededPodsCheck.goals(view, asked, role, goals)
+                                            : goals;
                             return DatabaseHealth.of(
-                                    goals.getFirst(),
-                                    goals.getLast(),
+                                    NeededPodsCheck.atOnce(whole.getFirst()),
+                                    whole.getLast(),
                                     isPartly(view, asked, role, goals));
                         })
                 .reduce(DatabaseHealth::and)

@@ -207,7 +207,14 @@ public final class Survival {
         return asFarAsRead(
                 view,
                 policy,
-                DependencyCheck.goals(view, policy, ApiServerCheck.goals(view, policy, role, own)));
+                DependencyCheck.goals(
+                        view,
+                        policy,
+                        NeededPodsCheck.goals(
+                                view,
+                                policy,
+                                role,
+                                ApiServerCheck.goals(view, policy, role, own))));
     }
 
     /** The goals, of which those are unknown that depend on what the view lacks. */

@@ -17,6 +17,9 @@ public final class Wording {
     private static final int NAMED = 5;
     private static final List<Operation> READ_AND_WRITE = List.of(Operation.Read, Operation.Write);
 
+    /** Follows a failure that is survived only so. */
+    public static final String AFTER_FAILOVER = ", after failover";
+
     private Wording() {}
 
     /** A result as tables have it: {@code yes}, {@code NO} or {@code unknown}. */
@@ -39,7 +42,7 @@ public final class Wording {
     }
 
     private static String after(Goal goal) {
-        return goal.afterFailover() ? ", after failover" : "";
+        return goal.afterFailover() ? AFTER_FAILOVER : "";
     }
 
     /**

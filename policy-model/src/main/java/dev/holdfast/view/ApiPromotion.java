@@ -18,7 +18,10 @@ public record ApiPromotion(Set<String> primaries, StepsDown stepsDown, Optional<
     /** When a primary that lives gives up its role without the API server. */
     public enum StepsDown {
         NEVER,
-        /** Patroni with failsafe_mode keeps it while all other members answer. */
+        /**
+         * Patroni's failsafe_mode and CloudNativePG's isolation check keep it while all other
+         * members answer.
+         */
         WITHOUT_ANY_MEMBER,
         ALWAYS,
         UNKNOWN

@@ -3,6 +3,7 @@ package dev.holdfast.view;
 import dev.holdfast.policy.DataLocality;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.PolicySpec.Enforcement;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -82,6 +83,9 @@ public sealed interface Change {
 
     /** The further names that Holdfast's kube-scheduler serves. */
     record AliasesPut(Set<String> names) implements Change {}
+
+    /** Adds what only the commands read. */
+    record ListedPut(List<ListedFact> facts) implements Change {}
 
     /** A policy is gone. */
     record PolicyGone(String namespace, String name) implements Change {}

@@ -24,7 +24,18 @@ public record ClaimState(
         boolean deleted,
         long created,
         AccessModes access,
-        boolean restoring) {
+        boolean restoring,
+        Request request) {
+    /**
+     * What a claim asks of a volume.
+     *
+     * @param size in thousandths of a byte; 0 when unknown
+     * @param chooses it wants no StorageClass, or has a selector, so no volume is made for it
+     */
+    public record Request(long size, boolean chooses) {
+        public static final Request UNKNOWN = new Request(0, false);
+    }
+
     /** The annotation by which kube-scheduler tells a provisioner where to make the volume. */
     public static final String SELECTED_NODE = "volume.kubernetes.io/selected-node";
 
@@ -52,7 +63,8 @@ public record ClaimState(
                 deleted,
                 0,
                 AccessModes.UNKNOWN,
-                false);
+                false,
+                Request.UNKNOWN);
     }
 
     /** {@code namespace/name}. */
@@ -78,12 +90,30 @@ public record ClaimState(
                 deleted,
                 created,
                 access,
-                restoring);
+                restoring,
+                request);
     }
 
     /** The claim that is made in its place, which waits for a volume. */
     public ClaimState madeAnew() {
-        return new ClaimState(namespace, name, labels, Optional.empty(), storageClass, false);
+        return madeAs(name, storageClass);
+    }
+
+    /** A new claim like this one, which waits for a volume. */
+    public ClaimState madeAs(String called, Optional<String> ofClass) {
+        return new ClaimState(
+                namespace,
+                called,
+                "",
+                labels,
+                Optional.empty(),
+                Optional.empty(),
+                ofClass,
+                false,
+                0,
+                access,
+                false,
+                request);
     }
 
     /** This claim, bound to a volume. */
@@ -99,6 +129,7 @@ public record ClaimState(
                 deleted,
                 created,
                 access,
-                restoring);
+                restoring,
+                request);
     }
 }

@@ -315,9 +315,13 @@ public final class ClusterView {
         return parts.bound.on(node);
     }
 
-    /** The bound pods whose required podAntiAffinity is about pods of a namespace, in no order. */
+    /**
+     * The bound pods whose required podAntiAffinity may be about pods of a namespace, in no order.
+     */
     public List<PodState> keepingAway(String namespace) {
-        return parts.bound.keepingAway().valuesOf(namespace);
+        List<PodState> pods = parts.bound.keepingAway().valuesOf(namespace);
+        pods.addAll(parts.bound.keepingAway().valuesOf(PodNeeds.Apart.ANY_NAMESPACE));
+        return pods;
     }
 
     /** A claim, or null. */
@@ -456,6 +460,11 @@ public final class ClusterView {
         return parts.pods.namesChangedIn(other.parts.pods, namespace);
     }
 
+    /** The namespaces that have a pod, in no order. */
+    public List<String> namespaces() {
+        return parts.pods.names();
+    }
+
     /** Whether it has a pod of a namespace. */
     public boolean hasPods(String namespace) {
         return parts.pods.size(namespace) > 0;
@@ -506,6 +515,11 @@ public final class ClusterView {
     /** The further names that Holdfast's kube-scheduler serves, as far as they are known. */
     public Set<String> aliases() {
         return parts.aliases;
+    }
+
+    /** What only the commands read. */
+    public ListedFacts listed() {
+        return parts.listed;
     }
 
     /** The other pods of a pod's controller, in no order. Quick where {@link #locality} is on. */

@@ -27,7 +27,7 @@ public record DatabaseFacts(
     public static final DatabaseFacts NONE =
             new DatabaseFacts(
                     new Signs(Map.of(), Map.of()),
-                    new Needs(Map.of(), Map.of(), Map.of(), Map.of(), Map.of()),
+                    new Needs(Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), Map.of()),
                     Map.of(),
                     Set.of(),
                     AcceptedRisks.NONE,
@@ -67,6 +67,7 @@ public record DatabaseFacts(
      * @param found by the policy of the one in need
      * @param notFound the same for those that the cluster does not show, as people call them
      * @param promotions by policy, for those that need the API server to get a new primary
+     * @param pods by policy, what its clients and its failover go through
      * @param keepers by the name of a volume: the storage system in the cluster that keeps it
      * @param assumed for databases of this namespace that may be needed and have no policy in the
      *     view
@@ -76,13 +77,15 @@ public record DatabaseFacts(
             Map<String, List<String>> notFound,
             Map<String, String> keepers,
             Map<String, AssumedPolicy> assumed,
-            Map<String, ApiPromotion> promotions) {
+            Map<String, ApiPromotion> promotions,
+            Map<String, List<NeededPods>> pods) {
         public Needs {
             found = Map.copyOf(found);
             notFound = Map.copyOf(notFound);
             keepers = Map.copyOf(keepers);
             assumed = Map.copyOf(assumed);
             promotions = Map.copyOf(promotions);
+            pods = Map.copyOf(pods);
         }
     }
 

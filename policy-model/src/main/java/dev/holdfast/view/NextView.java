@@ -57,6 +57,7 @@ final class NextView {
     BoundPods bound = BoundPods.NONE;
     LocalitySwitches locality = LocalitySwitches.NONE;
     Set<String> aliases = Set.of();
+    ListedFacts listed = ListedFacts.NONE;
 
     /** For the namespaces that {@link #search} was called for. */
     private PersistentMap<String, LabelSearch> searches = PersistentMap.empty();
@@ -87,6 +88,7 @@ final class NextView {
         bound = before.bound;
         locality = before.locality;
         aliases = before.aliases;
+        listed = before.listed;
         idleClaims = before.idleClaims;
         claimByVolume = before.claimByVolume;
         searches = before.searches;
@@ -214,6 +216,7 @@ final class NextView {
                             enforcement.isPresent()
                                     ? protections.with(namespace, enforcement.get())
                                     : protections.without(namespace);
+            case Change.ListedPut(var more) -> listed = listed.plus(more);
             case Change.AliasesPut(var names) -> aliases = Set.copyOf(names);
             case Change.LocalityPut put -> locality = locality.with(put, pods);
             case Change.HalfRead(String namespace, boolean half) ->

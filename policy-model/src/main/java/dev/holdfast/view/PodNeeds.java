@@ -3,6 +3,8 @@ package dev.holdfast.view;
 import dev.holdfast.policy.LabelSelector;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * What kube-scheduler asks of a node for a pod besides what the policies' rules read. Only plans
@@ -18,6 +20,8 @@ import java.util.Map;
  * @param storesInPod whether it has no claim, and a volume that is deleted with it: an emptyDir
  * @param emptyDir whether it has one, with claims or without
  * @param priority what it may preempt, and what may preempt it
+ * @param near the terms of its required podAffinity
+ * @param hostPorts each as {@code address/protocol/port}; the address is empty for all
  */
 public record PodNeeds(
         Map<String, Long> requests,
@@ -28,7 +32,9 @@ public record PodNeeds(
         boolean storesOnNode,
         boolean storesInPod,
         boolean emptyDir,
-        Priority priority) {
+        Priority priority,
+        List<Apart> near,
+        Set<String> hostPorts) {
     /** Among {@link #notModelled} where a pod has such constraints, read or not. */
     public static final String SPREAD = "its topologySpreadConstraints with DoNotSchedule";
 
@@ -38,6 +44,15 @@ public record PodNeeds(
     /** Among {@link #notModelled} where a pod has scheduling gates. */
     public static final String GATES = "its schedulingGates";
 
+    /** Among {@link #notModelled} where a pod has such terms: only some views can follow them. */
+    public static final String NEAR = "its required podAffinity";
+
+    /** The same for terms of podAntiAffinity with a namespaceSelector. */
+    public static final String APART = "its required podAntiAffinity";
+
+    /** The same for host ports. */
+    public static final String PORTS = "its host ports";
+
     /** A pod that asks for nothing. */
     public static final PodNeeds NONE = new PodNeeds(Map.of(), List.of(), List.of(), false);
 
@@ -46,6 +61,8 @@ public record PodNeeds(
         apart = List.copyOf(apart);
         notModelled = List.copyOf(notModelled);
         spread = List.copyOf(spread);
+        near = List.copyOf(near);
+        hostPorts = Set.copyOf(hostPorts);
     }
 
     /** Without topologySpreadConstraints. */
@@ -63,7 +80,9 @@ public record PodNeeds(
                 notModelled.contains(HOST_DATA),
                 false,
                 false,
-                new Priority(0, true));
+                new Priority(0, true),
+                List.of(),
+                Set.of());
     }
 
     /**
@@ -78,9 +97,26 @@ public record PodNeeds(
         }
     }
 
+    /** Whether two pods want the same port of a node. */
+    public boolean sharesPortWith(PodNeeds other) {
+        return takesPortOf(other) || other.takesPortOf(this);
+    }
+
+    private boolean takesPortOf(PodNeeds other) {
+        return hostPorts.stream()
+                .anyMatch(port ->
+                        other.hostPorts.contains(port)
+                                || other.hostPorts.contains(port.substring(port.indexOf('/'))));
+    }
+
     /** Whether a scheduling gate keeps the pod from all nodes. */
     public boolean isGated() {
         return notModelled.contains(GATES);
+    }
+
+    /** Among {@link #notModelled} where a claim gets one of the volumes that are there. */
+    public static String choiceOf(String volume) {
+        return "which of the existing volumes its volume " + volume + " gets";
     }
 
     /** Among {@link #notModelled} where a pod names a scheduler that is none of the usual. */
@@ -103,31 +139,61 @@ public record PodNeeds(
             boolean honorsTaints) {}
 
     /**
-     * Pods that must not be in the same domain (core/v1 PodAffinityTerm).
+     * Pods that must be in another domain, or in the same (core/v1 PodAffinityTerm).
      *
-     * @param namespaces where they are; empty: that of the pod whose term it is
+     * @param namespaces where they are; empty without a selector: that of the pod whose term it is
+     * @param namespaceSelector selects further namespaces
      */
-    public record Apart(LabelSelector selector, String topologyKey, List<String> namespaces) {
+    public record Apart(
+            LabelSelector selector,
+            String topologyKey,
+            List<String> namespaces,
+            Optional<LabelSelector> namespaceSelector) {
+        /** Stands for the namespaces that a selector may select. */
+        public static final String ANY_NAMESPACE = "*";
+
+        /** The label that every namespace has. */
+        public static final String NAMESPACE_NAME = "kubernetes.io/metadata.name";
+
         public Apart {
             namespaces = List.copyOf(namespaces);
         }
 
-        /** The namespaces that it is about, as a term of a pod in this one. */
+        /** Without a namespaceSelector. */
+        public Apart(LabelSelector selector, String topologyKey, List<String> namespaces) {
+            this(selector, topologyKey, namespaces, Optional.empty());
+        }
+
+        /** The namespaces that it may be about, as a term of a pod in this one. */
         public List<String> namespacesFor(String owner) {
+            if (namespaceSelector.isPresent()) {
+                return List.of(ANY_NAMESPACE);
+            }
             return namespaces.isEmpty() ? List.of(owner) : namespaces;
         }
 
         /**
-         * Whether the term is about a pod.
+         * Whether the term is about a pod; empty if the labels of its namespace would tell.
          *
          * @param owner the namespace of the pod whose term it is
          */
-        public boolean matches(String owner, PodState pod) {
-            boolean there =
-                    namespaces.isEmpty()
-                            ? pod.namespace().equals(owner)
-                            : namespaces.contains(pod.namespace());
-            return there && selector.matches(pod.labels());
+        public Optional<Boolean> matches(ClusterView view, String owner, PodState pod) {
+            if (!selector.matches(pod.labels())) {
+                return Optional.of(false);
+            }
+            if (namespaceSelector.isEmpty() || namespaces.contains(pod.namespace())) {
+                return Optional.of(
+                        namespaces.isEmpty()
+                                ? pod.namespace().equals(owner)
+                                : namespaces.contains(pod.namespace()));
+            }
+            return (namespaceSelector.get().keys().stream().allMatch(NAMESPACE_NAME::equals)
+                            ? Optional.of(Map.of(NAMESPACE_NAME, pod.namespace()))
+                            : view.listed()
+                                    .about(ListedFact.NamespaceLabels.class, pod.namespace())
+                                    .findFirst()
+                                    .map(ListedFact.NamespaceLabels::labels))
+                    .map(namespaceSelector.get()::matches);
         }
     }
 }

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * What rules read of a Pod.
@@ -175,6 +176,47 @@ public record PodState(
             pod.created = 0;
             pod.unreadySince = 0;
         });
+    }
+
+    /** This pod, which may run on one node only. */
+    public PodState pinnedTo(String only) {
+        NodeAffinity pin = NodeAffinity.only(only);
+        List<NodeAffinity.Term> terms =
+                constraints.affinity().terms().stream()
+                        .map(term ->
+                                new NodeAffinity.Term(
+                                        term.labels(),
+                                        Stream.concat(
+                                                        term.fields().stream(),
+                                                        pin.terms().getFirst().fields().stream())
+                                                .toList()))
+                        .toList();
+        return with(pod ->
+                pod.constraints =
+                        new SchedulingConstraints(
+                                terms.isEmpty() ? pin : new NodeAffinity(terms),
+                                constraints.tolerations()));
+    }
+
+    /**
+     * Whether a template asks for another place than this pod has. Admission adds labels,
+     * tolerations and sidecars, so it may have more.
+     */
+    public boolean differsFrom(PodState made) {
+        return made.labels.entrySet().stream()
+                        .anyMatch(label ->
+                                !labels.getOrDefault(label.getKey(), label.getValue())
+                                        .equals(label.getValue()))
+                || made.needs.requests().entrySet().stream()
+                        .anyMatch(one ->
+                                one.getValue() > needs.requests().getOrDefault(one.getKey(), 0L))
+                || !made.needs.apart().equals(needs.apart())
+                || !made.needs.near().equals(needs.near())
+                || !needs.hostPorts().containsAll(made.needs.hostPorts())
+                || !needs.spread().containsAll(made.needs.spread())
+                || !needs.notModelled().containsAll(made.needs.notModelled())
+                || !made.constraints.affinity().equals(constraints.affinity())
+                || !constraints.tolerations().containsAll(made.constraints.tolerations());
     }
 
     /** This pod with a node held for it, or with none. */

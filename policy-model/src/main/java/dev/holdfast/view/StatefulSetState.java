@@ -180,13 +180,7 @@ public record StatefulSetState(
     public List<ClaimState> claimsOf(PodState pod) {
         return claims.stream()
                 .map(claim ->
-                        new ClaimState(
-                                claim.namespace(),
-                                claim.name().replace(POD, pod.name()),
-                                claim.labels(),
-                                claim.volume(),
-                                claim.storageClass(),
-                                false))
+                        claim.madeAs(claim.name().replace(POD, pod.name()), claim.storageClass()))
                 .toList();
     }
 }

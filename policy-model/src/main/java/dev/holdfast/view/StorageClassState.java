@@ -8,6 +8,7 @@ package dev.holdfast.view;
  * @param byDefault whether claims get it that name none
  * @param stored its annotation {@code holdfast.dev/stored}, or empty
  * @param provisioner empty when unknown
+ * @param copies how many each new volume gets, if it then attaches on any node; else 0
  */
 public record StorageClassState(
         String name,
@@ -15,7 +16,22 @@ public record StorageClassState(
         boolean immediate,
         boolean byDefault,
         String stored,
-        String provisioner) {
+        String provisioner,
+        int copies) {
+    /** Makes no volumes: those that exist say where they are. */
+    public static final String NO_PROVISIONER = "kubernetes.io/no-provisioner";
+
+    /** Without copies. */
+    public StorageClassState(
+            String name,
+            NodeAffinity affinity,
+            boolean immediate,
+            boolean byDefault,
+            String stored,
+            String provisioner) {
+        this(name, affinity, immediate, byDefault, stored, provisioner, 0);
+    }
+
     /** Without annotation and provisioner. */
     public StorageClassState(
             String name, NodeAffinity affinity, boolean immediate, boolean byDefault) {
@@ -24,6 +40,6 @@ public record StorageClassState(
 
     /** This class as if it had no annotation. */
     public StorageClassState withoutStored() {
-        return new StorageClassState(name, affinity, immediate, byDefault, "", provisioner);
+        return new StorageClassState(name, affinity, immediate, byDefault, "", provisioner, copies);
     }
 }

@@ -50,6 +50,9 @@ public final class PodPlaces {
     /** The nodes that the policies allow because the pod has waited. */
     private final Set<String> afterItsWait;
 
+    /** Whether only the refusals count by which the pod would not start. */
+    private boolean onlyStart;
+
     /** The answer for one node. It is found when it is asked for: advice needs few of them. */
     public final class OfNode {
         private final NodeState node;
@@ -77,7 +80,11 @@ public final class PodPlaces {
 
         /** Whether the policies allow it, enforced or not. */
         public boolean allowedByPolicy() {
-            return afterItsWait.contains(node.name()) || decision.refusal(id).isEmpty();
+            return afterItsWait.contains(node.name())
+                    || decision.refusal(id).isEmpty()
+                    || (onlyStart
+                            && obstacle().isEmpty()
+                            && !UsableNodes.lacksStorage(view, pod, node));
         }
 
         /** Whether the pod may run there. */
@@ -143,6 +150,16 @@ public final class PodPlaces {
         return decision.locality().isEmpty()
                 ? this
                 : new PodPlaces(view, room, pod, now, Placement.byPolicies(view, pod, now), inUse);
+    }
+
+    /**
+     * For a workload of which nothing is known: what an assumed policy says against a node is no
+     * reason.
+     */
+    public PodPlaces withoutGuesses() {
+        PodPlaces plain = new PodPlaces(view, room, pod, now, decision, inUse);
+        plain.onlyStart = !decision.enforced();
+        return plain;
     }
 
     /** Orders nodes from the worst to the best. */
@@ -255,7 +272,10 @@ public final class PodPlaces {
      */
     public List<OfNode> cordoned() {
         return nodes.stream()
-                .filter(one -> !one.node.schedulable() && hardest(one).kind() == Kind.Cordoned)
+                .filter(one ->
+                        !one.node.schedulable()
+                                && one.obstacle().isPresent()
+                                && hardest(one).kind() == Kind.Cordoned)
                 .sorted(
                         Comparator.comparing((OfNode one) -> !one.allowedByPolicy())
                                 .thenComparing(byScore().reversed()))
@@ -296,6 +316,10 @@ public final class PodPlaces {
                     ToDo.of(
                             "unpark " + pod.name(),
                             Unparking.of(view, pod).command().stream().toArray(String[]::new)));
+        }
+        Optional<ToDo> ofClass = VolumeObstacles.ofClass(view, pod);
+        if (ofClass.isPresent()) {
+            return ofClass;
         }
         return nodes.stream()
                 .filter(one -> one.allowedByPolicy() && !given.contains(one.node.name()))

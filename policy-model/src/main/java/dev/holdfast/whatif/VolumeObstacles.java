@@ -1,5 +1,6 @@
 package dev.holdfast.whatif;
 
+import dev.holdfast.policy.document.Printable;
 import dev.holdfast.reason.Kubectl;
 import dev.holdfast.reason.Remedy;
 import dev.holdfast.reason.ToDo;
@@ -10,7 +11,9 @@ import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What to do for a pod that its volumes keep from every node, where a new node would not help. */
@@ -82,5 +85,35 @@ final class VolumeObstacles {
     private static Stream<NodeState> attaching(ClusterView view, List<DataVolume> volumes) {
         return view.nodes().stream()
                 .filter(node -> volumes.stream().allMatch(data -> data.affinity().matches(node)));
+    }
+
+    /** For a new volume whose StorageClass allows no node. */
+    static Optional<ToDo> ofClass(ClusterView view, PodState pod) {
+        return DataVolume.allOf(view, pod).stream()
+                .filter(DataVolume::unbound)
+                .flatMap(data ->
+                        Objects.requireNonNull(data.claim())
+                                .storageClass()
+                                .map(view::storageClass)
+                                .stream())
+                .filter(made ->
+                        !made.affinity().isEmpty() && view.matching(made.affinity()).length == 0)
+                .findFirst()
+                .map(made ->
+                        ToDo.of(
+                                "no node matches the allowedTopologies of StorageClass %s (%s); recreate it with values that the nodes have"
+                                        .formatted(
+                                                made.name(),
+                                                made.affinity().terms().stream()
+                                                        .flatMap(term -> term.labels().stream())
+                                                        .flatMap(label ->
+                                                                label.values().stream()
+                                                                        .map(value ->
+                                                                                label.key()
+                                                                                        + "="
+                                                                                        + value))
+                                                        .limit(5)
+                                                        .map(Printable::escape)
+                                                        .collect(Collectors.joining(", ")))));
     }
 }

@@ -204,26 +204,25 @@ public final class WhatIf {
         return changes;
     }
 
-    /** After an object was applied. */
+    /** After an object was applied. A claim that is there keeps its volume. */
     public static ClusterView applied(ClusterView view, Change change) {
-        return view.apply(
-                change instanceof Change.ClaimPut(ClaimState claim) && claim.volume().isEmpty()
-                        ? new Change.ClaimPut(withClass(view, claim))
-                        : change);
+        if (change instanceof Change.ClaimPut(ClaimState claim) && claim.volume().isEmpty()) {
+            @Nullable ClaimState there = view.claim(claim.namespace(), claim.name());
+            return there != null && there.hasPlace()
+                    ? view
+                    : view.apply(new Change.ClaimPut(withClass(view, claim)));
+        }
+        return view.apply(change);
     }
 
     /** The API server gives a claim without a StorageClass the default one. */
     private static ClaimState withClass(ClusterView view, ClaimState claim) {
         List<StorageClassState> byDefault = view.defaultStorageClasses();
-        return claim.storageClass().isPresent() || byDefault.size() != 1
+        return claim.storageClass().isPresent()
+                        || claim.request().chooses()
+                        || byDefault.size() != 1
                 ? claim
-                : new ClaimState(
-                        claim.namespace(),
-                        claim.name(),
-                        claim.labels(),
-                        claim.volume(),
-                        Optional.of(byDefault.getFirst().name()),
-                        false);
+                : claim.madeAs(claim.name(), Optional.of(byDefault.getFirst().name()));
     }
 
     /** Whether a pod is bound to a node that is not Ready. */

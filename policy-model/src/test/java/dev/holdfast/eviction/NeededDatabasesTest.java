@@ -49,7 +49,8 @@ final class NeededDatabasesTest {
     private void needs(boolean sure) {
         var found =
                 Map.of("ns/p", List.of(new DatabaseNeed("Keeper", "ns/keeper", Set.of(), sure)));
-        var needs = new DatabaseFacts.Needs(found, Map.of(), Map.of(), Map.of(), Map.of());
+        var needs =
+                new DatabaseFacts.Needs(found, Map.of(), Map.of(), Map.of(), Map.of(), Map.of());
         cluster.put(
                 new Change.FactsPut(
                         "ns",

@@ -8,6 +8,7 @@ import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodNeeds;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -22,7 +23,9 @@ final class VictimsTest {
                 false,
                 false,
                 false,
-                new PodNeeds.Priority(priority, true));
+                new PodNeeds.Priority(priority, true),
+                List.of(),
+                Set.of());
     }
 
     @ParameterizedTest

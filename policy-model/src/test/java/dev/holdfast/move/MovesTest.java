@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
@@ -197,7 +198,9 @@ class MovesTest {
                                     onNode,
                                     !onNode,
                                     false,
-                                    PodNeeds.NONE.priority()));
+                                    PodNeeds.NONE.priority(),
+                                    List.of(),
+                                    Set.of()));
 
             assertThat(cause()).isEqualTo(Cause.DELETES_DATA);
         }

@@ -154,7 +154,8 @@ final class ScaleUpTest {
                                         false,
                                         claimCreated,
                                         AccessModes.ONE_NODE,
-                                        false)))
+                                        false,
+                                        ClaimState.Request.UNKNOWN)))
                 .change(
                         "db-3",
                         pod -> {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -42,7 +43,9 @@ final class BystandersTest {
                                     false,
                                     word[2].equals("emptyDir"),
                                     false,
-                                    PodNeeds.NONE.priority());
+                                    PodNeeds.NONE.priority(),
+                                    List.of(),
+                                    Set.of());
                 });
     }
 

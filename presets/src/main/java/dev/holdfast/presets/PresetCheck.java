@@ -74,6 +74,7 @@ public final class PresetCheck {
         known(preset.down().stream().map(Preset.Down::when));
         preset.doubts()
                 .forEach(it -> known(Stream.concat(Stream.of(it.when()), it.members().stream())));
+        preset.promotion().ifPresent(it -> known(it.isolationCheck().stream()));
         preset.needs().forEach(it -> known(Stream.concat(it.when().stream(), it.at().stream())));
         List<String> earlier = new ArrayList<>();
         for (PresetRole role : preset.roles()) {

@@ -5,6 +5,7 @@ selector:
   matchLabels: {component: mysqld}
 values:
 - {name: readers, from: [{label: mysql.oracle.com/read-replica, take: Count}]}
+needs: [{what: MySQL Router, like: '^(mysql)?router$', same: [mysql.oracle.com/cluster], proxy: true}]
 roles:
 - role:
     name: group

@@ -6,6 +6,7 @@ selector:
   matchExpressions: [{key: app.kubernetes.io/component, operator: In, values: [postgresql, witness]}]
 values:
 - {name: synchronous, from: [{env: POSTGRESQL_NUM_SYNCHRONOUS_REPLICAS, is: '\d{1,3}'}]}
+needs: [{what: Pgpool, like: pgpool, same: [app.kubernetes.io/instance], proxy: true}]
 roles:
 - assumed: repmgr promotes a standby that sees more than half of the standbys and witnesses. Pgpool starts again on another node.
   role:

@@ -14,6 +14,7 @@ values:
   from: [{path: "metadata.annotations['alpha.cnpg.io/failoverQuorum']"}, {path: spec.postgresql.synchronous.failoverQuorum}]
 - {name: fenced, from: [{path: "metadata.annotations['cnpg.io/fencedInstances']", find: '"([^"]+)"', take: All}]}
 - {name: hibernation, from: [{path: "metadata.annotations['cnpg.io/hibernation']"}]}
+- {name: isolationCheck, from: [{path: spec.probes.liveness.isolationCheck.enabled}]}
 down:
 - {when: pod is one of fenced or '*' is one of fenced, because: it is fenced, despiteReport: true}
 - {when: hibernation is 'on', because: the cluster hibernates, despiteReport: true}
@@ -48,7 +49,7 @@ pools:
   replicas: instances otherwise 1
   selector: {cnpg.io/cluster: <cluster>, cnpg.io/podRole: instance}
   labels: {cnpg.io/instanceName: <cluster>}
-promotion: {primary: instanceRole is 'primary', operator: cloudnative-pg}
+promotion: {primary: instanceRole is 'primary', isolationCheck: isolationCheck is 'true', operator: cloudnative-pg}
 roles:
 - role:
     name: postgres

@@ -3,6 +3,7 @@ package dev.holdfast.extender;
 import dev.holdfast.extender.BadRequest.Kind;
 import dev.holdfast.view.PodState;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -15,6 +16,7 @@ final class ArgsReader {
     private final PodMemory pods;
     private @Nullable PodState pod;
     private @Nullable CandidateNodes offered;
+    private @Nullable WholeNodes whole;
 
     private ArgsReader(byte[] body, NodeTable table, PodMemory pods) {
         this.cursor = new JsonCursor(body);
@@ -25,8 +27,7 @@ final class ArgsReader {
     /**
      * The arguments in a body.
      *
-     * @throws BadRequest when they are not what the protocol says; with kind NODES_FORM when whole
-     *     nodes were sent in place of names
+     * @throws BadRequest when they are not what the protocol says
      */
     static ExtenderArgs read(byte[] body, NodeTable table, PodMemory pods) throws BadRequest {
         return new ArgsReader(body, table, pods).read();
@@ -49,14 +50,14 @@ final class ArgsReader {
         if (pod == null) {
             throw new BadRequest(Kind.MISSING_FIELD, "Pod", cursor.at(), "missing");
         }
+        if (offered == null && whole != null) {
+            return new ExtenderArgs(pod, whole.names(table), Optional.of(whole));
+        }
         if (offered == null) {
             throw new BadRequest(
-                    Kind.MISSING_FIELD,
-                    "NodeNames",
-                    cursor.at(),
-                    "missing; the extender must be configured with nodeCacheCapable: true");
+                    Kind.MISSING_FIELD, "NodeNames", cursor.at(), "missing, and so is Nodes");
         }
-        return new ExtenderArgs(pod, offered);
+        return new ExtenderArgs(pod, offered, Optional.empty());
     }
 
     private void readField(Set<String> seen) throws BadRequest {
@@ -74,12 +75,7 @@ final class ArgsReader {
         switch (key) {
             case "Pod" -> pod = readPod();
             case "NodeNames" -> offered = new NamesReader(cursor, table).read();
-            case "Nodes" ->
-                    throw new BadRequest(
-                            Kind.NODES_FORM,
-                            key,
-                            cursor.at(),
-                            "whole nodes were sent; configure the extender with nodeCacheCapable: true");
+            case "Nodes" -> whole = WholeNodes.read(cursor);
             default -> cursor.skipValue(key);
         }
     }

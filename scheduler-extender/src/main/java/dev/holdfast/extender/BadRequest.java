@@ -18,8 +18,7 @@ final class BadRequest extends Exception {
         DUPLICATE_KEY,
         TOO_DEEP,
         TOO_MANY,
-        TRAILING_DATA,
-        NODES_FORM;
+        TRAILING_DATA;
 
         String label() {
             return name().toLowerCase(Locale.ROOT);

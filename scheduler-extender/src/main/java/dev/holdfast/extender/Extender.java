@@ -110,22 +110,29 @@ public final class Extender {
         try {
             args = ArgsReader.read(body, names, pods);
         } catch (BadRequest e) {
-            return Optional.of(unreadableFilter(e));
+            return Optional.of(ExtenderAnswer.badRequest("filter", e));
         }
         if (isBehind(state, args.pod())) {
             return afterWait(args.pod(), effort, () -> filter(body, effort));
         }
-        return switch (state) {
-            case ViewState.Ready(ClusterView view) when isHeld(args.pod()) ->
-                    Optional.of(hold(names, args, view));
-            case ViewState.Ready(ClusterView view) ->
-                    rules.decide(view, args.pod(), effort)
-                            .map(decision ->
-                                    filter(names, args, view, decision, closed(view, args, body)));
-            case ViewState.Incomplete(String reason) ->
-                    Optional.of(notReady(text(ReasonCode.VIEW_INCOMPLETE, reason), args));
-            case ViewState.Stale stale -> Optional.of(filterOnStaleView(args, stale));
-        };
+        Optional<ExtenderAnswer> answer =
+                switch (state) {
+                    case ViewState.Ready(ClusterView view) when isHeld(args.pod()) ->
+                            Optional.of(hold(names, args, view));
+                    case ViewState.Ready(ClusterView view) ->
+                            rules.decide(view, args.pod(), effort)
+                                    .map(decision ->
+                                            filter(
+                                                    names,
+                                                    args,
+                                                    view,
+                                                    decision,
+                                                    closed(view, args, body)));
+                    case ViewState.Incomplete(String reason) ->
+                            Optional.of(notReady(text(ReasonCode.VIEW_INCOMPLETE, reason), args));
+                    case ViewState.Stale stale -> Optional.of(filterOnStaleView(args, stale));
+                };
+        return answer.map(args::filtered);
     }
 
     private boolean isBehind(ViewState state, PodState pod) {
@@ -153,13 +160,6 @@ public final class Extender {
         return view.protection(args.pod().namespace()).isPresent()
                 ? FilterAnswer.none(names, args, ReasonCode.AWAITS_POLICY)
                 : notReady(ReasonCode.AWAITS_POLICY.text(), args);
-    }
-
-    private static ExtenderAnswer unreadableFilter(BadRequest problem) {
-        return problem.kind() == BadRequest.Kind.NODES_FORM
-                ? FilterAnswer.error(
-                        ExtenderOutcome.MISCONFIGURED, ReasonCode.WHOLE_NODES.text(), "", 0)
-                : ExtenderAnswer.badRequest("filter", problem);
     }
 
     private ExtenderAnswer filterOnStaleView(ExtenderArgs args, ViewState.Stale stale) {
@@ -282,7 +282,7 @@ public final class Extender {
                                 choices.applied(view, args.pod(), clock.instant()),
                                 args.pod(),
                                 effort)
-                        .map(decision -> prioritize(names, args, view, decision))
+                        .map(decision -> args.scored(prioritize(names, args, view, decision)))
                 : Optional.of(PrioritizeAnswer.none(ExtenderOutcome.NOT_READY, args));
     }
 

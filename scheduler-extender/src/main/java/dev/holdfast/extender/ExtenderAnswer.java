@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param refused how many nodes were refused, by the code of the reason
  * @param sampling what the request tells about kube-scheduler's choice of nodes, if anything
  * @param refusedVolume a volume of the pod that is in use on a node which its policy refuses
+ * @param wholeNodes whether the call had Nodes in place of their names
  */
 public record ExtenderAnswer(
         int status,
@@ -28,7 +29,8 @@ public record ExtenderAnswer(
         int offered,
         Map<String, Integer> refused,
         Optional<Sampling> sampling,
-        Optional<VolumeInUse> refusedVolume) {
+        Optional<VolumeInUse> refusedVolume,
+        boolean wholeNodes) {
     /**
      * About so many nodes an answer says everything, as people want to read it. About more it
      * leaves out what kube-scheduler has no use for.
@@ -56,17 +58,41 @@ public record ExtenderAnswer(
                 offered,
                 refused,
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                false);
     }
 
     ExtenderAnswer with(Optional<Sampling> seen, Optional<VolumeInUse> volume) {
         return new ExtenderAnswer(
-                status, body, outcome, problem, pod, offered, refused, seen, volume);
+                status, body, outcome, problem, pod, offered, refused, seen, volume, wholeNodes);
     }
 
     ExtenderAnswer because(String mistake) {
         return new ExtenderAnswer(
-                status, body, outcome, mistake, pod, offered, refused, sampling, refusedVolume);
+                status,
+                body,
+                outcome,
+                mistake,
+                pod,
+                offered,
+                refused,
+                sampling,
+                refusedVolume,
+                wholeNodes);
+    }
+
+    ExtenderAnswer toWholeNodes(byte[] written) {
+        return new ExtenderAnswer(
+                status,
+                written,
+                outcome,
+                problem,
+                pod,
+                offered,
+                refused,
+                sampling,
+                refusedVolume,
+                true);
     }
 
     static ExtenderAnswer refusedAll(byte[] body, String pod, int offered, ReasonCode reason) {

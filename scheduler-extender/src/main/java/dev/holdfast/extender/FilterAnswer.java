@@ -28,6 +28,10 @@ final class FilterAnswer {
     static final String MORE = ReasonCode.MORE.text();
 
     private static final byte[] START = ascii("{\"Nodes\":null,\"NodeNames\":");
+
+    /** Where the list of the nodes that pass begins. */
+    static final int NAMES_AT = START.length;
+
     private static final byte[] FAILED =
             ascii(",\"FailedNodes\":null,\"FailedAndUnresolvableNodes\":");
     private static final byte[] END = ascii(",\"Error\":\"\"}");

@@ -7,6 +7,7 @@ import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.ViewState;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -174,17 +175,26 @@ final class FilterTest {
     }
 
     @Test
-    void wholeNodesAreAnsweredWithWhatToConfigure() {
-        byte[] body =
-                Fixture.bytes(
-                        "{\"Pod\":{\"metadata\":{\"name\":\"a\",\"namespace\":\"b\"}},"
-                                + "\"Nodes\":{\"items\":[]},\"NodeNames\":null}");
-        ExtenderAnswer answer =
-                Fixture.extender(VIEW, new Decision(), FailurePolicy.Fail).filter(body);
+    void wholeNodesComeBackAsTheyWereSent() {
+        String node = "{ \"spec\": {\"x\": [1, \"}\"]}, \"metadata\": {\"name\": \"é\\u0041\"} }";
+        String call =
+                "{\"Nodes\": {\"items\": [ %s ]},\"Pod\":{\"metadata\":{\"name\":\"a\",\"namespace\":\"b\"}},\"NodeNames\":null}";
+        Extender extender = Fixture.extender(VIEW, new Decision(), FailurePolicy.Ignore);
 
-        assertThat(answer.status()).isEqualTo(200);
-        assertThat(error(answer)).startsWith("HF2003").contains("nodeCacheCapable: true");
-        assertThat(answer.outcome()).isEqualTo(ExtenderOutcome.MISCONFIGURED);
+        ExtenderAnswer answer = extender.filter(Fixture.bytes(call.formatted(node)));
+
+        assertThat(answer.body())
+                .asString(StandardCharsets.UTF_8)
+                .contains("\"items\":[" + node + "]},\"NodeNames\":null,");
+        assertThat(error(answer)).isEmpty();
+        assertThat(
+                        Fixture.tree(extender.filter(Fixture.bytes(call.formatted(""))))
+                                .at("/Nodes/items")
+                                .toString())
+                .isEqualTo("[]");
+        assertThat(extender.filter(Fixture.bytes(call.formatted("{}"))).body())
+                .asString(StandardCharsets.UTF_8)
+                .contains("Nodes.items[0].metadata.name", "missing");
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.holdfast.app.ask;
 
 import dev.holdfast.cluster.AppliedObjects;
 import dev.holdfast.cluster.DumpFinding;
+import dev.holdfast.cluster.object.WorkloadManifest;
 import dev.holdfast.cluster.operator.Operators;
 import dev.holdfast.dryrun.Printout;
 import dev.holdfast.dryrun.Questions;
@@ -21,6 +22,7 @@ import dev.holdfast.presets.Presets;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.ManifestObject;
 import dev.holdfast.view.StatefulSetState;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -65,14 +67,15 @@ public final class PlanCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..1",
             paramLabel = "sts/NAME|NAMESPACE/NAME",
-            description = "a StatefulSet that is there (default: those of -f, else all databases)")
+            description =
+                    "a StatefulSet or a database that is there (default: those of -f, else all databases)")
     private Optional<String> name = Optional.empty();
 
     @Option(
             names = {"-f", "--filename"},
             paramLabel = "FILE|DIR",
             description =
-                    "manifests that are taken as applied, for example a StatefulSet or a resource of CloudNativePG, Strimzi or ECK; - is standard"
+                    "manifests that are taken as applied, for example a StatefulSet, a Deployment or a resource of CloudNativePG, Strimzi or ECK; - is standard"
                             + " input; may be repeated")
     private List<Path> manifests = new ArrayList<>();
 
@@ -182,7 +185,36 @@ public final class PlanCommand implements Callable<Integer> {
                 && status.evidence().isEmpty()) {
             throw ServerOptions.older(applied.resources().keySet().iterator().next().toString());
         }
-        return status;
+        return accounted(status, applied);
+    }
+
+    /**
+     * Adds the objects that were not sent. An older server plans only StatefulSets, and does not
+     * say so.
+     */
+    private static Status accounted(Status status, AppliedObjects applied) throws CommandFailed {
+        List<PlacementReview.AppliedObject> all = new ArrayList<>();
+        for (ManifestObject own : applied.accounts().values()) {
+            Optional<PlacementReview.AppliedObject> told =
+                    status.objects().stream()
+                            .filter(each ->
+                                    each.kind().equals(own.kind())
+                                            && each.name().equals(own.name()))
+                            .findFirst();
+            boolean dropped = told.isEmpty() && own.pod().isPresent();
+            if (dropped
+                    && status.verdict() == Verdict.YES
+                    && (!own.pod().orElseThrow().claims().isEmpty()
+                            || (applied.databases().isEmpty()
+                                    && !Manifests.of(applied.changes()).makePods()))) {
+                throw ServerOptions.older(own.kind() + " " + own.name());
+            }
+            all.add(
+                    told.orElse(
+                            PlacementReview.AppliedObject.of(
+                                    dropped ? own.as(ManifestObject.Use.unplanned) : own)));
+        }
+        return status.with(all);
     }
 
     /** A request is limited in size, and a chart has dashboards and rules that nothing reads. */
@@ -212,7 +244,7 @@ public final class PlanCommand implements Callable<Integer> {
             throw new CommandFailed(
                     ExitCode.DATA,
                     manifests.getFirst()
-                            + ": has no StatefulSet and no policy, and no resource of CloudNativePG, Strimzi or ECK"
+                            + ": has no StatefulSet and no policy, no Deployment, and no resource of CloudNativePG, Strimzi or ECK"
                             + (objects.otherKinds().isEmpty()
                                     ? ""
                                     : ". It has "
@@ -225,9 +257,17 @@ public final class PlanCommand implements Callable<Integer> {
     /** The claims and test pods of a chart are no question by themselves. */
     private boolean isPlannable(AppliedObjects applied) {
         boolean aside = name.isEmpty() && !applied.otherKinds().isEmpty();
-        return !applied.databases().isEmpty()
+        boolean onlyHelpers =
+                applied.resources().keySet().stream().anyMatch(id -> !id.type().equals("ConfigMap"))
+                        && applied.workloads().values().stream()
+                                .allMatch(WorkloadManifest::isPassing);
+        return (!applied.workloads().isEmpty() && !onlyHelpers)
+                || !applied.databases().isEmpty()
                 || (name.isPresent() && !applied.resources().isEmpty())
                 || applied.changes().stream()
+                        .filter(change ->
+                                !(change instanceof Change.ListedPut
+                                        || change instanceof Change.LocalityPut))
                         .anyMatch(change ->
                                 !aside
                                         || !(change instanceof Change.ClaimPut
@@ -235,7 +275,7 @@ public final class PlanCommand implements Callable<Integer> {
     }
 
     /** A question about one database needs no permission to see other namespaces. */
-    private static Optional<Subject> onlyDatabase(AppliedObjects applied) {
+    private Optional<Subject> onlyDatabase(AppliedObjects applied) {
         List<Subject> named = new ArrayList<>();
         for (Change change : applied.changes()) {
             if (change instanceof Change.StatefulSetPut(StatefulSetState statefulSet)) {
@@ -243,11 +283,20 @@ public final class PlanCommand implements Callable<Integer> {
             }
         }
         applied.databases().forEach(id -> named.add(new Subject(id.namespace(), id.name())));
+        if (named.isEmpty()
+                && drain.isEmpty()
+                && lose.isEmpty()
+                && !Manifests.of(applied.changes()).concernAll()
+                && server.isAsked()) {
+            applied.workloads().keySet().stream()
+                    .limit(1)
+                    .forEach(id -> named.add(new Subject(id.namespace(), id.name())));
+        }
         return named.size() == 1 ? Optional.of(named.getFirst()) : Optional.empty();
     }
 
     private static Subject subject(String argument, String namespace) {
-        String plain = argument.replaceFirst("^(sts|statefulsets?)(\\.apps)?/", "");
+        String plain = argument.replaceFirst("^(sts|statefulsets?|deployments?)(\\.apps)?/", "");
         int slash = plain.indexOf('/');
         return slash < 0
                 ? new Subject(namespace, plain)

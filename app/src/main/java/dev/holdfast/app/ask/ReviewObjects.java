@@ -6,15 +6,20 @@ import dev.holdfast.cluster.InlineObjects;
 import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.cluster.storage.StorageProfile;
 import dev.holdfast.dryrun.plan.Manifests;
+import dev.holdfast.dryrun.plan.PlacementReview;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.policy.document.Problem;
 import dev.holdfast.presets.format.Preset;
 import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.view.Change;
+import dev.holdfast.view.ManifestObject;
+import dev.holdfast.view.PlannedWorkload;
+import dev.holdfast.view.PodState;
 import dev.holdfast.web.api.ReviewReader;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -75,12 +80,68 @@ public record ReviewObjects(List<StorageProfile> profiles, List<Preset> presets)
     static Manifests manifests(List<Change> first, AppliedObjects applied, Situation situation) {
         Map<ObjectId, Map<?, ?>> present =
                 situation.resources() instanceof OperatorResources read ? read.found() : Map.of();
+        Map<ObjectId, ManifestObject> accounts = accounts(applied, situation);
+        List<PlannedWorkload> workloads = new ArrayList<>();
+        applied.workloads()
+                .forEach((id, workload) ->
+                        workload.in(
+                                        situation.view(),
+                                        PlacementReview.MOST_PODS
+                                                - workloads.stream()
+                                                        .mapToInt(each -> each.pods().size())
+                                                        .sum())
+                                .ifPresentOrElse(
+                                        workloads::add,
+                                        () ->
+                                                accounts.computeIfPresent(
+                                                        id,
+                                                        (_, its) ->
+                                                                its.as(
+                                                                        ManifestObject.Use
+                                                                                .unplanned))));
         return new Manifests(
-                Stream.concat(first.stream(), applied.changes().stream()).toList(),
+                Stream.of(first, applied.newVolumes(situation.view()), applied.changes())
+                        .flatMap(List::stream)
+                        .toList(),
                 applied.rollouts(situation.view(), present),
                 applied.resources().isEmpty()
                         ? Optional.empty()
-                        : Optional.of(situation.resources().with(overlay(present, applied))));
+                        : Optional.of(situation.resources().with(overlay(present, applied))),
+                workloads,
+                List.copyOf(accounts.values()));
+    }
+
+    /**
+     * Presets read ConfigMaps, and the resource of a database that has pods. One without pods is a
+     * database that nobody plans.
+     */
+    private static Map<ObjectId, ManifestObject> accounts(
+            AppliedObjects applied, Situation situation) {
+        Set<String> read = OperatorResources.types(situation.presets());
+        String users = applied.objects().toString();
+        Map<ObjectId, ManifestObject> accounts = new LinkedHashMap<>(applied.accounts());
+        accounts.replaceAll((id, account) -> {
+            if (account.use() == ManifestObject.Use.planned || !read.contains(id.type())) {
+                return account;
+            }
+            if (id.type().equals("ConfigMap")) {
+                return applied.objects().isEmpty() || users.contains("=" + id.name())
+                        ? account.as(ManifestObject.Use.used)
+                        : account;
+            }
+            boolean hasPods =
+                    Stream.concat(
+                                    situation.view().pods(id.namespace()).stream()
+                                            .map(PodState::name),
+                                    accounts.keySet().stream()
+                                            .filter(other -> other.kind().equals("StatefulSet"))
+                                            .map(ObjectId::name))
+                            .anyMatch(name -> name.contains(id.name()));
+            return hasPods || account.pod().isEmpty()
+                    ? account.as(ManifestObject.Use.used)
+                    : account;
+        });
+        return accounts;
     }
 
     /** An applied object takes the place of the cluster's, whose status stays. */

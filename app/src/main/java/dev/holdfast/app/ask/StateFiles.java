@@ -14,15 +14,24 @@ import dev.holdfast.exit.CommandFailed;
 import dev.holdfast.exit.ExitCode;
 import dev.holdfast.presets.dump.ReadSettings;
 import dev.holdfast.presets.format.Preset;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.ListedFact;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.StatefulSetState;
 import dev.holdfast.view.Unread;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reads files, folders and archives. Warnings are printed; errors in objects are the caller's. */
 final class StateFiles {
@@ -67,6 +76,7 @@ final class StateFiles {
     static ClusterState state(Dump read, Set<String> wanted, List<Preset> presets) {
         OperatorResources resources = OperatorResources.of(read);
         List<Unread> unread = unread(read, wanted);
+        unread.addAll(withoutPods(read, unread));
         read.infos().forEach(info -> unread.addAll(unread(info, read, presets, resources)));
         return new ClusterState(
                 read,
@@ -189,5 +199,61 @@ final class StateFiles {
                         + (causes.isEmpty()
                                 ? ClusterState.HOW_TO_GET_ONE
                                 : "save the output of kubectl get nodes -o yaml, and name that file, too"));
+    }
+
+    /**
+     * A status may lag behind single pods, so only a workload without any pod tells that they were
+     * left out.
+     */
+    private static List<Unread> withoutPods(Dump read, List<Unread> known) {
+        ClusterView view = read.view();
+        Map<String, Unread> lacking = new TreeMap<>();
+        BiConsumer<String, String> lacks =
+                (namespace, workload) ->
+                        lacking.put(
+                                workload,
+                                new Unread(
+                                        "the file lacks the pods that %s calls Ready; add pods to it"
+                                                .formatted(workload),
+                                        namespace,
+                                        true,
+                                        true));
+        Set<String> owners = new HashSet<>();
+        view.forEachPod(pod ->
+                pod.owner()
+                        .map(PodState.Owner::name)
+                        .or(() -> StatefulSetState.formerOwnerOf(pod))
+                        .ifPresent(owner -> owners.add(pod.namespace() + "/" + owner)));
+        view.forEachStatefulSet(set -> {
+            if (set.replicas() > 0
+                    && !owners.contains(set.key())
+                    && view.pod(set.namespace(), set.pod(0).name()) == null
+                    && view.listed()
+                            .about(ListedFact.SetStatus.class, set.key())
+                            .anyMatch(status -> status.ready() > 0)) {
+                lacks.accept(set.namespace(), "StatefulSet " + set.key());
+            }
+        });
+        read.others()
+                .forEach((id, object) -> {
+                    if (!view.hasPods(id.namespace())
+                            && object.get("status") instanceof Map<?, ?> status
+                            && Stream.of("readyReplicas", "readyInstances")
+                                    .anyMatch(field ->
+                                            status.get(field) instanceof Number ready
+                                                    && ready.intValue() > 0)) {
+                        lacks.accept(
+                                id.namespace(),
+                                "%s %s/%s".formatted(id.kind(), id.namespace(), id.name()));
+                    }
+                });
+        Set<String> told =
+                known.stream()
+                        .filter(Unread::hidesData)
+                        .map(Unread::namespace)
+                        .collect(Collectors.toCollection(HashSet::new));
+        return told.contains("")
+                ? List.of()
+                : lacking.values().stream().filter(each -> told.add(each.namespace())).toList();
     }
 }

@@ -10,6 +10,7 @@ import dev.holdfast.extender.ViewLag;
 import dev.holdfast.extender.WorkLimit;
 import dev.holdfast.fit.Occupant;
 import dev.holdfast.guard.room.SharedNodes;
+import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.serving.Endpoint;
 import dev.holdfast.serving.Endpoint.Runs;
 import dev.holdfast.serving.Reply;
@@ -199,6 +200,11 @@ final class ExtenderEndpoints {
                     .addKeyValue("answer", new String(answer.body(), StandardCharsets.UTF_8))
                     .log(
                             "kube-scheduler is configured wrongly for this extender; this is logged once");
+        }
+        if (answer.wholeNodes() && misconfigured.add(ReasonCode.WHOLE_NODES.code())) {
+            LOG.warn(
+                    "{}. That is faster, and lets kube-scheduler see how full the nodes are. This is logged once",
+                    ReasonCode.WHOLE_NODES.text());
         }
         Level level = level(answer.outcome());
         if (LOG.isEnabledForLevel(level)) {

@@ -96,7 +96,8 @@ final class LintCommandTest {
         Run run = Run.of("lint", "--policy", policy("replication: {factor: 2}"), "-o", "json");
 
         assertThat(only(run).get("message").stringValue())
-                .isEqualTo("with 2 copies a majority is both; set quorum One if one copy serves");
+                .isEqualTo(
+                        "with 2 copies a majority is both; set quorum One if one copy serves, or factor 1 if these are the copies of a volume");
     }
 
     @Test

@@ -113,17 +113,13 @@ final class BadInputIT {
     }
 
     @Test
-    void wholeNodesAreToldWhatToConfigure() throws IOException {
+    void wholeNodesAreAnsweredInTheirForm() throws IOException {
         String body =
                 "{\"Pod\":{\"metadata\":{\"name\":\"a\",\"namespace\":\"db\"}},\"Nodes\":{\"items\":[]}}";
         HttpResponse<String> answer = running.post("/extender/filter", body);
 
-        assertThat(JSON.readTree(answer.body()).get("Error").stringValue())
-                .contains("nodeCacheCapable: true");
-        assertThat(
-                        running.metric(
-                                "holdfast_extender_requests_total{outcome=\"misconfigured\",verb=\"filter\"}"))
-                .isPositive();
+        assertThat(JSON.readTree(answer.body()).get("Error").stringValue()).isEmpty();
+        assertThat(JSON.readTree(answer.body()).at("/Nodes/items").isArray()).isTrue();
     }
 
     @Test

@@ -64,6 +64,11 @@ final class Harm extends AssertionError {
         FAILED_READ,
         /** The command of a refusal ends that reason. */
         COMMAND_ENDS_REASON,
+        /**
+         * A database whose members are all stuck gets no yes, and a pod without a living copy no
+         * node.
+         */
+        SEEN_FIRST,
         /** The goals hold that advice promises, once all its commands are typed. */
         ADVICE_HOLDS,
         /** A primary without failover may restart while its replicas are broken. */

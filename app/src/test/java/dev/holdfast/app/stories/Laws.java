@@ -5,19 +5,28 @@ import static java.util.Objects.requireNonNull;
 
 import dev.holdfast.app.laws.Bystander;
 import dev.holdfast.app.laws.Refusals;
+import dev.holdfast.dryrun.PodName;
 import dev.holdfast.dryrun.Unanswerable;
+import dev.holdfast.dryrun.why.Why;
 import dev.holdfast.eviction.Eviction;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.guard.CurrentState;
 import dev.holdfast.guard.Guard;
 import dev.holdfast.guard.Verdict;
+import dev.holdfast.policy.Goal;
+import dev.holdfast.policy.PolicyStatus;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.Remedy;
 import dev.holdfast.reason.RiskRemedy;
+import dev.holdfast.replica.DataVolume;
+import dev.holdfast.status.Survival;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
+import dev.holdfast.view.PolicyMembers;
+import dev.holdfast.view.VolumeState;
 import dev.holdfast.whatif.WhatIf;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
@@ -28,12 +37,14 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** Changes a copy of a world, asks again, and compares. No right answer is needed for that. */
 record Laws(World world, Random random) {
 
     void check() throws IOException, Unanswerable {
         bystander();
+        seenFirst();
         world.storage.ifPresent(disks -> new StoragePromises(world, disks).withoutPolicies());
         for (PodState pod : world.pods()) {
             if (pod.ready() && !Eviction.enforcing(world.view(), pod).isEmpty()) {
@@ -65,6 +76,61 @@ record Laws(World world, Random random) {
                     model.name(),
                     before,
                     after);
+        }
+    }
+
+    private void seenFirst() throws Unanswerable {
+        List<PodState> pods = world.pods();
+        if (pods.isEmpty()
+                || !pods.stream().allMatch(PodState::ready)
+                || !world.view().allReady()
+                || world.view().hasReports(NAMESPACE)) {
+            return;
+        }
+        ClusterView stuck = world.view().at(world.now());
+        for (PodState pod : pods) {
+            stuck =
+                    stuck.apply(
+                            new Change.PodPut(
+                                    pod.with(its -> {
+                                        its.ready = false;
+                                        its.unreadySince = world.now().getEpochSecond() - 300;
+                                    })));
+        }
+        PodState first = pods.getFirst();
+        for (PolicyMembers policy : stuck.policiesOf(first)) {
+            for (int role : policy.rolesOf(first)) {
+                List<Survival.GoalReport> goals = Survival.goals(stuck, policy, role);
+                world.check(
+                        goals.stream()
+                                .noneMatch(goal ->
+                                        goal.result() == PolicyStatus.Result.HOLD
+                                                && goal.goal()
+                                                        .keep()
+                                                        .contains(Goal.Operation.Write)),
+                        Harm.Promise.SEEN_FIRST,
+                        "with all members stuck: %s",
+                        goals);
+            }
+        }
+        List<NodeState> holders =
+                DataVolume.allOf(stuck, first).stream()
+                        .flatMap(data ->
+                                data.copies() instanceof VolumeState.Copies.Listed listed
+                                                && !listed.traits().unused()
+                                        ? listed.withData()
+                                        : Stream.empty())
+                        .flatMap(node -> Stream.ofNullable(world.view().node(node)))
+                        .toList();
+        if (!holders.isEmpty()) {
+            Why why =
+                    world.questions(WhatIf.lost(stuck, holders))
+                            .why(new PodName(NAMESPACE, first.name()));
+            world.check(
+                    why.nodes().stream().noneMatch(Why.OfNode::allowed),
+                    Harm.Promise.SEEN_FIRST,
+                    "without a copy: %s",
+                    why.allowed());
         }
     }
 

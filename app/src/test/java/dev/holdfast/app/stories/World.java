@@ -331,7 +331,8 @@ final class World {
                                         false,
                                         now.getEpochSecond(),
                                         claim.access(),
-                                        false)));
+                                        false,
+                                        ClaimState.Request.UNKNOWN)));
             }
         }
     }

@@ -133,9 +133,9 @@ final class HardCases {
             possible += mostBeside(pods, List.of(), size);
             crowded += areApart(pods.stream().map(this::awaitNode).toList(), size) ? 0 : 1;
         }
-        System.out.printf(
-                "Case %s: %d of %d beside a copy, %d possible, %d sets not apart%n",
-                title, beside, count * size, possible, crowded);
+        System.out.println(
+                "Case %s: %d of %d beside a copy, %d possible, %d sets not apart"
+                        .formatted(title, beside, count * size, possible, crowded));
     }
 
     private boolean areApart(List<String> nodes, int size) {
@@ -169,8 +169,9 @@ final class HardCases {
             cluster.createStatefulSet(set("single" + i, 1));
             beside += beside("single" + i + "-0");
         }
-        System.out.printf(
-                "Case The volume was just made: %d of %d beside a copy%n", beside, SINGLE_PODS);
+        System.out.println(
+                "Case The volume was just made: %d of %d beside a copy"
+                        .formatted(beside, SINGLE_PODS));
     }
 
     private void changedCopies() throws InterruptedException {
@@ -195,8 +196,8 @@ final class HardCases {
                     .delete();
             beside += beside(pod);
         }
-        System.out.printf(
-                "Case A copy moved or turned stale a second ago: %d of %d beside a copy%n",
-                beside, SINGLE_PODS);
+        System.out.println(
+                "Case A copy moved or turned stale a second ago: %d of %d beside a copy"
+                        .formatted(beside, SINGLE_PODS));
     }
 }

@@ -15,7 +15,6 @@ import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.kube.ApiErrors;
 import dev.holdfast.kube.ApiResource;
 import dev.holdfast.kube.ListRequest;
-import dev.holdfast.policy.WellKnown;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -191,6 +190,7 @@ public record ClusterListing(Dump read, Map<String, String> refused, List<String
                     .forEach(each -> list(each, "", refused::put));
             list(Kinds.CSI_NODE, "", (_, _) -> {});
             list(Kinds.NAMESPACE, "", (_, _) -> {});
+            Kinds.ONLY_LISTED.forEach(each -> list(each, "", (_, _) -> {}));
             Set<String> needed = new TreeSet<>();
             for (String namespace : namespaces) {
                 within(namespace, refused::put);
@@ -239,9 +239,6 @@ public record ClusterListing(Dump read, Map<String, String> refused, List<String
                 ApiResource resource, String namespace, BiConsumer<String, String> forbidden) {
             try {
                 ListRequest.of(resource, namespace)
-                        .labelled(
-                                Optional.of(WellKnown.LOCALITY)
-                                        .filter(_ -> resource.equals(Kinds.NAMESPACE)))
                         .without(sink.unread().of(resource))
                         .all(
                                 client,

@@ -37,6 +37,19 @@ public final class Kinds {
     static final ApiResource CSI_NODE =
             new ApiResource("storage.k8s.io", "v1", "csinodes", "CSINode", false);
 
+    /** Only the commands list these, if they may. */
+    static final List<ApiResource> ONLY_LISTED =
+            List.of(
+                    new ApiResource(
+                            "storage.k8s.io", "v1", "volumeattachments", "VolumeAttachment", false),
+                    new ApiResource("storage.k8s.io", "v1", "csidrivers", "CSIDriver", false),
+                    new ApiResource(
+                            "storage.k8s.io",
+                            "v1",
+                            "csistoragecapacities",
+                            "CSIStorageCapacity",
+                            true));
+
     /** Pods. */
     public static final ApiResource POD = ApiResource.POD;
 

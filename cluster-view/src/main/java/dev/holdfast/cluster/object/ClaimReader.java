@@ -4,6 +4,7 @@ import dev.holdfast.view.AccessModes;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.StorkKey;
 import java.util.Map;
+import java.util.Optional;
 
 /** Reads a core/v1 PersistentVolumeClaim. */
 final class ClaimReader {
@@ -22,11 +23,39 @@ final class ClaimReader {
                 goesWithItsPod(claim.at("metadata")),
                 Metadata.seconds(claim.at("metadata").at("creationTimestamp")),
                 AccessModes.of(spec.at("accessModes").textItems()),
-                claim.at("metadata")
-                        .at("annotations")
-                        .at(StorkKey.RESTORING)
-                        .text()
-                        .equals("true"));
+                claim.at("metadata").at("annotations").at(StorkKey.RESTORING).text().equals("true"),
+                request(spec));
+    }
+
+    /** The claim that a controller makes of a spec. */
+    static ClaimState made(
+            String namespace,
+            String name,
+            Map<String, String> labels,
+            Field spec,
+            boolean ephemeral) {
+        return new ClaimState(
+                namespace,
+                name,
+                "",
+                labels,
+                Optional.empty(),
+                Optional.empty(),
+                spec.at("storageClassName").nonEmptyText(),
+                ephemeral,
+                0,
+                AccessModes.of(spec.at("accessModes").textItems()),
+                false,
+                request(spec));
+    }
+
+    private static ClaimState.Request request(Field spec) {
+        Field ofClass = spec.at("storageClassName");
+        return SharedValues.of(
+                new ClaimState.Request(
+                        PodRequests.amount(spec.at("resources").at("requests").at("storage")),
+                        (ofClass.isPresent() && ofClass.text().isEmpty())
+                                || spec.at("selector").isPresent()));
     }
 
     /**

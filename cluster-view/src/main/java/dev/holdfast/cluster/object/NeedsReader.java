@@ -5,6 +5,7 @@ import dev.holdfast.policy.WellKnown;
 import dev.holdfast.policy.document.RecordDocument;
 import dev.holdfast.view.PodNeeds;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,10 +38,6 @@ final class NeedsReader {
     private static final Set<String> SCHEDULERS =
             Set.of("", "default-scheduler", WellKnown.SCHEDULER);
 
-    /** Fields of a term of podAntiAffinity that are not followed. */
-    private static final Set<String> MORE =
-            Set.of("namespaceSelector", "matchLabelKeys", "mismatchLabelKeys");
-
     private static final RecordDocument<LabelSelector> SELECTOR =
             RecordDocument.of(LabelSelector.class);
 
@@ -49,19 +46,20 @@ final class NeedsReader {
     /**
      * @param paths where on its node the pod may keep data
      */
-    static PodNeeds read(Field spec, HostPaths paths) {
+    static PodNeeds read(Field spec, Map<String, String> labels, HostPaths paths) {
         List<String> notModelled = notModelled(spec);
         if (paths.haveData(spec)) {
             notModelled.add(PodNeeds.HOST_DATA);
         }
-        List<PodNeeds.Apart> apart = new ArrayList<>();
-        for (Field term : spec.at("affinity").at("podAntiAffinity").at(REQUIRED).items()) {
-            Optional<PodNeeds.Apart> read = apart(term);
-            if (read.isEmpty()) {
-                notModelled.add("its required podAntiAffinity");
-                break;
-            }
-            apart.add(read.get());
+        List<Field> terms = spec.at("affinity").at("podAntiAffinity").at(REQUIRED).items();
+        List<PodNeeds.Apart> apart = terms(terms, labels);
+        if (apart.size() < terms.size()
+                || apart.stream().anyMatch(term -> term.namespaceSelector().isPresent())) {
+            notModelled.add(PodNeeds.APART);
+        }
+        Set<String> ports = hostPorts(spec);
+        if (!ports.isEmpty()) {
+            notModelled.add(PodNeeds.PORTS);
         }
         return SharedValues.of(
                 new PodNeeds(
@@ -70,7 +68,7 @@ final class NeedsReader {
                         notModelled,
                         spec.at("priority").number(0) > 0
                                 || !spec.at("priorityClassName").text().isEmpty(),
-                        spread(spec),
+                        spread(spec, labels),
                         paths.outlivePod(spec),
                         // An inline CSI volume is deleted with its pod, too.
                         paths != HostPaths.NONE
@@ -78,7 +76,9 @@ final class NeedsReader {
                         hasVolume(spec, "emptyDir"),
                         new PodNeeds.Priority(
                                 spec.at("priority").number(0),
-                                !spec.at("preemptionPolicy").text().equals("Never"))));
+                                !spec.at("preemptionPolicy").text().equals("Never")),
+                        terms(spec.at("affinity").at("podAffinity").at(REQUIRED).items(), labels),
+                        ports));
     }
 
     private static boolean hasVolume(Field spec, String kind) {
@@ -91,18 +91,19 @@ final class NeedsReader {
                 .toList();
     }
 
-    /** Empty when one of them says more than is followed. An empty selector counts no pod. */
-    private static List<PodNeeds.Spread> spread(Field spec) {
+    /** Empty when one of them cannot be read. An empty selector counts no pod. */
+    private static List<PodNeeds.Spread> spread(Field spec, Map<String, String> labels) {
         List<PodNeeds.Spread> spread = new ArrayList<>();
         for (Field one : hardSpread(spec)) {
-            Optional<PodNeeds.Apart> term =
-                    apart(one).filter(read -> !read.selector().keys().isEmpty());
+            Optional<PodNeeds.Apart> term = term(one, labels);
             if (term.isEmpty()) {
                 return List.of();
             }
             spread.add(
                     new PodNeeds.Spread(
-                            term.get().selector(),
+                            term.get().selector().keys().isEmpty()
+                                    ? LabelSelector.NOTHING
+                                    : term.get().selector(),
                             term.get().topologyKey(),
                             one.at("maxSkew").number(1),
                             Math.max(1, one.at("minDomains").number(1)),
@@ -112,32 +113,66 @@ final class NeedsReader {
         return spread;
     }
 
-    /** Empty when the term says more than is followed. */
-    private static Optional<PodNeeds.Apart> apart(Field term) {
-        Field selector = term.at("labelSelector");
-        if (!(selector.value() instanceof Map<?, ?> given)
-                || MORE.stream().anyMatch(field -> term.at(field).isPresent())) {
-            return Optional.empty();
+    /** Empty when one of them cannot be read. */
+    private static List<PodNeeds.Apart> terms(List<Field> terms, Map<String, String> labels) {
+        if (terms.isEmpty()) {
+            return List.of();
         }
-        return Optional.ofNullable(SELECTOR.read(given, new ArrayList<>()))
-                .map(read ->
-                        new PodNeeds.Apart(
-                                read,
-                                term.at("topologyKey").text(),
-                                term.at("namespaces").textItems()));
+        List<PodNeeds.Apart> read =
+                terms.stream().flatMap(term -> term(term, labels).stream()).toList();
+        return read.size() == terms.size() ? read : List.of();
+    }
+
+    private static Optional<PodNeeds.Apart> term(Field term, Map<String, String> labels) {
+        Field namespaces = term.at("namespaceSelector");
+        return selector(namespaces)
+                .flatMap(further ->
+                        selector(term.at("labelSelector"))
+                                .map(pods ->
+                                        new PodNeeds.Apart(
+                                                withKeys(pods, term, labels),
+                                                term.at("topologyKey").text(),
+                                                term.at("namespaces").textItems(),
+                                                Optional.of(further)
+                                                        .filter(_ -> namespaces.isPresent()))));
+    }
+
+    /** Empty when it cannot be read. One that is absent selects nothing. */
+    static Optional<LabelSelector> selector(Field selector) {
+        return selector.value() instanceof Map<?, ?> given
+                ? Optional.ofNullable(SELECTOR.read(given, new ArrayList<>()))
+                : Optional.of(LabelSelector.NOTHING).filter(_ -> !selector.isPresent());
+    }
+
+    /** The API server adds these to the selector of a pod, but not to that of a template. */
+    private static LabelSelector withKeys(
+            LabelSelector selector, Field term, Map<String, String> labels) {
+        List<LabelSelector.Requirement> all = new ArrayList<>(selector.matchExpressions());
+        for (LabelSelector.Operator operator :
+                List.of(LabelSelector.Operator.In, LabelSelector.Operator.NotIn)) {
+            for (String key :
+                    term.at(
+                                    operator == LabelSelector.Operator.In
+                                            ? "matchLabelKeys"
+                                            : "mismatchLabelKeys")
+                            .textItems()) {
+                if (labels.containsKey(key)) {
+                    all.add(new LabelSelector.Requirement(key, operator, List.of(labels.get(key))));
+                }
+            }
+        }
+        return new LabelSelector(selector.matchLabels(), all.stream().distinct().toList());
     }
 
     private static List<String> notModelled(Field spec) {
         List<String> found = new ArrayList<>();
         if (!spec.at("affinity").at("podAffinity").at(REQUIRED).items().isEmpty()) {
-            found.add("its required podAffinity");
+            found.add(PodNeeds.NEAR);
         }
         if (!hardSpread(spec).isEmpty()) {
             found.add(PodNeeds.SPREAD);
         }
-        if (hasHostPorts(spec.at("containers")) || hasHostPorts(spec.at("initContainers"))) {
-            found.add("its host ports");
-        }
+
         if (!spec.at("resourceClaims").items().isEmpty()) {
             found.add("its resourceClaims");
         }
@@ -160,9 +195,33 @@ final class NeedsReader {
         return found;
     }
 
-    private static boolean hasHostPorts(Field containers) {
-        return containers.items().stream()
-                .flatMap(container -> container.at("ports").items().stream())
-                .anyMatch(port -> port.at("hostPort").number(0) != 0);
+    /** On the host's network every port is one, which a template does not say. */
+    private static Set<String> hostPorts(Field spec) {
+        List<Field> containers = new ArrayList<>(spec.at("containers").items());
+        for (Field container : spec.at("initContainers").items()) {
+            if (container.at("restartPolicy").text().equals("Always")) {
+                containers.add(container);
+            }
+        }
+        Set<String> ports = new HashSet<>();
+        for (Field container : containers) {
+            for (Field port : container.at("ports").items()) {
+                int number =
+                        port.at(spec.at("hostNetwork").flag() ? "containerPort" : "hostPort")
+                                .number(0);
+                if (number != 0) {
+                    ports.add(
+                            port.at("hostIP")
+                                            .nonEmptyText()
+                                            .filter(address -> !address.equals("0.0.0.0"))
+                                            .orElse("")
+                                    + "/"
+                                    + port.at("protocol").nonEmptyText().orElse("TCP")
+                                    + "/"
+                                    + number);
+                }
+            }
+        }
+        return ports;
     }
 }

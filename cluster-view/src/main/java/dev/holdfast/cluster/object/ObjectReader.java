@@ -36,11 +36,10 @@ Node.status addresses capacity daemonEndpoints features images nodeInfo
 Node.status runtimeHandlers volumesAttached volumesInUse
 Node.status.conditions message reason
 PersistentVolume.metadata finalizers managedFields
-PersistentVolume.spec capacity persistentVolumeReclaimPolicy volumeMode
+PersistentVolume.spec persistentVolumeReclaimPolicy volumeMode
 PersistentVolume.spec.claimRef apiVersion kind resourceVersion uid
 PersistentVolumeClaim.status accessModes capacity
 PersistentVolumeClaim.metadata finalizers managedFields
-PersistentVolumeClaim.spec resources
 Pod.metadata managedFields
 Pod.metadata.ownerReferences apiVersion blockOwnerDeletion uid
 Pod.spec dnsPolicy enableServiceLinks securityContext serviceAccount
@@ -48,7 +47,7 @@ Pod.spec serviceAccountName terminationGracePeriodSeconds
 Pod.spec.containers imagePullPolicy lifecycle
 Pod.spec.containers livenessProbe readinessProbe securityContext startupProbe
 Pod.spec.containers terminationMessagePath terminationMessagePolicy
-Pod.spec.containers.ports name protocol
+Pod.spec.containers.ports name
 Pod.spec.containers.volumeMounts mountPath
 Pod.spec.initContainers args command env envFrom securityContext volumeMounts
 Pod.spec.volumes.projected.sources downwardAPI secret serviceAccountToken

@@ -3,6 +3,7 @@ package dev.holdfast.cluster.object;
 import dev.holdfast.eviction.WipedNode;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.view.ClaimState;
+import dev.holdfast.view.ListedFact;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.ReportState;
@@ -51,6 +52,9 @@ public sealed interface ObservedObject {
 
     /** The Lease of {@code holdfast drain}. */
     record OfDrains(List<WipedNode> wiped) implements ObservedObject {}
+
+    /** An object of which only the commands read something. */
+    record OfListed(ListedFact fact) implements ObservedObject {}
 
     /** A policy. */
     record OfPolicy(DataPlacementPolicy policy) implements ObservedObject {}

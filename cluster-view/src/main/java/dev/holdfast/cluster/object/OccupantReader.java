@@ -3,9 +3,6 @@ package dev.holdfast.cluster.object;
 import dev.holdfast.fit.Occupant;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Reads of a core/v1 Pod what two schedulers need to share a node. */
 public final class OccupantReader {
@@ -19,7 +16,6 @@ public final class OccupantReader {
             return Optional.of(
                     new Occupant(
                             PodReader.read(pod),
-                            hostPorts(pod.at("spec")),
                             Metadata.isTrue(disruption)
                                     && disruption
                                             .at("reason")
@@ -41,24 +37,5 @@ public final class OccupantReader {
             case "SchedulerError" -> Occupant.Attempt.FAILED;
             default -> Occupant.Attempt.NONE;
         };
-    }
-
-    private static Set<String> hostPorts(Field spec) {
-        Stream<Field> sidecars =
-                spec.at("initContainers").items().stream()
-                        .filter(container -> container.at("restartPolicy").text().equals("Always"));
-        return Stream.concat(spec.at("containers").items().stream(), sidecars)
-                .flatMap(container -> container.at("ports").items().stream())
-                .filter(port -> port.at("hostPort").number(0) != 0)
-                .map(port ->
-                        port.at("hostIP")
-                                        .nonEmptyText()
-                                        .filter(address -> !address.equals("0.0.0.0"))
-                                        .orElse("")
-                                + "/"
-                                + port.at("protocol").nonEmptyText().orElse("TCP")
-                                + "/"
-                                + port.at("hostPort").number(0))
-                .collect(Collectors.toSet());
     }
 }

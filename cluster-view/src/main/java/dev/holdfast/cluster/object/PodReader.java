@@ -56,11 +56,12 @@ public final class PodReader {
         List<PodState.Mount> mounts = mounts(spec, name);
         long changed = Metadata.seconds(ready.at("lastTransitionTime"));
         long created = Metadata.seconds(metadata.at("creationTimestamp"));
+        Map<String, String> labels = SharedValues.of(Map.copyOf(metadata.at("labels").texts()));
         return new PodState(
                 namespace,
                 name,
                 metadata.at("uid").text(),
-                SharedValues.of(Map.copyOf(metadata.at("labels").texts())),
+                labels,
                 annotations(metadata),
                 owner(metadata),
                 node,
@@ -82,7 +83,7 @@ public final class PodReader {
                 SharedValues.of(spec.at("schedulerName").nonEmptyText().orElse(Schedulers.DEFAULT)),
                 isMarked(spec),
                 isLocated(metadata),
-                NeedsReader.read(spec, mounts.isEmpty() ? paths : HostPaths.NONE),
+                NeedsReader.read(spec, labels, mounts.isEmpty() ? paths : HostPaths.NONE),
                 Software.UNREAD);
     }
 

@@ -31,14 +31,15 @@ public final class PodRequests {
             }
         }
         most.forEach((resource, amount) -> sum.merge(resource, amount, Math::max));
-        sum.putAll(requests(spec));
+        amounts(spec.at("resources").at("limits")).forEach(sum::putIfAbsent);
+        sum.putAll(amounts(spec.at("resources").at("requests")));
         add(sum, amounts(spec.at("overhead")));
         sum.merge("pods", 1000L, Long::sum);
         sum.values().removeIf(amount -> amount == 0);
         return Map.copyOf(sum);
     }
 
-    /** What a container, or the pod as a whole, requests; a limit stands for a missing request. */
+    /** What a container requests; a limit stands for a missing request. */
     private static Map<String, Long> requests(Field of) {
         Map<String, Long> amounts = amounts(of.at("resources").at("limits"));
         amounts.putAll(amounts(of.at("resources").at("requests")));
@@ -57,6 +58,11 @@ public final class PodRequests {
                 .forEach((resource, text) ->
                         amounts.put(resource, amount(quantities.at(resource), text)));
         return amounts;
+    }
+
+    /** One quantity, in thousandths; 0 if it is absent. */
+    public static long amount(Field field) {
+        return field.isPresent() ? amount(field, String.valueOf(field.value())) : 0;
     }
 
     private static long amount(Field field, String text) {

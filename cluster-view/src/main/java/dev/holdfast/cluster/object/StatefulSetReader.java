@@ -37,7 +37,13 @@ final class StatefulSetReader {
             // A template takes the place of a volume of its name.
             mounts.removeIf(mount -> mount.volume().equals(volume));
             mounts.add(new PodState.Mount(volume, volume + "-" + StatefulSetState.POD));
-            claims.add(claim(namespace, volume + "-" + StatefulSetState.POD, labels, claim, false));
+            claims.add(
+                    ClaimReader.made(
+                            namespace,
+                            volume + "-" + StatefulSetState.POD,
+                            labels,
+                            claim.at("spec"),
+                            false));
             bindsToExistingOnly(claim.at("spec"), volume, notModelled);
         }
         for (Field volume : spec.at("template").at("spec").at("volumes").items()) {
@@ -46,7 +52,12 @@ final class StatefulSetReader {
                 String name = volume.at("name").text();
                 Map<String, String> labels = claim.at("metadata").at("labels").texts();
                 claims.add(
-                        claim(namespace, StatefulSetState.POD + "-" + name, labels, claim, true));
+                        ClaimReader.made(
+                                namespace,
+                                StatefulSetState.POD + "-" + name,
+                                labels,
+                                claim.at("spec"),
+                                true));
                 bindsToExistingOnly(claim.at("spec"), name, notModelled);
             }
         }
@@ -69,7 +80,9 @@ final class StatefulSetReader {
                                     needs.storesOnNode(),
                                     needs.storesInPod() && mounts.isEmpty(),
                                     needs.emptyDir(),
-                                    needs.priority());
+                                    needs.priority(),
+                                    needs.near(),
+                                    needs.hostPorts());
                 }),
                 claims,
                 parked(statefulSet),
@@ -85,7 +98,7 @@ final class StatefulSetReader {
     }
 
     /** What a StatefulSet says about its data goes for its pods, and needs no restart of them. */
-    private static Map<String, String> annotations(Field statefulSet, PodState template) {
+    static Map<String, String> annotations(Field statefulSet, PodState template) {
         Map<String, String> all = new HashMap<>(template.annotations());
         for (String key : List.of(WellKnown.DATA, WellKnown.MOVE_BACK, WellKnown.MAY_PAUSE)) {
             if (statefulSet.at("metadata").at("annotations").at(key).value() instanceof String value
@@ -96,28 +109,13 @@ final class StatefulSetReader {
         return all;
     }
 
-    private static ClaimState claim(
-            String namespace,
-            String name,
-            Map<String, String> labels,
-            Field claim,
-            boolean ephemeral) {
-        return new ClaimState(
-                namespace,
-                name,
-                labels,
-                Optional.empty(),
-                claim.at("spec").at("storageClassName").nonEmptyText(),
-                ephemeral);
-    }
-
     /** Such a claim gets one of the volumes that are there, and nobody can tell which. */
     private static void bindsToExistingOnly(Field spec, String volume, List<String> notModelled) {
         boolean noClass =
                 spec.at("storageClassName").isPresent()
                         && spec.at("storageClassName").text().isEmpty();
         if (noClass || spec.at("selector").isPresent() || spec.at("volumeName").isPresent()) {
-            notModelled.add("which of the existing volumes its volume " + volume + " gets");
+            notModelled.add(PodNeeds.choiceOf(volume));
         }
     }
 

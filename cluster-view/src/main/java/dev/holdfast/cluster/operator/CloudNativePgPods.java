@@ -124,6 +124,9 @@ final class CloudNativePgPods {
         Field template = storage.at("pvcTemplate");
         Field own = storage.at("storageClass");
         Field storageClass = own.isPresent() ? own : template.at("storageClassName");
-        pod.claims().add(Claim.of(volume, name -> name + suffix, storageClass, template));
+        pod.claims()
+                .add(
+                        Claim.of(volume, name -> name + suffix, storageClass, template)
+                                .sized(storage.at("size")));
     }
 }

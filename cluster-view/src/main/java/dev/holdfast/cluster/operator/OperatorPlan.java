@@ -5,11 +5,12 @@ import dev.holdfast.cluster.object.MalformedObjectException;
 import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.cluster.object.ObjectReader;
 import dev.holdfast.cluster.object.ObservedObject;
+import dev.holdfast.cluster.object.PodRequests;
 import dev.holdfast.cluster.storage.StorageReader;
+import dev.holdfast.view.AccessModes;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
-import dev.holdfast.view.PodNeeds;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.Rollout;
@@ -148,29 +149,10 @@ final class OperatorPlan {
             } else {
                 Map<String, String> labels = new HashMap<>(now.labels());
                 labels.putAll(made.labels());
-                PodState kept = differs(now, made) ? recreated(now, made) : now;
+                PodState kept = now.differsFrom(made) ? recreated(now, made) : now;
                 changes.add(new Change.PodPut(kept.with(pod -> pod.labels = labels)));
             }
         }
-    }
-
-    /** Admission adds labels, tolerations and sidecars, so a pod may have more than was made. */
-    private static boolean differs(PodState now, PodState made) {
-        PodNeeds has = now.needs();
-        PodNeeds needs = made.needs();
-        return made.labels().entrySet().stream()
-                        .anyMatch(label ->
-                                !now.labels()
-                                        .getOrDefault(label.getKey(), label.getValue())
-                                        .equals(label.getValue()))
-                || needs.requests().entrySet().stream()
-                        .anyMatch(one ->
-                                one.getValue() > has.requests().getOrDefault(one.getKey(), 0L))
-                || !needs.apart().equals(has.apart())
-                || !has.spread().containsAll(needs.spread())
-                || !has.notModelled().containsAll(needs.notModelled())
-                || !made.constraints().affinity().equals(now.constraints().affinity())
-                || !now.constraints().tolerations().containsAll(made.constraints().tolerations());
     }
 
     /** A pod that is recreated keeps its claims. */
@@ -199,10 +181,16 @@ final class OperatorPlan {
                         new ClaimState(
                                 database.namespace(),
                                 name,
+                                "",
                                 Map.of(),
                                 Optional.empty(),
+                                Optional.empty(),
                                 claim.storageClass().nonEmptyText(),
-                                false)));
+                                false,
+                                0,
+                                AccessModes.UNKNOWN,
+                                false,
+                                new ClaimState.Request(PodRequests.amount(claim.size()), false))));
     }
 
     private PodState pod(PodState.Owner owner, String name, PodTemplate template) {

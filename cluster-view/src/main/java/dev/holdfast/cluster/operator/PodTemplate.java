@@ -22,7 +22,12 @@ final class PodTemplate {
      * @param storageClass absent for the default one
      * @param chooses whether it asks for certain volumes that are there
      */
-    record Claim(String volume, UnaryOperator<String> name, Field storageClass, boolean chooses) {
+    record Claim(
+            String volume,
+            UnaryOperator<String> name,
+            Field storageClass,
+            boolean chooses,
+            Field size) {
         /** Of the spec of a PersistentVolumeClaim. */
         static Claim of(String volume, UnaryOperator<String> name, Field storageClass, Field spec) {
             boolean noClass = storageClass.isPresent() && storageClass.text().isEmpty();
@@ -30,9 +35,13 @@ final class PodTemplate {
                     volume,
                     name,
                     storageClass,
-                    noClass
-                            || spec.at("selector").isPresent()
-                            || spec.at("volumeName").isPresent());
+                    noClass || spec.at("selector").isPresent() || spec.at("volumeName").isPresent(),
+                    spec.at("resources").at("requests").at("storage"));
+        }
+
+        /** The same with the size that an operator's own field gives, if it does. */
+        Claim sized(Field given) {
+            return given.isPresent() ? new Claim(volume, name, storageClass, chooses, given) : this;
         }
     }
 

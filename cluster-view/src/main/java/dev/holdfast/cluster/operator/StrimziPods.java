@@ -242,6 +242,9 @@ final class StrimziPods {
         if (!storage.at("overrides").items().isEmpty()) {
             reconciler.unknown(storage.at("overrides").path() + " is not checked");
         }
-        pod.claims().add(Claim.of(volume, its -> volume + "-" + its, storage.at("class"), storage));
+        pod.claims()
+                .add(
+                        Claim.of(volume, its -> volume + "-" + its, storage.at("class"), storage)
+                                .sized(storage.at("size")));
     }
 }

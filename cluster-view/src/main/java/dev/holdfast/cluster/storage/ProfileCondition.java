@@ -1,6 +1,7 @@
 package dev.holdfast.cluster.storage;
 
 import dev.holdfast.policy.document.ValuePath;
+import dev.holdfast.policy.document.YamlFlags;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -76,10 +77,10 @@ public record ProfileCondition(
             return hasNone.isPresent();
         }
         if (in.isPresent()) {
-            return in.get().contains(path.text(tree));
+            return has(in.get(), path.text(tree));
         }
         if (notIn.isPresent()) {
-            return !notIn.get().contains(path.text(tree));
+            return !has(notIn.get(), path.text(tree));
         }
         if (startsWith.isPresent()) {
             return startsWith.get().stream().anyMatch(path.text(tree)::startsWith);
@@ -102,5 +103,11 @@ public record ProfileCondition(
             case Map<?, ?> fields -> fields.isEmpty();
             default -> false;
         };
+    }
+
+    /** YAML has three spellings of each truth value. */
+    private static boolean has(Collection<String> values, String text) {
+        return values.contains(text)
+                || YamlFlags.of(text).filter(flag -> values.contains(flag.toString())).isPresent();
     }
 }

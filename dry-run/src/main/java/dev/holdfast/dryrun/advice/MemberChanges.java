@@ -10,21 +10,27 @@ import dev.holdfast.eviction.LeftClaims;
 import dev.holdfast.eviction.Rebuild;
 import dev.holdfast.policy.DomainValue;
 import dev.holdfast.reason.Kubectl;
+import dev.holdfast.replica.DataVolume;
 import dev.holdfast.replica.RoleHealth;
+import dev.holdfast.report.Member;
 import dev.holdfast.status.Survival.GoalReport;
+import dev.holdfast.view.ApiPromotion;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.Topology;
+import dev.holdfast.view.VolumeState;
 import dev.holdfast.whatif.PodPlaces;
 import dev.holdfast.whatif.Unparking;
 import dev.holdfast.whatif.WhatIf;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +57,7 @@ final class MemberChanges {
                                 RoleHealth.isHealthy(trial.view(), pod)
                                         && WhatIf.moves(pod)
                                         && isHit(trial, pod, goal))
+                        .sorted(Comparator.comparing(pod -> isPrimary(trial, pod)))
                         .limit(MOST)
                         .toList();
         boolean failover = trial.goals().get(goal).goal().afterFailover();
@@ -64,10 +71,82 @@ final class MemberChanges {
                         Stream.of(members)
                                 .flatMap(all -> startTogether(trial, all).stream())
                                 .map(start -> CatchingUp.after(trial, start)),
+                        nodesOfCopies(trial, members),
                         hit.stream().filter(_ -> failover).flatMap(pod -> spareNodes(trial, pod)),
+                        hit.stream()
+                                .filter(_ -> !failover)
+                                .flatMap(pod -> withCopies(trial, pod, goal)),
                         hit.stream().flatMap(pod -> move(trial, pod)))
                 .reduce(Stream::concat)
                 .orElseThrow();
+    }
+
+    /** To move or empty a standby helps as much, and costs no write. */
+    private static boolean isPrimary(AdviceTrial trial, PodState pod) {
+        @Nullable ApiPromotion how =
+                trial.view()
+                        .facts(pod.namespace())
+                        .needs()
+                        .promotions()
+                        .get(trial.policy().policy().key());
+        return (how != null && how.primaries().contains(pod.name()))
+                || trial.view().reportsOf(pod).stream()
+                        .flatMap(report -> Stream.ofNullable(report.member(pod.name())))
+                        .anyMatch(Member::leads)
+                || pod.labels().entrySet().stream()
+                        .anyMatch(label ->
+                                label.getKey().matches("(?i).*(role|component)")
+                                        && label.getValue().matches("(?i)primary|master|leader"));
+    }
+
+    /**
+     * Each node that is down with a copy of the members' volumes, back, and its copies in sync
+     * again.
+     */
+    private static Stream<Option> nodesOfCopies(AdviceTrial trial, List<PodState> members) {
+        Map<String, List<Change>> synced = new TreeMap<>();
+        for (PodState pod : trial.view().allReady() ? List.<PodState>of() : members) {
+            for (DataVolume data : DataVolume.allOf(trial.view(), pod)) {
+                @Nullable VolumeState volume = data.volume();
+                if (volume != null
+                        && !data.isDeclared()
+                        && volume.copies() instanceof VolumeState.Copies.Listed listed) {
+                    for (VolumeState.Copy copy : listed.copies()) {
+                        boolean catchesUp =
+                                copy.state() != VolumeState.Copy.State.TieBreaker
+                                        && listed.living(trial.view()) > 0;
+                        synced.computeIfAbsent(copy.node(), _ -> new ArrayList<>())
+                                .add(
+                                        new Change.VolumePut(
+                                                catchesUp
+                                                        ? volume.withCopies(
+                                                                listed.withCurrent(copy.node()))
+                                                        : volume));
+                    }
+                }
+            }
+        }
+        return synced.keySet().stream()
+                .flatMap(name -> Stream.ofNullable(trial.view().node(name)))
+                .filter(node -> !node.ready() && !node.isOutOfService())
+                .limit(MOST)
+                .map(node ->
+                        restored(trial, node.withoutStorage(List.of()))
+                                .and(
+                                        new Option(
+                                                List.of(),
+                                                synced.getOrDefault(node.name(), List.of()))));
+    }
+
+    /** A member whose copies are lost with it gains only where a copy goes first. */
+    private Stream<Option> withCopies(AdviceTrial trial, PodState pod, int goal) {
+        return NewCopies.outside(trial, pod, goal)
+                .flatMap(copies -> {
+                    AdviceTrial copied = trial.with(copies);
+                    return onBest(copied, pod, places.of(copied.view(), pod))
+                            .map(copies::and)
+                            .stream();
+                });
     }
 
     /** Each member that runs, on a better node with its volumes. */

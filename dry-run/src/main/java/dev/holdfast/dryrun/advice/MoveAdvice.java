@@ -2,11 +2,15 @@ package dev.holdfast.dryrun.advice;
 
 import dev.holdfast.dryrun.advice.AdviceStep.Action;
 import dev.holdfast.eviction.DisruptionBudgets;
+import dev.holdfast.eviction.Eviction;
+import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.fit.NodeFit;
+import dev.holdfast.move.Moves;
 import dev.holdfast.move.check.MoveCheck;
 import dev.holdfast.move.check.MoveDecision;
 import dev.holdfast.reason.HoldfastCommand;
 import dev.holdfast.view.PodState;
+import dev.holdfast.view.Schedulers;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -34,6 +38,13 @@ final class MoveAdvice {
                 .of(pod)) {
             case MoveDecision.Go go when go.claims().isEmpty() != empties -> with(step, go);
             case MoveDecision.Go _ -> step;
+            case MoveDecision.Refused refused
+                    when refused.cause() == MoveDecision.Cause.UNSTEERED
+                            && !empties
+                            && isLedByScores(before, pod, places) ->
+                    step.but(
+                            "Delete the pod, if holdfast drain-check %s still allows that. Its policy only warns, so the new node is likely, and not certain."
+                                    .formatted(pod.key()));
             case MoveDecision.Refused refused -> explains ? step.but(sentence(refused)) : step;
         };
     }
@@ -58,5 +69,19 @@ final class MoveAdvice {
                         refused.toDo().isEmpty()
                                 ? ""
                                 : " To do: " + refused.toDo().getFirst().text() + ".");
+    }
+
+    /** A stored policy scores the next pod, also where it refuses nothing. */
+    private static boolean isLedByScores(AdviceTrial before, PodState pod, AdvicePlaces places) {
+        EvictionAnswer eviction = Eviction.of(before.view(), pod, places.now());
+        return !before.policy().isEnforced()
+                && (!before.policy().policy().generated()
+                        || before.policy().policy().kept().isPresent())
+                && Schedulers.usualIn(before.view()).willAskAbout(pod)
+                && Moves.isModelled(pod)
+                && pod.owner().isPresent()
+                && !pod.claims().isEmpty()
+                && eviction.allowed()
+                && eviction.warnings().isEmpty();
     }
 }

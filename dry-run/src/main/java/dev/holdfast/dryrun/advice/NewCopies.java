@@ -13,6 +13,7 @@ import dev.holdfast.view.PodState;
 import dev.holdfast.view.Topology;
 import dev.holdfast.view.VolumeState;
 import dev.holdfast.view.VolumeState.Copies.Listed;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -20,6 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** More copies for replicated volumes that a failure takes. */
@@ -54,10 +56,7 @@ final class NewCopies {
     private static Optional<Option> next(AdviceTrial trial, int goal) {
         ClusterView view = trial.view();
         GoalReport report = trial.goals().get(goal);
-        Predicate<String> lost =
-                node ->
-                        report.breakingFailure().orElse(List.of()).stream()
-                                .anyMatch(value -> isIn(trial, node, value));
+        Predicate<String> lost = lost(trial, goal);
         for (PodState pod : trial.failing(goal)) {
             if (!report.goal().afterFailover() && pod.node().filter(lost).isPresent()) {
                 continue;
@@ -86,6 +85,56 @@ final class NewCopies {
             }
         }
         return Optional.empty();
+    }
+
+    private static Predicate<String> lost(AdviceTrial trial, int goal) {
+        return node ->
+                trial.goals().get(goal).breakingFailure().orElse(List.of()).stream()
+                        .anyMatch(value -> isIn(trial, node, value));
+    }
+
+    /**
+     * A copy of each volume of a member that the goal's breaking failure takes whole, away from the
+     * other members.
+     */
+    static Stream<Option> outside(AdviceTrial trial, PodState pod, int goal) {
+        ClusterView view = trial.view();
+        Predicate<String> lost = lost(trial, goal);
+        List<NodeState> taken =
+                trial.failing(goal).stream()
+                        .flatMap(member -> member.node().map(view::node).stream())
+                        .toList();
+        Predicate<String> hasMember =
+                name -> taken.stream().anyMatch(node -> node.name().equals(name));
+        Predicate<String> nearMember =
+                name ->
+                        taken.stream()
+                                .anyMatch(node ->
+                                        zone(node)
+                                                .equals(
+                                                        zone(
+                                                                Objects.requireNonNull(
+                                                                        view.node(name)))));
+        List<Option> copies = new ArrayList<>();
+        for (DataVolume data : DataVolume.allOf(view, pod)) {
+            @Nullable VolumeState volume = data.volume();
+            if (volume != null
+                    && !data.isDeclared()
+                    && !data.isPinned()
+                    && volume.copies() instanceof Listed listed
+                    && listed.living(view) > 0
+                    && listed.serving().allMatch(lost)) {
+                target(view, volume, listed, lost.or(nearMember))
+                        .or(() -> target(view, volume, listed, lost.or(hasMember)))
+                        .ifPresent(node ->
+                                copies.add(
+                                        option(
+                                                data,
+                                                volume.withCopies(listed.withCurrent(node.name())),
+                                                node)));
+            }
+        }
+        return copies.stream().reduce(Option::and).stream();
     }
 
     private static boolean isIn(AdviceTrial trial, String node, DomainValue value) {

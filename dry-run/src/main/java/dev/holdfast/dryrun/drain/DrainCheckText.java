@@ -1,5 +1,6 @@
 package dev.holdfast.dryrun.drain;
 
+import dev.holdfast.dryrun.survive.UnknownWorkload;
 import dev.holdfast.dryrun.text.Lines;
 import dev.holdfast.policy.PolicyStatus;
 import dev.holdfast.presets.discovery.Evidence;
@@ -53,7 +54,7 @@ public final class DrainCheckText {
                 .filter(note -> verbose || !check.asides().contains(note))
                 .forEach(note -> lines.add("", note));
         if (check.verdict() == PolicyStatus.Result.UNKNOWN && !check.annotations().isEmpty()) {
-            lines.add("", "If a workload needs a majority, say so:");
+            lines.add("", UnknownWorkload.HOW_TO_SAY);
             check.annotations().forEach(command -> lines.command("  " + command));
         }
         check.unasked().ifPresent(note -> lines.add("", note));

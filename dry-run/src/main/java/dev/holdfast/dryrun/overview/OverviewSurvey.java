@@ -18,6 +18,7 @@ import dev.holdfast.status.RemainingService;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.ControlPlaneNodes;
 import dev.holdfast.view.DatabaseNeed;
+import dev.holdfast.view.NeededPods;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
@@ -170,6 +171,10 @@ final class OverviewSurvey {
                                     .equals(RemainingService.AFTER_NODE.of(view, key)))
                     .forEach(places::add);
         }
+        NeededPods.of(view, policy).stream()
+                .filter(pods -> pods.purpose() == NeededPods.Purpose.CLIENTS)
+                .flatMap(pods -> pods.in(view, policy).stream())
+                .forEach(pod -> pod.node().ifPresent(places::add));
         places.retainAll(zoneOf.keySet());
         return places;
     }

@@ -55,6 +55,7 @@ final class PlacementAnswer {
     private final Manifests applied;
     private final Spec spec;
     private final Databases before;
+    private final PlannedWorkloads workloads;
     private final PlanObjections objections = new PlanObjections();
     private final Map<String, Member> members = new LinkedHashMap<>();
 
@@ -62,6 +63,7 @@ final class PlacementAnswer {
         this.situation = applied.resources().map(situation::with).orElse(situation);
         this.applied = applied;
         this.spec = spec;
+        this.workloads = new PlannedWorkloads(this.situation, applied, objections);
         this.before = situation.databases(situation.view());
     }
 
@@ -71,23 +73,39 @@ final class PlacementAnswer {
             changed = WhatIf.applied(changed, change);
         }
         List<Problem> problems = new ArrayList<>();
-        PlanScope scope = PlanScope.of(changed, situation.everyPod(), applied, spec, problems);
+        PlanScope named =
+                PlanScope.of(changed, before, situation.everyPod(), applied, spec, problems);
         if (!problems.isEmpty()) {
             return new Conclusion.Refused(problems);
         }
         PlannedResize resizing = new PlannedResize(situation, objections);
-        ClusterView scaled = resizing.of(changed, scope);
-        resizing.gone().stream().sorted(IN_TURN).forEach(pod -> members.put(pod.key(), gone(pod)));
+        ClusterView scaled = workloads.added(resizing.of(changed, named));
+        Stream.concat(
+                        resizing.gone().stream(),
+                        applied.workloads().stream().flatMap(each -> each.leaving().stream()))
+                .sorted(IN_TURN)
+                .forEach(pod -> members.put(pod.key(), gone(pod)));
         Databases databases =
                 scaled == situation.view() && applied.resources().isEmpty()
                         ? before
                         : situation.databases(scaled);
-        Set<String> policies = policies(databases, scope);
+        PlanScope scope = workloads.widened(named, databases, spec.subject().isPresent());
+        List<PlacementReview.AppliedObject> objects =
+                ManifestAccounts.of(applied, databases.view(), scope, objections);
+        Set<String> policies = scope.isOnlyPlacement() ? Set.of() : policies(databases, scope);
         ClusterView placed = place(databases, scope, policies);
         ClusterView after = WhatIf.lost(placed, scope.lost());
+        if (!applied.workloads().isEmpty()) {
+            workloads
+                    .place(
+                            WhatIf.drained(databases.view(), scope.troubled()),
+                            WhatIf.drained(after, scope.lost()),
+                            scope)
+                    .forEach(member -> members.put(member.name(), member));
+        }
         replace(databases, after, scope, policies);
         PlacementStatus status = new PlacementStatus(situation, spec, before, objections, members);
-        return new Conclusion.Answered(status.of(databases, after, scope, policies));
+        return new Conclusion.Answered(status.of(databases, after, scope, policies).with(objects));
     }
 
     private static Member gone(PodState pod) {
@@ -108,6 +126,8 @@ final class PlacementAnswer {
         Set<String> open = new TreeSet<>();
         List<PodState> pods = new ArrayList<>();
         view.forEachPod(pods::add);
+        Set<String> onlyPlaced = workloads.pods();
+        pods.removeIf(pod -> onlyPlaced.contains(pod.key()));
         for (StatefulSetState statefulSet : EmptyStatefulSets.of(view)) {
             pods.add(statefulSet.pod(0));
             if (!scope.lost().isEmpty()) {
@@ -130,7 +150,10 @@ final class PlacementAnswer {
                         && !pod.finished()
                         && (!pod.claims().isEmpty() || view.policiesOf(pod).isEmpty())
                         && !scope.isEverything()) {
-                    open.add(pod.namespace() + "/" + pod.owner().orElseThrow().name());
+                    open.add(
+                            pod.namespace()
+                                    + "/"
+                                    + pod.owner().map(PodState.Owner::name).orElse(pod.name()));
                 }
             }
         }

@@ -7,6 +7,7 @@ import dev.holdfast.policy.Schema;
 import dev.holdfast.policy.document.Problem;
 import dev.holdfast.policy.document.RecordDocument;
 import dev.holdfast.presets.discovery.ReportUse;
+import dev.holdfast.view.ManifestObject;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,7 +34,7 @@ public record PlacementReview(
     public static final String PATH = "/apis/" + API_VERSION + "/placementreviews";
 
     /** So many pods of StatefulSets are placed for one question; each costs milliseconds. */
-    static final int MOST_PODS = 1000;
+    public static final int MOST_PODS = 1000;
 
     /** Reads questions. */
     public static final RecordDocument<PlacementReview> DOCUMENT =
@@ -58,7 +59,7 @@ public record PlacementReview(
                     @Schema.Free
                     Optional<Map<String, Object>> state,
             @Doc(
-                            "An object or a List of objects that are taken as applied: StatefulSets, resources of"
+                            "An object or a List of objects that are taken as applied: StatefulSets, Deployments, Jobs, Pods, resources of"
                                     + " CloudNativePG, Strimzi and ECK, ConfigMaps, policies, nodes, StorageClasses or claims.")
                     @Schema.Free
                     Optional<Map<String, Object>> apply,
@@ -83,7 +84,8 @@ public record PlacementReview(
     }
 
     /** A database. */
-    @Doc("A StatefulSet, or another object that controls pods.")
+    @Doc(
+            "A StatefulSet, another object that controls pods, or a database by the name that answers print.")
     public record Subject(
             @Doc("Its namespace.") @Schema.Default("\"default\"") @Schema.Size(min = 1, max = 63)
                     String namespace,
@@ -191,7 +193,10 @@ public record PlacementReview(
                     List<ReportUse> reports,
             @Doc(
                             "What the answer assumes without reports, and how to get them. Only with `?fields=all`.")
-                    Optional<String> unasked) {
+                    Optional<String> unasked,
+            @Doc("Each object of `apply`, and what became of it. Only with `?fields=all`.")
+                    @Schema.Size(max = 100_000)
+                    List<AppliedObject> objects) {
         public Status {
             operated = List.copyOf(operated);
             reports = List.copyOf(reports);
@@ -202,6 +207,43 @@ public record PlacementReview(
             goals = List.copyOf(goals);
             notModelled = List.copyOf(notModelled);
             assumed = List.copyOf(assumed);
+            objects = List.copyOf(objects);
+        }
+
+        /** The same answer with these objects. */
+        public Status with(List<AppliedObject> all) {
+            return new Status(
+                    verdict,
+                    summary,
+                    next,
+                    members,
+                    goals,
+                    notModelled,
+                    assumed,
+                    commands,
+                    evictions,
+                    notes,
+                    moreReasons,
+                    operated,
+                    evidence,
+                    reports,
+                    unasked,
+                    all);
+        }
+    }
+
+    /** One object of the question. */
+    @Doc("An object of `apply`.")
+    public record AppliedObject(
+            @Doc("Its kind.") @Schema.Required String kind,
+            @Doc("`NAMESPACE/NAME`, or only the name.") @Schema.Required String name,
+            @Doc(
+                            "`planned`: its pods get nodes. `used`: it changes the cluster. `unrelated`: it is of no concern to placement. `unplanned`: it makes or limits pods, and is left out.")
+                    @Schema.Required
+                    String use) {
+        /** The same as the engine has it. */
+        public static AppliedObject of(ManifestObject object) {
+            return new AppliedObject(object.kind(), object.name(), object.use().name());
         }
     }
 

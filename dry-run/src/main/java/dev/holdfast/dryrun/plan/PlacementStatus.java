@@ -181,7 +181,7 @@ record PlacementStatus(
         }
     }
 
-    private static boolean isGeneral(Databases databases, String policy) {
+    static boolean isGeneral(Databases databases, String policy) {
         Databases.@Nullable Known known = databases.known().get(policy);
         return known != null && known.origin() == Databases.Origin.GENERAL;
     }

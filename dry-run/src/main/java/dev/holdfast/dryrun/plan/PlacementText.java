@@ -11,7 +11,9 @@ import dev.holdfast.dryrun.plan.PlacementReview.Status;
 import dev.holdfast.dryrun.text.Lines;
 import dev.holdfast.dryrun.text.Lines.Cell;
 import dev.holdfast.policy.PolicyStatus.Result;
+import dev.holdfast.policy.document.Printable;
 import dev.holdfast.reason.ToDo;
+import dev.holdfast.view.ManifestObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +52,7 @@ public final class PlacementText {
                             rows(status.goals()));
         }
         lines.gap();
+        objects(status, lines);
         status.assumed().forEach(assumed -> lines.add("", "Assumed: " + assumed));
         status.unasked().ifPresent(note -> lines.add("", note));
         status.evidence().ifPresent(evidence -> lines.add("", "Evidence: " + evidence + "."));
@@ -113,5 +116,25 @@ public final class PlacementText {
                     case UNKNOWN -> "?";
                 };
         return Cell.of(word, result);
+    }
+
+    private static void objects(Status status, Lines lines) {
+        for (ManifestObject.Use use : ManifestObject.Use.values()) {
+            List<String> names =
+                    status.objects().stream()
+                            .filter(each -> each.use().equals(use.name()))
+                            .map(each -> each.kind() + " " + each.name())
+                            .toList();
+            String title =
+                    switch (use) {
+                        case planned -> "Planned";
+                        case used -> "Used";
+                        case unrelated -> "Of no concern to placement";
+                        case unplanned -> "Not planned";
+                    };
+            if (!names.isEmpty()) {
+                lines.add("", title + ": " + Printable.escape(String.join(", ", names)) + ".");
+            }
+        }
     }
 }

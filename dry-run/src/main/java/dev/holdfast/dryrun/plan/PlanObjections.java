@@ -23,6 +23,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Collects what speaks against a yes while a {@link PlacementReview} is answered. */
 final class PlanObjections {
@@ -54,6 +56,37 @@ final class PlanObjections {
     void add(boolean certain, String cause, Optional<ToDo> help) {
         (certain ? against : unknown).add(cause);
         help.ifPresent((certain ? next : nextIfUnknown)::add);
+    }
+
+    /** Makes unknown of a no that another order of the pods may avoid. */
+    void weaken() {
+        unknown.addAll(against);
+        nextIfUnknown.addAll(next);
+        against.clear();
+        next.clear();
+    }
+
+    /**
+     * Takes over what was found about the nodes of one workload.
+     *
+     * @param doubts whether its doubts count; else they are only told
+     */
+    void adopt(PlanObjections other, String workload, boolean doubts) {
+        against.addAll(other.against);
+        next.addAll(other.next);
+        assumed.addAll(other.assumed);
+        if (doubts) {
+            unknown.addAll(other.unknown);
+            nextIfUnknown.addAll(other.nextIfUnknown);
+            notModelled.addAll(other.notModelled);
+        } else {
+            Stream.concat(
+                            other.unknown.stream(),
+                            other.notModelled.stream().map(what -> "not checked: " + what))
+                    .findFirst()
+                    .ifPresent(doubt ->
+                            assume("The pods of %s find nodes (%s).".formatted(workload, doubt)));
+        }
     }
 
     /** Something that is not known, as a clause. */
@@ -271,7 +304,8 @@ final class PlanObjections {
                 scope.rollouts().stream().map(Rollout::key).toList(),
                 evidence.map(Evidence::toString),
                 reports,
-                unasked);
+                unasked,
+                List.of());
     }
 
     /** {@link Status#moreReasons} has the rest. */
@@ -296,6 +330,9 @@ final class PlanObjections {
             return "the stop of %s is allowed. Its claims keep the data, and it is down until its members run again"
                     .formatted(who);
         }
+        if (scope.isOnlyPlacement()) {
+            return "every pod of %s has a node. No policy says what it must survive".formatted(who);
+        }
         if (!outages.isEmpty()) {
             return "%s keeps what its policy asks for without %s, but %s"
                     .formatted(who, named(lose), String.join("; ", outages));
@@ -314,6 +351,23 @@ final class PlanObjections {
         return (placed == 0 ? "" : "every member has a node, and ")
                 + who
                 + " survives the loss of "
-                + String.join(" or ", survived);
+                + failures(survived);
+    }
+
+    /** Those after which it fails over stand together. */
+    private static String failures(Set<String> survived) {
+        String later = Wording.AFTER_FAILOVER;
+        String atOnce =
+                survived.stream()
+                        .filter(each -> !each.endsWith(later) && !survived.contains(each + later))
+                        .collect(Collectors.joining(" or "));
+        String after =
+                survived.stream()
+                        .filter(each -> each.endsWith(later))
+                        .map(each -> each.replace(later, ""))
+                        .collect(Collectors.joining(" or "));
+        return after.isEmpty()
+                ? atOnce
+                : (atOnce.isEmpty() ? "" : atOnce + ", and that of ") + after + later;
     }
 }

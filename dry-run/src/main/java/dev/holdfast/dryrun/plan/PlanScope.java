@@ -4,6 +4,7 @@ import dev.holdfast.dryrun.plan.PlacementReview.Spec;
 import dev.holdfast.dryrun.plan.PlacementReview.Subject;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.policy.document.Problem;
+import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
@@ -12,10 +13,12 @@ import dev.holdfast.view.Rollout;
 import dev.holdfast.view.StatefulSetState;
 import dev.holdfast.whatif.WhatIf;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,12 +29,14 @@ import org.jspecify.annotations.Nullable;
  * @param rollouts what operators do to the databases that are asked about
  * @param names of what is asked about, {@code namespace/name}; empty: all databases
  * @param owners what controls its pods, {@code namespace/name}
+ * @param pods further pods of it, {@code namespace/name}
  */
 record PlanScope(
         List<StatefulSetState> statefulSets,
         List<Rollout> rollouts,
         Set<String> names,
         Set<String> owners,
+        Set<String> pods,
         List<NodeState> drained,
         List<NodeState> lost) {
     private static final int NAMED = 10;
@@ -45,12 +50,14 @@ record PlanScope(
      */
     static PlanScope of(
             ClusterView view,
+            Databases before,
             boolean everyPod,
             Manifests applied,
             Spec spec,
             List<Problem> problems) {
         List<StatefulSetState> statefulSets = new ArrayList<>();
         Set<String> owners = new TreeSet<>();
+        Set<String> members = new TreeSet<>();
         List<Rollout> rollouts =
                 applied.rollouts().stream()
                         .filter(one -> spec.subject().filter(it -> !isAbout(one, it)).isEmpty())
@@ -62,23 +69,32 @@ record PlanScope(
                     owners.add(statefulSet.key());
                 }
             }
-        } else if (rollouts.isEmpty()) {
+        } else if (rollouts.isEmpty() && !isWorkload(view, applied, spec.subject().get())) {
             Subject subject = spec.subject().get();
             owners.add(subject.toString());
             @Nullable StatefulSetState statefulSet =
                     view.owner(subject.namespace(), subject.name());
             if (statefulSet != null) {
                 statefulSets.add(statefulSet);
+            } else if (!hasPods(view, subject) && !membersOf(view, before, subject).isEmpty()) {
+                List<PodState> found = membersOf(view, before, subject);
+                found.forEach(pod -> members.add(pod.key()));
+                view.statefulSets(subject.namespace()).stream()
+                        .filter(set -> found.stream().anyMatch(set::owns))
+                        .sorted(Comparator.comparing(StatefulSetState::name))
+                        .forEach(statefulSets::add);
             } else if (!hasPods(view, subject)) {
                 problems.add(
                         new Problem(
                                 "spec.subject",
                                 "there is no StatefulSet "
                                         + subject
+                                        + ", and no database of that name"
                                         + (everyPod ? "" : "; not all namespaces were read")));
             }
         }
         Set<String> names = new TreeSet<>(owners);
+        statefulSets.forEach(set -> owners.add(set.key()));
         for (Rollout rollout : rollouts) {
             names.add(rollout.key());
             rollout.owners().forEach(owner -> owners.add(rollout.namespace() + "/" + owner));
@@ -102,8 +118,43 @@ record PlanScope(
                 rollouts,
                 names,
                 owners,
+                members,
                 nodes(view, spec.drain(), Domain.NODE_NAME, "spec.drain", problems),
                 lost(view, spec.lose(), problems));
+    }
+
+    private static boolean isWorkload(ClusterView view, Manifests applied, Subject subject) {
+        return view.owner(subject.namespace(), subject.name()) == null
+                && applied.workloads().stream()
+                        .anyMatch(each -> each.key().equals(subject.toString()));
+    }
+
+    /** The pods of the database that answers call so, and the first of each of its StatefulSets. */
+    private static List<PodState> membersOf(ClusterView view, Databases before, Subject subject) {
+        ClusterView named = view.policy(subject.toString()).isPresent() ? view : before.view();
+        return Stream.concat(
+                        named.pods(subject.namespace()).stream(),
+                        named.statefulSets(subject.namespace()).stream().map(set -> set.pod(0)))
+                .filter(pod -> PlacementAnswer.isMember(named, Set.of(subject.toString()), pod))
+                .toList();
+    }
+
+    /** The same, and also about something with these pods. */
+    PlanScope and(String name, List<PodState> more) {
+        return new PlanScope(
+                statefulSets,
+                rollouts,
+                new TreeSet<>(Stream.concat(names.stream(), Stream.of(name)).toList()),
+                owners,
+                Stream.concat(pods.stream(), more.stream().map(PodState::key))
+                        .collect(Collectors.toSet()),
+                drained,
+                lost);
+    }
+
+    /** Whether it is only about workloads whose data nothing judges. */
+    boolean isOnlyPlacement() {
+        return !names.isEmpty() && owners.isEmpty() && pods.isEmpty() && rollouts.isEmpty();
     }
 
     private static boolean isAbout(Rollout rollout, Subject subject) {
@@ -192,7 +243,7 @@ record PlanScope(
 
     /** Whether the question names this pod's database, or all. */
     boolean has(PodState pod) {
-        return isEverything() || isOwned(pod, owners);
+        return isEverything() || isOwned(pod, owners) || pods.contains(pod.key());
     }
 
     /** Whether something fails or is taken away. */

@@ -9,18 +9,25 @@ import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.dryrun.text.NodeNames;
 import dev.holdfast.fit.NodeFit;
 import dev.holdfast.fit.Obstacle;
+import dev.holdfast.policy.DataLocality;
 import dev.holdfast.policy.Domain;
+import dev.holdfast.policy.Role;
 import dev.holdfast.reason.Kubectl;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.reason.ToDo;
 import dev.holdfast.replica.DataVolume;
+import dev.holdfast.replica.PodLocality;
+import dev.holdfast.replica.VolumeInUse;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
+import dev.holdfast.view.StorageClassState;
 import dev.holdfast.view.Topology;
 import dev.holdfast.whatif.PodPlaces;
+import dev.holdfast.whatif.StartTrouble;
+import dev.holdfast.whatif.WhatIf;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -107,6 +114,22 @@ final class PlannedPlacement {
         Optional<NodeState> likely = places.likely();
         if (likely.isEmpty()) {
             return none(pod, places, refused);
+        }
+        Optional<StartTrouble> trouble =
+                leaving.isEmpty()
+                        ? StartTrouble.of(situation.view(), pod, situation.now())
+                                .filter(its -> its.obstacle().isPresent())
+                        : Optional.empty();
+        if (trouble.isPresent()) {
+            objections.add(true, trouble.get().text(), Optional.of(trouble.get().toDo()));
+            return new Member(
+                    pod.key(),
+                    Move.NONE,
+                    Optional.empty(),
+                    before(pod),
+                    Map.of(),
+                    trouble.get().obstacle().map(Obstacle::message),
+                    refused);
         }
         Optional<String> node = likely.map(NodeState::name);
         doubt(pod, likely.get());
@@ -235,17 +258,58 @@ final class PlannedPlacement {
         }
         DataVolume.assumptions(view, List.of(pod)).forEach(objections::assume);
         for (DataVolume volume : DataVolume.allOf(view, pod)) {
-            if (volume.claim() == null || volume.unbound()) {
-                doubt(volume);
+            if (volume.claim() == null) {
+                objections.notModelled(
+                        "claim %s, which is neither in the manifest nor in the state"
+                                .formatted(volume.mount().claim()));
+            } else if (volume.unbound()) {
+                doubt(pod, volume);
+            } else if (volume.volume() == null && view.policiesOf(pod).isEmpty()) {
+                objections.notModelled(
+                        "the volume of claim %s, which is not in the state"
+                                .formatted(volume.mount().claim()));
             }
         }
+        NodeFit.assumed(view, pod).forEach(objections::assume);
     }
 
-    private void doubt(DataVolume volume) {
+    /**
+     * Whether the pod and its goals are the same wherever a StorageClass puts the copies of a new
+     * volume.
+     */
+    private boolean anyPlaceServes(PodState pod, StorageClassState made) {
+        List<Role> roles =
+                view.policiesOf(pod).stream()
+                        .flatMap(policy ->
+                                policy.rolesOf(pod).stream()
+                                        .map(role -> policy.roles().get(role).role()))
+                        .toList();
+        if (made.copies() >= view.nodeCount() && view.allReady()) {
+            return true;
+        }
+        if (made.copies() == 0
+                || PodLocality.isRequired(view, pod)
+                || roles.stream()
+                        .anyMatch(
+                                role -> role.dataLocality().mode() == DataLocality.Mode.Required)) {
+            return roles.isEmpty()
+                    && made.affinity().isEmpty()
+                    && VolumeInUse.isSharedFileSystem(made.provisioner());
+        }
+        return roles.stream()
+                .flatMap(role -> role.survive().stream())
+                .flatMap(goal -> goal.lose().entrySet().stream())
+                .allMatch(loss ->
+                        loss.getKey().equals(Domain.NODE_NAME)
+                                ? 2 * loss.getValue() <= made.copies()
+                                : WhatIf.valuesOf(view, loss.getKey()).isEmpty());
+    }
+
+    private void doubt(PodState pod, DataVolume volume) {
         @Nullable String chooses = volume.placedFirstBy(view);
         Optional<String> named =
                 volume.claim() == null ? Optional.empty() : volume.claim().storageClass();
-        if (chooses != null) {
+        if (chooses != null && !anyPlaceServes(pod, requireNonNull(view.storageClass(chooses)))) {
             objections.notModelled(
                     "where StorageClass "
                             + chooses
@@ -255,8 +319,6 @@ final class PlannedPlacement {
                     "where volumes can be made: "
                             + named.map(name -> "StorageClass " + name + " is not in the state")
                                     .orElse("there is not one default StorageClass"));
-        } else {
-            objections.assume("The storage has room for new volumes on the chosen nodes.");
         }
     }
 }

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * @param domain {@code zone}, or {@code node} where a member's node has no zone
  * @param members how many members each value of the domain has; those without a node are in none
  * @param halfOrMore the values that have half of all members or more
- * @param commands say that it needs a majority
+ * @param commands say what it needs, once a person has put in the value
  */
 public record UnknownWorkload(
         String domain,
@@ -36,6 +36,10 @@ public record UnknownWorkload(
         List<String> halfOrMore,
         List<OfBudget> budgets,
         List<String> commands) {
+    /** Stands before the commands. They name no value, because a wrong one makes a false yes. */
+    public static final String HOW_TO_SAY =
+            "Look up what its data needs, and say so. VALUE is majority, one-copy or none:";
+
     /**
      * Images of software that keeps each part of its data on only some members. A majority of all
      * may lack a part.
@@ -110,8 +114,8 @@ public record UnknownWorkload(
     }
 
     /**
-     * The commands that say that the workloads of some pods need a majority, sorted. None is
-     * offered where that would be wrong.
+     * The commands that say what the workloads of some pods need, sorted. None is offered where
+     * that would be wrong.
      */
     public static List<String> annotations(Stream<PodState> pods) {
         return pods.filter(pod ->
@@ -120,7 +124,7 @@ public record UnknownWorkload(
                                         container -> SHARDED.matcher(container.image()).matches()))
                 .map(pod ->
                         Kubectl.annotate(
-                                pod.namespace(), pod.workload(), WellKnown.DATA + "=majority"))
+                                pod.namespace(), pod.workload(), WellKnown.DATA + "=VALUE"))
                 .distinct()
                 .sorted()
                 .toList();
@@ -152,7 +156,7 @@ public record UnknownWorkload(
         sentences.add(
                 commands.isEmpty()
                         ? "Its software does not work by a majority of all members, so write a policy for it."
-                        : "If it needs a majority, say so:");
+                        : HOW_TO_SAY);
         return sentences;
     }
 

@@ -22,13 +22,16 @@ import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.reason.Remedy;
 import dev.holdfast.reason.ToDo;
+import dev.holdfast.replica.DataVolume;
 import dev.holdfast.replica.PodLocality;
 import dev.holdfast.status.DataDistance;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.ListedFact;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyWait;
 import dev.holdfast.view.Schedulers;
 import dev.holdfast.whatif.PodPlaces;
+import dev.holdfast.whatif.StartTrouble;
 import dev.holdfast.whatif.WhatIf;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -38,6 +41,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * On which nodes a pod may run, and why not on the others.
@@ -49,6 +53,7 @@ import java.util.function.Predicate;
  * @param parked whether somebody parked the member
  * @param awaitsPolicyUntil present while the pod waits for the policy of its new database
  * @param unschedulable why kube-scheduler found no node, in its words
+ * @param trouble what is seen to keep it from starting
  * @param nodes sorted by name
  * @param preferred the allowed nodes that have a higher score than others, the best first
  * @param locality present if the pod has no policy, and locality is switched on for it
@@ -57,6 +62,7 @@ import java.util.function.Predicate;
  * @param notModelled what may exclude more nodes, and is not checked
  * @param volumes where the pod's data is
  * @param assumed what a preset assumes, where no policy covers the pod
+ * @param takenForGranted what kinds that were not read would tell
  * @param reports those about its database
  */
 public record Why(
@@ -68,6 +74,7 @@ public record Why(
         Optional<Instant> awaitsPolicyUntil,
         Optional<String> unschedulable,
         Optional<MissingScheduler> missingScheduler,
+        Optional<StartTrouble> trouble,
         List<OfNode> nodes,
         List<PreferredNodes> preferred,
         Optional<LocalityDecision> locality,
@@ -76,6 +83,7 @@ public record Why(
         List<String> notModelled,
         List<VolumeCopies> volumes,
         Optional<String> assumed,
+        List<String> takenForGranted,
         Evidence evidence,
         List<ReportUse> reports,
         Lint findings) {
@@ -125,7 +133,13 @@ public record Why(
         ClusterView view = databases.view();
         Optional<MissingScheduler> missing =
                 MissingScheduler.of(view, pod, Schedulers.usualIn(view).in(scheduler), now);
-        PodPlaces places = PodPlaces.of(view, pod, now);
+        Optional<StartTrouble> trouble = StartTrouble.of(view, pod, now);
+        Optional<Obstacle> everywhere = trouble.flatMap(StartTrouble::obstacle);
+        PodPlaces all = PodPlaces.of(view, trouble.map(its -> its.next(view)).orElse(pod), now);
+        PodPlaces places =
+                databases.assumed(pod).isPresent() && databases.evidence(pod) == Evidence.NONE
+                        ? all.withoutGuesses()
+                        : all;
         int[] scores = places.scores();
         PlacementDecision decision = places.decision();
         Set<String> afterWait = Set.copyOf(places.afterWait());
@@ -135,11 +149,11 @@ public record Why(
             nodes.add(
                     new OfNode(
                             name,
-                            one.allowed(),
-                            one.allowed() || afterWait.contains(name),
+                            everywhere.isEmpty() && one.allowed(),
+                            everywhere.isEmpty() && (one.allowed() || afterWait.contains(name)),
                             scores[one.id()],
                             places.reasons(one),
-                            one.obstacle(),
+                            one.obstacle().or(() -> everywhere),
                             decision.passed(one.id())));
         }
         return new Why(
@@ -153,23 +167,47 @@ public record Why(
                         .filter(text -> !text.isEmpty())
                         .map(Printable::escape),
                 missing,
+                trouble,
                 nodes,
-                PreferredNodes.of(places, scores),
+                everywhere.isEmpty() ? PreferredNodes.of(places, scores) : List.of(),
                 decision.locality(),
                 refusals(places),
                 missing.map(MissingScheduler::toDo)
                         .or(() -> newClaims(view, pod, now))
+                        .or(() -> trouble.map(StartTrouble::toDo))
                         .or(() -> toDo(view, pod, places)),
-                pod.isParked() ? List.of() : NodeFit.notModelled(view, pod),
+                pod.isParked() ? List.of() : notModelled(view, pod),
                 VolumeCopies.of(view, pod),
                 databases
                         .assumed(pod)
                         .filter(_ -> decision.locality().isEmpty())
                         .map(text -> text + withoutLocality(view, pod)),
+                takenForGranted(view, pod),
                 databases.evidence(pod),
                 databases.reports(
                         view.policiesOf(pod).stream().map(it -> it.policy().key()).toList()),
                 Lint.of(databases, pod));
+    }
+
+    private static List<String> notModelled(ClusterView view, PodState pod) {
+        return Stream.concat(
+                        NodeFit.notModelled(view, pod).stream(),
+                        DataVolume.allOf(view, pod).stream()
+                                .filter(data -> data.claim() == null)
+                                .map(data ->
+                                        "its claim %s, which was not found"
+                                                .formatted(data.mount().claim())))
+                .toList();
+    }
+
+    /** Only for a pod that is seen to wait: these may be the cause. */
+    private static List<String> takenForGranted(ClusterView view, PodState pod) {
+        if (pod.starting()
+                && !pod.claims().isEmpty()
+                && !view.listed().has(ListedFact.Attachment.class)) {
+            return List.of("No other node holds its volumes. No VolumeAttachment was read.");
+        }
+        return pod.isPending() ? NodeFit.assumed(view, pod) : List.of();
     }
 
     /** The preferences of an assumed policy steer nothing. */
@@ -302,10 +340,9 @@ public record Why(
         } else if (!enforced && assumed.isEmpty() && unenforced) {
             remarks.add("The policy only warns: kube-scheduler may use the other nodes too.");
         }
-        if (!notModelled.isEmpty()) {
-            remarks.add("Not checked: " + String.join(", ", notModelled) + ".");
-        }
+
         assumed.ifPresent(remarks::add);
+        takenForGranted.forEach(sentence -> remarks.add("Assumed: " + sentence));
         if (applies) {
             remarks.add(evidence.text());
         }
@@ -317,8 +354,20 @@ public record Why(
         return remarks;
     }
 
-    /** Where the pod may run, as a sentence. */
+    /** What is wrong now, what was not checked, and where the pod may run, in whole sentences. */
     public String allowed() {
+        if (missingScheduler.isEmpty() && trouble.flatMap(StartTrouble::obstacle).isPresent()) {
+            return trouble.orElseThrow().text() + ".";
+        }
+        boolean mayBeFewer =
+                !notModelled.isEmpty()
+                        && nodes.stream().anyMatch(node -> node.obstacle().isEmpty());
+        return trouble.map(its -> its.text() + ". ").orElse("")
+                + (mayBeFewer ? "Not checked: " + String.join(", ", notModelled) + ". " : "")
+                + places();
+    }
+
+    private String places() {
         List<String> allowed = names(OfNode::allowed);
         if (missingScheduler.isPresent()) {
             return missingScheduler.get().text()
@@ -333,6 +382,9 @@ public record Why(
         if (allowed.isEmpty() && !enforced && !open.isEmpty()) {
             return "No node that can take %s is good for its database. Nothing is enforced, so Kubernetes may use: %s"
                     .formatted(pod, NodeNames.of(open));
+        }
+        if (trouble.isPresent() && !allowed.isEmpty()) {
+            return "Its successor may run on: " + NodeNames.of(allowed);
         }
         if (unschedulable.isPresent() && !allowed.isEmpty()) {
             return "kube-scheduler has found no node for %s. As far as Holdfast checks, it may run on: %s"

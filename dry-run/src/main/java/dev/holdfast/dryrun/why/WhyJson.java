@@ -5,9 +5,11 @@ import dev.holdfast.presets.discovery.ReportUse;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ToDo;
 import dev.holdfast.view.VolumeState.Copies;
+import dev.holdfast.whatif.StartTrouble;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** {@link Why} for programs. Released fields keep their names; an empty optional is left out. */
 public record WhyJson(
@@ -26,7 +28,8 @@ public record WhyJson(
         List<ReportUse> reports,
         Optional<String> awaitsPolicyUntil,
         Optional<String> unschedulable,
-        Optional<String> missingScheduler) {
+        Optional<String> missingScheduler,
+        Optional<String> trouble) {
     /** The same answer. */
     public static WhyJson of(Why answer) {
         return new WhyJson(
@@ -35,7 +38,8 @@ public record WhyJson(
                 answer.enforced(),
                 answer.nodes().stream().map(Node::of).toList(),
                 answer.volumes().stream().map(Volume::of).toList(),
-                answer.assumed(),
+                Stream.concat(answer.assumed().stream(), answer.takenForGranted().stream())
+                        .reduce((one, other) -> one + " " + other),
                 answer.findings().json(),
                 answer.parked(),
                 answer.toDo().map(ToDo::text),
@@ -45,7 +49,8 @@ public record WhyJson(
                 answer.reports(),
                 answer.awaitsPolicyUntil().map(Instant::toString),
                 answer.unschedulable(),
-                answer.missingScheduler().map(missing -> missing.pod().scheduler()));
+                answer.missingScheduler().map(missing -> missing.pod().scheduler()),
+                answer.trouble().map(StartTrouble::text));
     }
 
     record Node(

@@ -369,7 +369,8 @@ final class MoveCheckTest {
                                 false,
                                 NOW.getEpochSecond() - secondsAgo,
                                 AccessModes.UNKNOWN,
-                                false)));
+                                false,
+                                ClaimState.Request.UNKNOWN)));
     }
 
     @Test

@@ -78,18 +78,16 @@ final class SharedNodesTest implements SharedNodes.Pods {
                                             false,
                                             false,
                                             false,
-                                            new PodNeeds.Priority(priority, true));
+                                            new PodNeeds.Priority(priority, true),
+                                            List.of(),
+                                            Set.of(ports));
                         });
-        return new Occupant(pod, Set.of(ports), false, 0, Occupant.Attempt.NONE);
+        return new Occupant(pod, false, 0, Occupant.Attempt.NONE);
     }
 
     private Occupant victim() {
         return new Occupant(
-                pod("victim", 8, 0).pod(),
-                Set.of(),
-                true,
-                now.getEpochSecond(),
-                Occupant.Attempt.NONE);
+                pod("victim", 8, 0).pod(), true, now.getEpochSecond(), Occupant.Attempt.NONE);
     }
 
     private Occupant unschedulable(Occupant pod, String... nominated) {
@@ -98,7 +96,6 @@ final class SharedNodesTest implements SharedNodes.Pods {
                         pod.pod()
                                 .reservedOn(Stream.of(nominated).findFirst())
                                 .with(its -> its.unschedulable = "0/1 nodes are available"),
-                        pod.hostPorts(),
                         false,
                         0,
                         Occupant.Attempt.UNSCHEDULABLE));

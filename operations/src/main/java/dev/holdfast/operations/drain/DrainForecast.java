@@ -88,11 +88,7 @@ final class DrainForecast {
                         .distinct()
                         .toList();
         for (String command : UnknownWorkload.commands(state.databases(), Set.copyOf(unknown))) {
-            context.progress()
-                    .say(
-                            Event.note,
-                            unknown,
-                            "If this workload needs a majority, say so: " + command);
+            context.progress().say(Event.note, unknown, UnknownWorkload.HOW_TO_SAY + " " + command);
         }
         for (String node : nodes) {
             if (!Optional.ofNullable(context.cluster().nodes().get(node))

@@ -9,6 +9,8 @@ import dev.holdfast.dryrun.drain.DrainCheck;
 import dev.holdfast.dryrun.locality.Locality;
 import dev.holdfast.dryrun.locality.LocalityText;
 import dev.holdfast.dryrun.text.Lines;
+import dev.holdfast.eviction.EvictionAnswer;
+import dev.holdfast.eviction.EvictionResult;
 import dev.holdfast.exit.ExitCode;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.reason.Reason;
@@ -68,7 +70,7 @@ public record RestartPlan(List<Step> steps, Map<String, String> skipped, boolean
         Function<PodState, DrainCheck> check =
                 pod -> checks.computeIfAbsent(pod.key(), _ -> check(cluster, pod));
         Function<PodState, Optional<String>> hold =
-                pod -> absence.or(() -> hold(pod, check.apply(pod), choice));
+                pod -> absence.or(() -> hold(cluster, pod, check.apply(pod), choice));
         List<Step> steps = new ArrayList<>();
         Map<String, String> skipped = new TreeMap<>();
         boolean held = false;
@@ -95,7 +97,20 @@ public record RestartPlan(List<Step> steps, Map<String, String> skipped, boolean
         return new RestartPlan(steps, skipped, held);
     }
 
-    static DrainCheck check(Questions cluster, PodState pod) {
+    /** As in a drain, a pod that is of no database may go. */
+    static EvictionAnswer answer(Questions cluster, PodState pod) {
+        return answer(cluster, pod, check(cluster, pod));
+    }
+
+    private static EvictionAnswer answer(Questions cluster, PodState pod, DrainCheck check) {
+        return check.answer().result() == EvictionResult.NO_POLICY
+                        && cluster.databases().view().policiesOf(pod).isEmpty()
+                        && !cluster.databases().mayBeMember(pod)
+                ? new EvictionAnswer(EvictionResult.ALLOWED, List.of(), List.of())
+                : check.answer();
+    }
+
+    private static DrainCheck check(Questions cluster, PodState pod) {
         return DrainCheck.of(
                 cluster.situation(),
                 cluster.databases(),
@@ -113,14 +128,15 @@ public record RestartPlan(List<Step> steps, Map<String, String> skipped, boolean
                 : Optional.empty();
     }
 
-    private static Optional<String> hold(PodState pod, DrainCheck check, Choice choice) {
+    private static Optional<String> hold(
+            Questions cluster, PodState pod, DrainCheck check, Choice choice) {
         if (!pod.ready()) {
             return Optional.of("it is not Ready");
         }
         if (pod.needs().emptyDir() && !choice.emptyDirs) {
             return Optional.of("its emptyDir would be deleted; add --delete-emptydir-data");
         }
-        return check.answer().allowed()
+        return answer(cluster, pod, check).allowed()
                 ? check.budgets().stream().findFirst().map(BudgetHold::text)
                 : Optional.of(Reason.withFixes(check.answer().reasons()));
     }

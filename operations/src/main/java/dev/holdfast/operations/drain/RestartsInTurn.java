@@ -136,7 +136,7 @@ final class RestartsInTurn {
                                         cluster.now(),
                                         cluster::renewals)
                                 .all());
-        EvictionAnswer answer = RestartPlan.check(seen, pod).answer();
+        EvictionAnswer answer = RestartPlan.answer(seen, pod);
         // The successor must not be sent to a dead node either.
         boolean toSilent =
                 silent.stream()
@@ -145,8 +145,8 @@ final class RestartsInTurn {
         if (answer.allowed()
                 && !silent.isEmpty()
                 && (toSilent
-                        || !RestartPlan.check(seen.supposing(SilentNodes.deaths(view, silent)), pod)
-                                .answer()
+                        || !RestartPlan.answer(
+                                        seen.supposing(SilentNodes.deaths(view, silent)), pod)
                                 .allowed())) {
             answer = SilentNodes.needing(silent);
         }

@@ -336,7 +336,9 @@ final class FakeCluster implements DrainCluster, DrainJournal, NodeCommands {
                                         false,
                                         pod.needs.storesInPod(),
                                         true,
-                                        pod.needs.priority()));
+                                        pod.needs.priority(),
+                                        List.of(),
+                                        Set.of()));
     }
 
     @Override

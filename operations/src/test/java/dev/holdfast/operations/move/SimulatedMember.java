@@ -97,7 +97,8 @@ final class SimulatedMember implements MemberApi {
                                 false,
                                 0,
                                 AccessModes.ONE_NODE,
-                                false)));
+                                false,
+                                ClaimState.Request.UNKNOWN)));
     }
 
     private PodState state() {

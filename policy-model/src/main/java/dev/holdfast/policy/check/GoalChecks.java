@@ -70,7 +70,7 @@ final class GoalChecks {
             found.add(
                     PolicyCode.MAJORITY_OF_TWO,
                     path,
-                    "with 2 copies a majority is both; set quorum One if one copy serves");
+                    "with 2 copies a majority is both; set quorum One if one copy serves, or factor 1 if these are the copies of a volume");
             return;
         }
         found.add(

@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  * that is no good is read as null; a record with such a field is null as well.
  */
 final class TreeReader {
+    /** A message names the fields of an object that has no more. */
+    private static final int FEW_FIELDS = 4;
+
     private final List<Problem> problems;
 
     /** Whether unknown fields and sizes beyond the bounds pass. */
@@ -55,7 +59,17 @@ final class TreeReader {
 
     @Nullable Record structure(ValueShape.Structure shape, Object given, JsonPath path) {
         if (!(given instanceof Map<?, ?> object)) {
-            wrong(path, "an object", given);
+            wrong(
+                    path,
+                    "an object"
+                            + (shape.fields().size() > FEW_FIELDS
+                                    ? ""
+                                    : shape.fields().stream()
+                                            .map(ValueShape.Field::name)
+                                            .collect(
+                                                    Collectors.joining(
+                                                            ", ", " with the fields ", ""))),
+                    given);
             return null;
         }
         int before = problems.size();

@@ -50,8 +50,8 @@ class PolicyValidatorTest {
                     replication: {factor: 3}, quorum: {read: All, write: One}, survive: [{lose: {node: 1}}] | HF6004 spec.roles[0].survive[0]: the role needs all of 3 copies, so no placement over 6 nodes survives the loss of a node
                     replication: {factor: 3}, quorum: {read: One, write: One}, survive: [{lose: {zone: 2}}] | HF6004 spec.roles[0].survive[0]: the role needs one of 3 copies, so no placement over 2 zones survives the loss of 2 zones
                     replication: {factor: 3}, survive: [{lose: {zone: 1, node: 1}}] | HF6004 spec.roles[0].survive[0]: the role needs a majority of 3 copies, so no placement survives the loss of a zone and a node
-                    replication: {factor: 2}, survive: [{lose: {zone: 1}}] | HF6005 spec.roles[0].survive[0]: with 2 copies a majority is both; set quorum One if one copy serves
-                    replication: {factor: 2} | HF6005 spec.roles[0].survive[0]: with 2 copies a majority is both; set quorum One if one copy serves
+                    replication: {factor: 2}, survive: [{lose: {zone: 1}}] | HF6005 spec.roles[0].survive[0]: with 2 copies a majority is both; set quorum One if one copy serves, or factor 1 if these are the copies of a volume
+                    replication: {factor: 2} | HF6005 spec.roles[0].survive[0]: with 2 copies a majority is both; set quorum One if one copy serves, or factor 1 if these are the copies of a volume
                     replication: {factor: 6, erasure: {data: 4, parity: 2}}, survive: [{lose: {zone: 1}}] | HF6004 spec.roles[0].survive[0]: the role needs 4 of 6 copies, so no placement over 2 zones survives the loss of a zone
                     """)
     void aGoalThatNoPlacementCanHoldIsRefused(String role, String sentence) {

@@ -2,23 +2,19 @@ package dev.holdfast.presets.discovery;
 
 import dev.holdfast.eviction.StorageDrain;
 import dev.holdfast.policy.Domain;
-import dev.holdfast.presets.recognition.Recognition;
-import dev.holdfast.presets.recognition.Workload;
+import dev.holdfast.presets.recognition.OperatorPods;
 import dev.holdfast.view.ApiPromotion;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The wait of a failover for an operator that is lost together with the primary. */
 public final class OperatorDelay {
-    private record Operator(List<PodState> pods) {}
 
     private OperatorDelay() {}
 
@@ -51,7 +47,10 @@ public final class OperatorDelay {
         if (how == null || how.operator().isEmpty() || how.primaries().isEmpty()) {
             return Optional.empty();
         }
-        List<PodState> operator = operator(view, how.operator().get());
+        List<PodState> operator =
+                OperatorPods.of(view, how.operator().get()).stream()
+                        .filter(PodState::ready)
+                        .toList();
         List<PodState> members = view.policy(policy).map(StorageDrain::members).orElse(List.of());
         List<Optional<String>> places =
                 Stream.concat(
@@ -67,27 +66,5 @@ public final class OperatorDelay {
                         .map(place ->
                                 "The loss of %s takes the primary of %s and its operator. No standby is promoted until Kubernetes replaces the operator's pod, by default after five minutes. Run another replica of the operator elsewhere."
                                         .formatted(place, policy));
-    }
-
-    private static List<PodState> operator(ClusterView view, String image) {
-        return view.shared(
-                        Operator.class,
-                        List.of(Operator.class, image),
-                        () -> {
-                            Pattern pattern = Recognition.imagePattern(image);
-                            List<PodState> pods = new ArrayList<>();
-                            view.forEachPod(pod -> {
-                                if (pod.ready()
-                                        && Workload.isOfDeployment(pod)
-                                        && pod.software().containers().stream()
-                                                .anyMatch(container ->
-                                                        pattern.matcher(container.repository())
-                                                                .find())) {
-                                    pods.add(pod);
-                                }
-                            });
-                            return new Operator(pods);
-                        })
-                .pods;
     }
 }

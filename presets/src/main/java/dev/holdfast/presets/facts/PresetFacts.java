@@ -1,14 +1,19 @@
 package dev.holdfast.presets.facts;
 
+import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.presets.format.Preset;
 import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.presets.recognition.DatabaseSettings;
+import dev.holdfast.presets.recognition.OperatorPods;
 import dev.holdfast.presets.recognition.RecognisedDatabase;
+import dev.holdfast.presets.recognition.Workload;
+import dev.holdfast.replica.UsableNodes;
 import dev.holdfast.view.ApiPromotion;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.DatabaseFacts;
 import dev.holdfast.view.DatabaseNeed;
+import dev.holdfast.view.NeededPods;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.RoleMembers;
@@ -22,12 +27,31 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Makes the {@link DatabaseFacts} of one namespace. Commands and the service both get them here.
  */
 public final class PresetFacts {
+    /**
+     * Mayastor publishes a volume on another node only while its etcd works. Its charts name these
+     * namespaces.
+     */
+    private static final Map<String, List<NeededPods>> OF_DRIVERS =
+            Map.of(
+                    "io.openebs.csi-mayastor",
+                    Stream.of("mayastor", "openebs")
+                            .map(home ->
+                                    new NeededPods(
+                                            "Mayastor's etcd",
+                                            NeededPods.Purpose.RESTART,
+                                            home,
+                                            LabelSelector.EVERYTHING,
+                                            "etcd-[0-9]+$"))
+                            .toList());
+
     private final ClusterView view;
     private final String namespace;
     private final PresetResources resources;
@@ -36,6 +60,7 @@ public final class PresetFacts {
     private final Map<String, Set<DatabaseNeed>> found = new HashMap<>();
     private final Map<String, List<String>> notFound = new HashMap<>();
     private final Map<String, ApiPromotion> promotions = new HashMap<>();
+    private final Map<String, Set<NeededPods>> pods = new HashMap<>();
     private final Map<String, String> keepers = new HashMap<>();
     private final Map<String, Set<String>> unread = new HashMap<>();
 
@@ -81,7 +106,8 @@ public final class PresetFacts {
                         facts.notFound,
                         facts.keepers,
                         Map.of(),
-                        facts.promotions),
+                        facts.promotions,
+                        listed(facts.pods)),
                 listed(facts.unread),
                 Set.of(),
                 RiskAcceptance.of(view, namespace, databases, resources, consent),
@@ -104,6 +130,10 @@ public final class PresetFacts {
         signs.add(database, settings);
         for (Preset.Need need : preset.needs()) {
             if (!policies.isEmpty() && need.when().map(when -> when.holds(settings)).orElse(true)) {
+                if (need.proxy().orElse(false)) {
+                    addProxy(database, policies, need);
+                    continue;
+                }
                 List<DatabaseNeed> its =
                         new DependencyFinder(others.offers, database, policies, need)
                                 .find(settings);
@@ -114,6 +144,38 @@ public final class PresetFacts {
                     }
                 }
             }
+        }
+    }
+
+    private void addProxy(RecognisedDatabase database, Set<String> policies, Preset.Need need) {
+        Map<String, String> same = new HashMap<>(database.pods().getFirst().labels());
+        same.keySet().retainAll(need.same());
+        policies.forEach(policy ->
+                need(
+                        policy,
+                        new NeededPods(
+                                need.what(),
+                                NeededPods.Purpose.CLIENTS,
+                                namespace,
+                                new LabelSelector(same, List.of()),
+                                need.like().pattern())));
+    }
+
+    /** Of several installations, nothing tells which one serves this namespace. */
+    private void addOperator(RecognisedDatabase database, String image) {
+        List<NeededPods> installed =
+                OperatorPods.of(view, image).stream()
+                        .map(pod ->
+                                new NeededPods(
+                                        "its operator",
+                                        NeededPods.Purpose.PROMOTION,
+                                        pod.namespace(),
+                                        LabelSelector.EVERYTHING,
+                                        "^" + Pattern.quote(Workload.name(pod) + "-")))
+                        .distinct()
+                        .toList();
+        if (installed.size() == 1) {
+            database.policies(view).forEach(policy -> need(policy, installed.getFirst()));
         }
     }
 
@@ -128,9 +190,16 @@ public final class PresetFacts {
                                     .collect(Collectors.toSet()),
                             how.failsafe()
                                     .map(setting -> stepsDown(setting.value(settings)))
+                                    .or(() ->
+                                            how.isolationCheck()
+                                                    .filter(on -> on.holds(settings))
+                                                    .map(_ ->
+                                                            ApiPromotion.StepsDown
+                                                                    .WITHOUT_ANY_MEMBER))
                                     .orElse(ApiPromotion.StepsDown.NEVER),
                             how.operator());
             database.policies(view).forEach(policy -> promotions.put(policy, promotion));
+            how.operator().ifPresent(image -> addOperator(database, image));
         }
     }
 
@@ -161,6 +230,10 @@ public final class PresetFacts {
         }
     }
 
+    private void need(String policy, NeededPods needed) {
+        pods.computeIfAbsent(policy, _ -> new LinkedHashSet<>()).add(needed);
+    }
+
     private void addStorage() {
         // Volumes of one StorageClass say the same.
         Map<Map<String, String>, List<DatabaseNeed>> known = new HashMap<>();
@@ -168,6 +241,12 @@ public final class PresetFacts {
             for (RoleMembers role : policy.roles()) {
                 role.all()
                         .forEach((_, pod) -> {
+                            UsableNodes.drivers(view, pod)
+                                    .forEach(driver ->
+                                            OF_DRIVERS
+                                                    .getOrDefault(driver, List.of())
+                                                    .forEach(needed ->
+                                                            need(policy.policy().key(), needed)));
                             for (PodState.Mount mount : pod.claims()) {
                                 Optional.ofNullable(view.claim(namespace, mount.claim()))
                                         .flatMap(ClaimState::volume)

@@ -199,13 +199,15 @@ public record Preset(
      * @param when a condition; absent: always
      * @param at its hosts, as the database's settings name them
      * @param same labels that both have with the same values, where one chart installs both
+     * @param proxy whether it is no database, but pods that the clients connect through
      */
     public record Need(
             String what,
             Pattern like,
             Optional<Expression> when,
             Optional<Expression> at,
-            List<String> same) {
+            List<String> same,
+            Optional<Boolean> proxy) {
         public Need {
             same = List.copyOf(same);
         }
@@ -250,12 +252,14 @@ public record Preset(
      * @param primary a condition on each pod
      * @param failsafe Patroni's failsafe_mode; absent if the primary keeps its role without the API
      *     server
+     * @param isolationCheck a condition: the primary stops without the API server and any member
      * @param operator as {@link Match#image}, for the operator that promotes
      */
     public record Promotes(
             Optional<Expression> when,
             Expression primary,
             Optional<Expression> failsafe,
+            Optional<Expression> isolationCheck,
             Optional<String> operator) {}
 
     /** The same with further values, after its own. */

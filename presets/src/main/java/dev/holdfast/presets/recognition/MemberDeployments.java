@@ -71,7 +71,14 @@ public final class MemberDeployments {
         Matcher numbered =
                 NUMBERED.matcher(pod.labels().getOrDefault("deploymentconfig", Workload.name(pod)));
         if (numbered.matches()) {
-            return Optional.of(numbered.group(1));
+            // Two releases of a chart are two applications, whatever they are called.
+            return Optional.of(
+                    List.of(
+                            numbered.group(1),
+                            pod.labels()
+                                    .getOrDefault(
+                                            "app.kubernetes.io/instance",
+                                            pod.labels().getOrDefault("release", ""))));
         }
         return Optional.<Object>of(Workload.kinLabels(pod))
                 .filter(_ ->

@@ -17,12 +17,15 @@ import dev.holdfast.view.Change;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.StatefulSetState;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,7 +43,7 @@ public final class PlacementReviews {
      * An answer, or a {@code Status} of Kubernetes that says what is wrong with the question: 400
      * when the body is no review, 422 when it cannot be answered.
      *
-     * @param body a PlacementReview as JSON or YAML
+     * @param body a PlacementReview or a manifest, as JSON or YAML
      * @param live the running cluster; asked only when the question brings no state, with the
      *     namespace of its subject
      * @param required a yes with weaker evidence than this is unknown
@@ -51,12 +54,22 @@ public final class PlacementReviews {
             Evidence required,
             Function<Optional<String>, Situation> live) {
         List<Problem> problems = new ArrayList<>();
-        @Nullable PlacementReview review = read(body, problems);
+        List<Map<String, Object>> documents = documents(body, problems);
+        boolean manifest =
+                !documents.isEmpty() && documents.stream().allMatch(PlacementReviews::isOfManifest);
+        @Nullable PlacementReview review =
+                problems.isEmpty()
+                        ? read(manifest ? List.of(asking(documents)) : documents, problems)
+                        : null;
         if (review == null) {
             return FailureStatus.BAD_REQUEST.reply(problems);
         }
         Spec spec = review.spec();
-        Optional<String> namespace = spec.subject().map(PlacementReview.Subject::namespace);
+        Optional<String> namespace =
+                spec.subject()
+                        .map(PlacementReview.Subject::namespace)
+                        .or(() ->
+                                manifest ? Optional.of(namespaceOf(documents)) : Optional.empty());
         Situation situation =
                 spec.state()
                         .map(state -> inline(state, problems))
@@ -71,6 +84,11 @@ public final class PlacementReviews {
             return FailureStatus.INVALID.reply(problems);
         }
         if (spec.state().isEmpty()) {
+            if (manifest && applied.mayBeAboutAll()) {
+
+                var _ = live.apply(Optional.empty());
+            }
+
             // The answer tells where the pods are from which others keep apart.
             for (String named : namespaces(applied)) {
                 var _ = live.apply(Optional.of(named));
@@ -88,13 +106,23 @@ public final class PlacementReviews {
         };
     }
 
-    /** The namespaces of operators' resources, then those that required podAntiAffinity names. */
+    /** The namespaces of workloads and policies, and those that required podAntiAffinity names. */
     private static Set<String> namespaces(Manifests applied) {
         Set<String> named = new LinkedHashSet<>();
         applied.rollouts().forEach(rollout -> named.add(rollout.namespace()));
         List<Change> changes = new ArrayList<>(applied.changes());
         applied.rollouts().forEach(rollout -> changes.addAll(rollout.changes()));
+        applied.workloads()
+                .forEach(workload -> {
+                    named.add(workload.namespace());
+                    workload.pods().stream()
+                            .limit(1)
+                            .forEach(pod -> changes.add(new Change.PodPut(pod)));
+                });
         for (Change change : changes) {
+            if (change instanceof Change.PolicyPut put) {
+                named.add(put.policy().namespace());
+            }
             Optional<PodState> pod =
                     switch (change) {
                         case Change.StatefulSetPut(StatefulSetState statefulSet) ->
@@ -102,22 +130,88 @@ public final class PlacementReviews {
                         case Change.PodPut(PodState put) -> Optional.of(put);
                         default -> Optional.empty();
                     };
+            pod.ifPresent(each -> named.add(each.namespace()));
             pod.ifPresent(
                     each -> each.needs().apart().forEach(term -> named.addAll(term.namespaces())));
         }
         return named;
     }
 
-    private @Nullable PlacementReview read(byte[] body, List<Problem> problems) {
-        List<Map<String, Object>> objects = reader.documents(body, problems);
-        if (!problems.isEmpty()) {
+    private List<Map<String, Object>> documents(byte[] body, List<Problem> problems) {
+        List<Map<String, Object>> documents = reader.documents(body, problems);
+        if (!problems.isEmpty()
+                && body.length > 0
+                && body[0] != '{'
+                && IntStream.range(0, body.length).noneMatch(i -> body[i] == '\n')) {
+            problems.add(
+                    new Problem(
+                            "",
+                            "the body has no line breaks; curl -d drops them, so send YAML with --data-binary"));
+        }
+        return documents;
+    }
+
+    /** A review with a typo in its kind or its group is none. */
+    private static boolean isOfManifest(Map<String, Object> document) {
+        return document.get("kind") instanceof String kind
+                && !kind.equals(PlacementReview.KIND)
+                && document.get("apiVersion") instanceof String version
+                && !version.startsWith("review.")
+                && document.containsKey("metadata");
+    }
+
+    private static Map<String, Object> asking(List<Map<String, Object>> objects) {
+        return Map.of(
+                "apiVersion",
+                PlacementReview.API_VERSION,
+                "kind",
+                PlacementReview.KIND,
+                "spec",
+                Map.of("apply", objects));
+    }
+
+    /** Objects without a namespace go to the one that the others name, if that is only one. */
+    private static String namespaceOf(List<Map<String, Object>> objects) {
+        List<String> named =
+                objects.stream()
+                        .flatMap(object ->
+                                object.get("metadata") instanceof Map<?, ?> metadata
+                                                && metadata.get("namespace") instanceof String name
+                                                && !name.isEmpty()
+                                        ? Stream.of(name)
+                                        : Stream.empty())
+                        .distinct()
+                        .toList();
+        return named.size() == 1 ? named.getFirst() : "default";
+    }
+
+    private @Nullable PlacementReview read(
+            List<Map<String, Object>> documents, List<Problem> problems) {
+        if (documents.size() != 1) {
+            problems.add(
+                    new Problem(
+                            "",
+                            "the body must be one PlacementReview, or Kubernetes objects that each have apiVersion, kind and metadata"));
             return null;
         }
-        if (objects.size() != 1) {
-            problems.add(new Problem("", "the body must be one PlacementReview"));
-            return null;
+        Map<String, Object> review = new LinkedHashMap<>(documents.getFirst());
+        if (review.get("spec") instanceof Map<?, ?> given) {
+            Map<Object, Object> spec = new LinkedHashMap<>(given);
+            spec.computeIfPresent(
+                    "apply",
+                    (_, apply) ->
+                            apply instanceof String text
+                                    ? reader.documents(text.getBytes(UTF_8), problems)
+                                    : apply);
+            spec.computeIfPresent(
+                    "apply",
+                    (_, apply) ->
+                            apply instanceof List<?> items
+                                    ? Map.of("kind", "List", "items", items)
+                                    : apply);
+            review.put("spec", spec);
         }
-        return PlacementReview.DOCUMENT.read(objects.getFirst(), problems);
+        return problems.isEmpty() ? PlacementReview.DOCUMENT.read(review, problems) : null;
     }
 
     private Situation inline(Map<String, Object> state, List<Problem> problems) {

@@ -35,9 +35,7 @@ final class Cells {
     /** What is left of a database. */
     static Html health(DatabaseHealth health) {
         return switch (health.result()) {
-            case HOLD ->
-                    (health.lost().isEmpty() || health.failover() ? Tone.GOOD : Tone.POOR)
-                            .say(health.word());
+            case HOLD -> (health.lost().isEmpty() ? Tone.GOOD : Tone.POOR).say(health.word());
             case UNKNOWN -> Tone.UNKNOWN.say(health.word());
             case FAIL -> (health.keepsReads() ? Tone.POOR : Tone.BAD).say(health.word());
         };

@@ -1,0 +1,135 @@
+package dev.holdfast.cluster.object;
+
+import dev.holdfast.policy.Domain;
+import dev.holdfast.policy.WellKnown;
+import dev.holdfast.view.AccessModes;
+import dev.holdfast.view.ListedFact;
+import dev.holdfast.view.PodNeeds;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Reads what only the commands want to know of an object. */
+public final class ListedFactReader {
+    private ListedFactReader() {}
+
+    /**
+     * Empty if the object says nothing of that.
+     *
+     * @throws MalformedObjectException when a field that is read has a wrong type
+     */
+    public static Optional<ListedFact> read(ObjectId id, Map<?, ?> object) {
+        Field root = Field.root(object);
+        return switch (id.type()) {
+            case "VolumeAttachment.storage.k8s.io" -> attachment(root);
+            case "CSIStorageCapacity.storage.k8s.io" -> capacity(root);
+            case "CSIDriver.storage.k8s.io" ->
+                    root.at("spec").at("storageCapacity").flag()
+                            ? Optional.of(new ListedFact.TrackedDriver(id.name()))
+                            : Optional.empty();
+            case ObjectReader.CSI_NODE -> Optional.of(limits(root));
+            case "PersistentVolume" -> volume(root);
+            case "Namespace" -> namespace(root);
+            case "StatefulSet.apps" -> Optional.of(status(id, root));
+            default -> Optional.empty();
+        };
+    }
+
+    private static Optional<ListedFact> attachment(Field root) {
+        Field spec = root.at("spec");
+        return spec.at("source")
+                .at("persistentVolumeName")
+                .nonEmptyText()
+                .map(volume ->
+                        new ListedFact.Attachment(
+                                volume,
+                                spec.at("nodeName").text(),
+                                SharedValues.of(spec.at("attacher").text()),
+                                root.at("status").at("attached").flag()));
+    }
+
+    private static Optional<ListedFact> capacity(Field root) {
+        long largest =
+                PodRequests.amount(
+                        root.at(
+                                root.at("maximumVolumeSize").isPresent()
+                                        ? "maximumVolumeSize"
+                                        : "capacity"));
+        long total =
+                root.at("capacity").isPresent()
+                        ? Math.max(largest, PodRequests.amount(root.at("capacity")))
+                        : Long.MAX_VALUE;
+        return NeedsReader.selector(root.at("nodeTopology"))
+                .map(nodes ->
+                        new ListedFact.Capacity(
+                                root.at("storageClassName").text(), nodes, largest, total));
+    }
+
+    private static ListedFact limits(Field root) {
+        Map<String, Integer> most = new HashMap<>();
+        for (Field driver : root.at("spec").at("drivers").items()) {
+            Field count = driver.at("allocatable").at("count");
+            if (count.isPresent()) {
+                most.put(driver.at("name").text(), count.number(0));
+            }
+        }
+        return new ListedFact.VolumeLimits(Metadata.name(root), SharedValues.of(Map.copyOf(most)));
+    }
+
+    private static Optional<ListedFact> volume(Field root) {
+        Field spec = root.at("spec");
+        String phase = root.at("status").at("phase").text();
+        if (phase.equals("Available") || (phase.isEmpty() && !spec.at("claimRef").isPresent())) {
+            return Optional.of(free(root));
+        }
+        return spec.at("nodeAffinity").isPresent()
+                ? Optional.empty()
+                : Stream.of(Domain.ZONE.key(), "failure-domain.beta.kubernetes.io/zone")
+                        .flatMap(key ->
+                                root.at("metadata").at("labels").at(key).nonEmptyText().stream())
+                        .findFirst()
+                        .map(zones ->
+                                new ListedFact.VolumeZones(
+                                        Metadata.name(root), List.of(zones.split("__", -1))));
+    }
+
+    /** A PersistentVolume that waits for a claim. */
+    public static ListedFact free(Field root) {
+        Field spec = root.at("spec");
+        PersistentVolume volume = VolumeReader.read(root);
+        return new ListedFact.FreeVolume(
+                volume.name(),
+                spec.at("storageClassName").text(),
+                PodRequests.amount(spec.at("capacity").at("storage")),
+                spec.at("accessModes").textItems().stream()
+                        .map(mode -> AccessModes.of(List.of(mode)))
+                        .collect(Collectors.toSet()),
+                volume.affinity(),
+                volume.claim());
+    }
+
+    /** A dump of 0.4.0 has only the label for locality. */
+    private static Optional<ListedFact> namespace(Field root) {
+        Map<String, String> labels = new HashMap<>(root.at("metadata").at("labels").texts());
+        if (labels.keySet().equals(Set.of(WellKnown.LOCALITY))) {
+            return Optional.empty();
+        }
+        labels.put(PodNeeds.Apart.NAMESPACE_NAME, Metadata.name(root));
+        return Optional.of(new ListedFact.NamespaceLabels(Metadata.name(root), labels));
+    }
+
+    /** With a partition, a deleted pod may come back with the old revision. */
+    private static ListedFact status(ObjectId id, Field root) {
+        boolean partly =
+                root.at("spec").at("updateStrategy").at("rollingUpdate").at("partition").number(0)
+                        > 0;
+        return new ListedFact.SetStatus(
+                id.namespace() + "/" + id.name(),
+                partly ? "" : root.at("status").at("updateRevision").text(),
+                root.at("status").at("readyReplicas").number(0));
+    }
+}

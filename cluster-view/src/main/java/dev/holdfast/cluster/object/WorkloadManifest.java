@@ -1,0 +1,292 @@
+package dev.holdfast.cluster.object;
+
+import dev.holdfast.view.ClaimState;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PlannedWorkload;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.Software;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A Deployment, a ReplicaSet, a Job, a CronJob or a Pod of a manifest, with the pods that
+ * Kubernetes makes of it.
+ */
+public final class WorkloadManifest {
+    private static final Set<String> TYPES =
+            Set.of(
+                    "Deployment.apps",
+                    "ReplicaSet.apps",
+                    "ReplicationController",
+                    "Job.batch",
+                    "CronJob.batch",
+                    "Pod");
+
+    /** Stands for the hash of a new template. */
+    private static final String NEW = "new";
+
+    private static final String HASH = "pod-template-hash";
+
+    private final ObjectId id;
+    private final Field root;
+    private final Field spec;
+    private final Field template;
+
+    private WorkloadManifest(ObjectId id, Field root) {
+        this.id = id;
+        this.root = root;
+        this.spec =
+                id.kind().equals("CronJob")
+                        ? root.at("spec").at("jobTemplate").at("spec")
+                        : root.at("spec");
+        this.template = isPod() ? root : spec.at("template");
+    }
+
+    /**
+     * Empty for other kinds, and for a pod whose status says that it has started.
+     *
+     * @throws MalformedObjectException when a field that is read is wrong
+     */
+    public static Optional<WorkloadManifest> of(ObjectId id, Map<?, ?> object) {
+        Field root = Field.root(object);
+        if (!TYPES.contains(id.type())
+                || (root.at("spec").at("nodeName").isPresent()
+                        && root.at("status").value() instanceof Map<?, ?> status
+                        && !status.isEmpty())) {
+            return Optional.empty();
+        }
+        WorkloadManifest workload = new WorkloadManifest(id, root);
+        // Reads every field once, so that errors come with their file.
+        var _ = workload.claims(workload.example());
+        var _ = workload.surges(workload.replicas(0));
+        return Optional.of(workload);
+    }
+
+    private boolean isPod() {
+        return id.kind().equals("Pod");
+    }
+
+    private boolean isJob() {
+        return id.group().equals("batch");
+    }
+
+    private boolean isDeployment() {
+        return id.kind().equals("Deployment");
+    }
+
+    /** The pods of a Job need not run together, so one stands for all. */
+    private int replicas(int running) {
+        int count = isPod() || isJob() ? 1 : spec.at("replicas").number(Math.max(1, running));
+        if (count < 0) {
+            throw new MalformedObjectException("spec.replicas", "must not be negative");
+        }
+        return count;
+    }
+
+    /** One of its pods. */
+    public PodState example() {
+        return pod(0, NEW);
+    }
+
+    /** What becomes of its pods in a cluster; empty if they are more than {@code most}. */
+    public Optional<PlannedWorkload> in(ClusterView view, int most) {
+        PodState made = example();
+        List<PodState> running =
+                isJob()
+                        ? List.of()
+                        : view.pods(id.namespace()).stream()
+                                .filter(pod ->
+                                        owns(pod, made) && !pod.finished() && !pod.terminating())
+                                .sorted(
+                                        Comparator.comparing((PodState pod) -> !pod.ready())
+                                                .thenComparing(PodState::name))
+                                .toList();
+        int count = replicas(running.size());
+        if (count > most) {
+            return Optional.empty();
+        }
+        List<PodState> pods =
+                running.stream()
+                        .filter(this::isCurrent)
+                        .limit(count)
+                        .collect(Collectors.toCollection(ArrayList::new));
+        List<PodState> leaving = running.stream().filter(pod -> !pods.contains(pod)).toList();
+        boolean surges =
+                pods.isEmpty()
+                        && count > 0
+                        && leaving.stream().anyMatch(PodState::ready)
+                        && leaving.size() <= count
+                        && surges(count);
+        String hash = pods.isEmpty() ? NEW : hash(pods.getFirst());
+        List<ClaimState> claims = new ArrayList<>();
+        while (pods.size() < count) {
+            pods.add(pod(pods.size(), hash));
+            claims.addAll(claims(pods.getLast()));
+        }
+        return Optional.of(
+                new PlannedWorkload(
+                        id.namespace(), id.name(), pods, claims, leaving, surges, isPassing()));
+    }
+
+    private boolean owns(PodState pod, PodState made) {
+        if (isPod()) {
+            return pod.name().equals(id.name());
+        }
+        return isDeployment()
+                ? pod.deployment().equals(Optional.of(id.name()))
+                : pod.owner().equals(made.owner());
+    }
+
+    private static String hash(PodState pod) {
+        return pod.labels().getOrDefault(HASH, NEW);
+    }
+
+    /** Only what placement reads is compared, and the images. */
+    private boolean isCurrent(PodState pod) {
+        PodState made = pod(pod.name(), hash(pod));
+        List<String> images =
+                pod.software().containers().stream().map(Software.Container::image).toList();
+        return !pod.differsFrom(made)
+                && pod.claims().containsAll(made.claims())
+                && pod.labels().keySet().containsAll(made.labels().keySet())
+                && !(pod.isPending() && !pod.needs().equals(made.needs()))
+                && (images.isEmpty()
+                        || made.software().containers().stream()
+                                .map(Software.Container::image)
+                                .allMatch(images::contains));
+    }
+
+    /**
+     * Whether a rolling update may take no pod away first (deployment controller,
+     * ResolveFenceposts).
+     */
+    private boolean surges(int count) {
+        Field strategy = spec.at("strategy");
+        return isDeployment()
+                && !strategy.at("type").text().equals("Recreate")
+                && share(strategy.at("rollingUpdate").at("maxUnavailable"), count) < 1
+                && share(strategy.at("rollingUpdate").at("maxSurge"), count) > 0;
+    }
+
+    private static double share(Field field, int count) {
+        String text = Objects.toString(field.value(), "25%");
+        if (!text.matches("[0-9]{1,9}%?")) {
+            throw new MalformedObjectException(field.path(), "must be a number or a percentage");
+        }
+        return text.endsWith("%")
+                ? Double.parseDouble(text.replace("%", "")) * count / 100
+                : Double.parseDouble(text);
+    }
+
+    private PodState pod(int index, String hash) {
+        return pod(
+                isPod()
+                        ? id.name()
+                        : "%s-%s-%d"
+                                .formatted(
+                                        id.name(),
+                                        isDeployment() ? NEW : id.kind().toLowerCase(Locale.ROOT),
+                                        index + 1),
+                hash);
+    }
+
+    private PodState pod(String name, String hash) {
+        Map<String, String> labels = new HashMap<>(template.at("metadata").at("labels").texts());
+        if (isDeployment()) {
+            labels.put(HASH, hash);
+        }
+        PodState.Owner owner =
+                isDeployment()
+                        ? new PodState.Owner("ReplicaSet", id.name() + "-" + hash)
+                        : new PodState.Owner(isJob() ? "Job" : id.kind(), id.name());
+        HostPaths paths = HostPaths.of(isPod() ? "" : owner.kind());
+        PodState read = PodReader.read(template, id.namespace(), name, paths);
+        PodState made =
+                read.madeAnew()
+                        .with(pod -> {
+                            pod.labels = labels;
+                            pod.annotations = StatefulSetReader.annotations(root, read);
+                            pod.owner = isPod() ? read.owner() : Optional.of(owner);
+                            pod.needs =
+                                    NeedsReader.read(
+                                            template.at("spec"),
+                                            labels,
+                                            read.claims().isEmpty() ? paths : HostPaths.NONE);
+                            pod.software = SoftwareReader.read(template);
+                        });
+        return read.node().map(made::pinnedTo).orElse(made);
+    }
+
+    private List<ClaimState> claims(PodState pod) {
+        return template.at("spec").at("volumes").items().stream()
+                .filter(volume -> volume.at("ephemeral").isPresent())
+                .map(volume ->
+                        ClaimReader.made(
+                                id.namespace(),
+                                pod.name() + "-" + volume.at("name").text(),
+                                Map.of(),
+                                volume.at("ephemeral").at("volumeClaimTemplate").at("spec"),
+                                true))
+                .toList();
+    }
+
+    /**
+     * What can be told of the pods of any other object: their labels, and whether they have a
+     * claim. Empty if it seems to make none.
+     */
+    public static Optional<PodState> guess(ObjectId id, Map<?, ?> object) {
+        boolean claims =
+                mentions(
+                        object.get("spec"),
+                        Set.of(
+                                "persistentVolumeClaim",
+                                "volumeClaimTemplate",
+                                "volumeClaimTemplates",
+                                "dataVolumeTemplates",
+                                "storageClassName"));
+        if (id.kind().equals("CustomResourceDefinition")
+                || !(claims || mentions(object.get("spec"), Set.of("containers")))) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                PodState.pending(id.namespace(), id.name())
+                        .with(pod -> {
+                            pod.claims = claims ? List.of(new PodState.Mount("", "")) : List.of();
+                            try {
+                                pod.labels =
+                                        Field.root(object)
+                                                .at("spec")
+                                                .at("template")
+                                                .at("metadata")
+                                                .at("labels")
+                                                .texts();
+                            } catch (MalformedObjectException _) {
+                                // Its template is not one of pods.
+                            }
+                        }));
+    }
+
+    private static boolean mentions(@Nullable Object tree, Set<String> fields) {
+        return tree instanceof Map<?, ?> object
+                ? fields.stream().anyMatch(object::containsKey)
+                        || object.values().stream().anyMatch(each -> mentions(each, fields))
+                : tree instanceof List<?> items
+                        && items.stream().anyMatch(each -> mentions(each, fields));
+    }
+
+    /** Whether its pods end by themselves. */
+    public boolean isPassing() {
+        return isJob()
+                || (isPod()
+                        && root.at("metadata").at("annotations").at("helm.sh/hook").isPresent());
+    }
+}

@@ -1,0 +1,122 @@
+package dev.holdfast.dryrun.plan;
+
+import dev.holdfast.dryrun.plan.PlacementReview.AppliedObject;
+import dev.holdfast.policy.DataPlacementPolicy;
+import dev.holdfast.reason.ToDo;
+import dev.holdfast.view.Change;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.ManifestObject;
+import dev.holdfast.view.ManifestObject.Use;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.StatefulSetState;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Accounts for each object of a plan, so that no yes is about something that was left out. */
+final class ManifestAccounts {
+    private ManifestAccounts() {}
+
+    /**
+     * What became of each. What keeps the answer from a yes goes to the objections.
+     *
+     * @param view with all pods that are planned
+     */
+    static List<AppliedObject> of(
+            Manifests applied, ClusterView view, PlanScope scope, PlanObjections objections) {
+        Set<String> aside = new HashSet<>();
+        applied.rollouts().stream()
+                .filter(rollout -> !scope.rollouts().contains(rollout))
+                .forEach(rollout -> leaveAside(rollout.key(), true, aside, objections));
+        for (Change change : applied.changes()) {
+            if (change instanceof Change.StatefulSetPut(StatefulSetState set)
+                    && !scope.owners().contains(set.key())) {
+                leaveAside(set.key(), mayHaveData(view, set.pod(0)), aside, objections);
+            } else if (change instanceof Change.PolicyPut(DataPlacementPolicy policy)
+                    && (has(applied, policy) || scope.isEverything())
+                    && !selectsAny(view, policy)) {
+                objections.add(
+                        false,
+                        "the policy %s selects no pod".formatted(policy.key()),
+                        Optional.of(
+                                ToDo.of(
+                                        "correct its selector or its namespace, or give its workload with the question")));
+            }
+        }
+        for (ManifestObject object : applied.objects()) {
+            if (object.use() == Use.unplanned
+                    && object.pod()
+                            .filter(pod -> mayHaveData(view, pod) || !applied.makePods())
+                            .isPresent()) {
+                objections.add(
+                        false,
+                        "%s %s is not planned".formatted(object.kind(), object.name()),
+                        Optional.of(
+                                ToDo.of(
+                                        "install it, and run holdfast survive. A plan knows StatefulSets, Deployments, Jobs and Pods, up to %d pods"
+                                                .formatted(PlacementReview.MOST_PODS))));
+            }
+        }
+        if (scope.isEverything()
+                && !scope.isTrouble()
+                && !applied.objects().isEmpty()
+                && applied.objects().stream().allMatch(object -> object.use() == Use.unrelated)) {
+            objections.doubt("the manifest has nothing to plan");
+        }
+        return applied.objects().stream()
+                .map(object ->
+                        object.use() == Use.planned
+                                        && object.pod().isEmpty()
+                                        && aside.contains(object.name())
+                                ? object.as(Use.unplanned)
+                                : object)
+                .map(AppliedObject::of)
+                .toList();
+    }
+
+    private static void leaveAside(
+            String key, boolean counts, Set<String> aside, PlanObjections objections) {
+        aside.add(key);
+        if (counts) {
+            objections.add(
+                    false,
+                    key + " is not planned, because the question names another database",
+                    Optional.of(ToDo.of("ask without a name")));
+        }
+    }
+
+    private static boolean mayHaveData(ClusterView view, PodState pod) {
+        return !pod.claims().isEmpty()
+                || view.policies(pod.namespace()).stream()
+                        .anyMatch(
+                                policy -> policy.policy().spec().selector().matches(pod.labels()));
+    }
+
+    /** Whether a policy came with the manifest, and not in place of the cluster's. */
+    static boolean has(Manifests applied, DataPlacementPolicy policy) {
+        return applied.objects().stream()
+                .anyMatch(object ->
+                        object.kind().equals(DataPlacementPolicy.KIND)
+                                && object.name().equals(policy.key()));
+    }
+
+    /** The pods that have a role of a policy. */
+    static List<PodState> members(ClusterView view, DataPlacementPolicy policy) {
+        return view.policy(policy.key()).stream()
+                .flatMap(members -> members.roles().stream())
+                .flatMap(role -> role.all().values().stream())
+                .toList();
+    }
+
+    private static boolean selectsAny(ClusterView view, DataPlacementPolicy policy) {
+        return !members(view, policy).isEmpty()
+                || view.policy(policy.key())
+                        .filter(members ->
+                                view
+                                        .statefulSets(policy.namespace(), policy.spec().selector())
+                                        .stream()
+                                        .anyMatch(set -> !members.rolesOf(set.pod(0)).isEmpty()))
+                        .isPresent();
+    }
+}

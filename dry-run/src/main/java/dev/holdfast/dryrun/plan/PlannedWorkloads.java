@@ -1,0 +1,202 @@
+package dev.holdfast.dryrun.plan;
+
+import dev.holdfast.dryrun.plan.PlacementReview.Member;
+import dev.holdfast.dryrun.situation.Situation;
+import dev.holdfast.policy.DataPlacementPolicy;
+import dev.holdfast.policy.WellKnown;
+import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.reason.ToDo;
+import dev.holdfast.replica.VolumeInUse;
+import dev.holdfast.view.Change;
+import dev.holdfast.view.ClaimState;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PlannedWorkload;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.PolicyMembers;
+import dev.holdfast.whatif.PodPlaces;
+import dev.holdfast.whatif.WhatIf;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The Deployments, Jobs and Pods of a plan. Those of a database join its scope. The others only get
+ * nodes, after the members. For one thread.
+ */
+final class PlannedWorkloads {
+    private final Situation situation;
+    private final Manifests applied;
+    private final PlanObjections objections;
+    private final List<PlannedWorkload> others = new ArrayList<>();
+
+    PlannedWorkloads(Situation situation, Manifests applied, PlanObjections objections) {
+        this.situation = situation;
+        this.applied = applied;
+        this.objections = objections;
+    }
+
+    /** The view in which their new pods wait. Those that pass come only when they are placed. */
+    ClusterView added(ClusterView view) {
+        ClusterView after = view;
+        for (PlannedWorkload workload : applied.workloads()) {
+            for (ClaimState claim : workload.claims()) {
+                after = WhatIf.applied(after, new Change.ClaimPut(claim));
+            }
+            Optional<String> tied =
+                    workload.surges() ? startBesideOld(after, workload) : Optional.empty();
+            for (PodState pod : workload.leaving()) {
+                after = after.apply(new Change.PodGone(pod.namespace(), pod.name()));
+            }
+            for (PodState pod : workload.passing() ? List.<PodState>of() : workload.pods()) {
+                after = after.apply(new Change.PodPut(tied.map(pod::pinnedTo).orElse(pod)));
+            }
+        }
+        return after;
+    }
+
+    /**
+     * Tries the first pod of a rolling update, and returns the node where an old pod keeps its
+     * volume.
+     */
+    private Optional<String> startBesideOld(ClusterView view, PlannedWorkload workload) {
+        PodState first = workload.pods().getFirst();
+        ClusterView without = view;
+        for (PodState pod : workload.leaving()) {
+            without = without.apply(new Change.PodGone(pod.namespace(), pod.name()));
+        }
+        if (!fits(view, first) && fits(without, first)) {
+            objections.add(
+                    !first.needs().mayPreempt(),
+                    "the rolling update of %s cannot start: its new pod has no node while the old ones run"
+                            .formatted(workload.key()),
+                    Optional.of(ToDo.of("give it strategy: Recreate, or a maxUnavailable of 1")));
+            return Optional.empty();
+        }
+        return VolumeInUse.of(view, first).stream().findFirst().map(used -> used.node().name());
+    }
+
+    private boolean fits(ClusterView view, PodState pod) {
+        return PodPlaces.of(view, pod, situation.now()).possible().findAny().isPresent();
+    }
+
+    /**
+     * The scope with the workloads whose data is judged, and with the members of the applied
+     * policies.
+     */
+    PlanScope widened(PlanScope scope, Databases databases, boolean hasSubject) {
+        PlanScope wider = scope;
+        for (PlannedWorkload workload : applied.workloads()) {
+            boolean judged =
+                    !workload.passing()
+                            && workload.pods().stream()
+                                    .anyMatch(pod ->
+                                            isJudged(
+                                                    databases,
+                                                    marked(databases.view(), pod),
+                                                    scope));
+            if (judged) {
+                wider = wider.and(workload.key(), workload.pods());
+            } else {
+                others.add(workload);
+            }
+        }
+        if (wider.isEverything() && (hasSubject || !(scope.isTrouble() || applied.concernAll()))) {
+            for (PlannedWorkload workload : others) {
+                wider = wider.and(workload.key(), List.of());
+            }
+        }
+        for (Change change : applied.changes()) {
+            if (change instanceof Change.PolicyPut(DataPlacementPolicy policy)
+                    && ManifestAccounts.has(applied, policy)) {
+                List<PodState> members = ManifestAccounts.members(databases.view(), policy);
+                if (!members.isEmpty() && members.stream().noneMatch(wider::has)) {
+                    wider = wider.and(policy.key(), members);
+                }
+            }
+        }
+        return wider;
+    }
+
+    /**
+     * Nobody has asked a workload of the general rules to survive anything, but for the trouble in
+     * the question.
+     */
+    private static boolean isJudged(Databases databases, PodState pod, PlanScope scope) {
+        return databases.view().policiesOf(pod).stream()
+                .anyMatch(policy ->
+                        !policy.rolesOf(pod).isEmpty()
+                                && (scope.isTrouble()
+                                        || pod.annotations().containsKey(WellKnown.DATA)
+                                        || !PlacementStatus.isGeneral(
+                                                databases, policy.policy().key())));
+    }
+
+    /** The keys of the pods that {@link #place} places. */
+    Set<String> pods() {
+        return others.stream()
+                .flatMap(workload -> workload.pods().stream())
+                .map(PodState::key)
+                .collect(Collectors.toSet());
+    }
+
+    /**
+     * Gives the other workloads their nodes. One without a claim, beside a database, counts only if
+     * it surely fits nowhere.
+     *
+     * @param open before anybody was placed
+     * @param placed with the members on their nodes
+     */
+    List<Member> place(ClusterView open, ClusterView placed, PlanScope scope) {
+        List<Member> members = new ArrayList<>();
+        ClusterView view = placed;
+        others.sort(
+                Comparator.comparing(PlannedWorkload::passing)
+                        .thenComparing(workload ->
+                                workload.pods().stream()
+                                        .anyMatch(pod -> !pod.needs().near().isEmpty()))
+                        .thenComparing(workload -> !workload.hasClaims()));
+        for (PlannedWorkload workload : others) {
+            PlanObjections own = new PlanObjections();
+            ClusterView after = place(view, workload, own, members);
+            view = workload.passing() ? view : after;
+            if (own.isNo()) {
+                PlanObjections alone = new PlanObjections();
+                var _ = place(open, workload, alone, new ArrayList<>());
+                if (!alone.isNo() && !workload.hasClaims()) {
+                    own.weaken();
+                }
+            }
+            objections.adopt(own, workload.key(), workload.hasClaims() || scope.isOnlyPlacement());
+        }
+        return members;
+    }
+
+    /** An assumed policy steers nothing. */
+    private ClusterView place(
+            ClusterView view, PlannedWorkload workload, PlanObjections own, List<Member> members) {
+        ClusterView with = view;
+        for (PodState pod : workload.pods()) {
+            with = workload.passing() ? with.apply(new Change.PodPut(pod)) : with;
+            for (PolicyMembers policy : with.policiesOf(marked(with, pod))) {
+                if (policy.policy().generated()
+                        && situation.view().policy(policy.policy().key()).isEmpty()) {
+                    with =
+                            with.apply(
+                                    new Change.PolicyGone(pod.namespace(), policy.policy().name()));
+                }
+            }
+        }
+        PlannedPlacement placing = new PlannedPlacement(situation, with, List.of(), own);
+        workload.pods().forEach(pod -> members.add(placing.member(pod.namespace(), pod.name())));
+        return placing.view();
+    }
+
+    /** With the labels by which an assumed policy selects it. */
+    private static PodState marked(ClusterView view, PodState pod) {
+        return Objects.requireNonNullElse(view.pod(pod.namespace(), pod.name()), pod);
+    }
+}

@@ -1,0 +1,74 @@
+package dev.holdfast.view;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The {@link ListedFact}s of a view. No watch follows them, so an instance has none, and no
+ * admission, placement or eviction depends on them. Immutable.
+ */
+public final class ListedFacts {
+    static final ListedFacts NONE = new ListedFacts(List.of());
+
+    private final List<ListedFact> all;
+    private final Set<Class<?>> kinds = new HashSet<>();
+    private final Map<Key, List<ListedFact>> byKey = new HashMap<>();
+    private final Map<String, List<ListedFact.Attachment>> attachments = new HashMap<>();
+
+    private record Key(Class<?> kind, String subject) {}
+
+    private ListedFacts(List<ListedFact> all) {
+        this.all = all;
+        for (ListedFact fact : all) {
+            kinds.add(fact.getClass());
+            byKey.computeIfAbsent(new Key(fact.getClass(), subject(fact)), _ -> new ArrayList<>(1))
+                    .add(fact);
+            if (fact instanceof ListedFact.Attachment attachment) {
+                attachments
+                        .computeIfAbsent(attachment.node(), _ -> new ArrayList<>())
+                        .add(attachment);
+            }
+        }
+    }
+
+    private static String subject(ListedFact fact) {
+        return switch (fact) {
+            case ListedFact.Listing _ -> "";
+            case ListedFact.Attachment it -> it.volume();
+            case ListedFact.Capacity it -> it.storageClass();
+            case ListedFact.TrackedDriver it -> it.name();
+            case ListedFact.VolumeLimits it -> it.node();
+            case ListedFact.FreeVolume it -> it.storageClass();
+            case ListedFact.VolumeZones it -> it.volume();
+            case ListedFact.NamespaceLabels it -> it.name();
+            case ListedFact.SetStatus it -> it.key();
+        };
+    }
+
+    ListedFacts plus(List<ListedFact> more) {
+        return new ListedFacts(Stream.concat(more.stream(), all.stream()).toList());
+    }
+
+    /** Whether there is any fact of a kind. Without one, its objects may not have been read. */
+    public boolean has(Class<? extends ListedFact> kind) {
+        return kinds.contains(kind);
+    }
+
+    /**
+     * The facts about one volume, StorageClass, driver, node, namespace or StatefulSet. Applied
+     * ones come first.
+     */
+    public <F extends ListedFact> Stream<F> about(Class<F> kind, String subject) {
+        return byKey.getOrDefault(new Key(kind, subject), List.of()).stream().map(kind::cast);
+    }
+
+    /** The VolumeAttachments of a node. */
+    public Stream<ListedFact.Attachment> attachedTo(String node) {
+        return attachments.getOrDefault(node, List.of()).stream();
+    }
+}
