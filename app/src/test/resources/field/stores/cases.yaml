@@ -80,8 +80,8 @@
   why: One standby of two is not more than half.
 - name: repmgr-two
   command: [survive, nodes.yaml, repmgr-two.yaml]
-  survives: {zone: 'yes', node: 'yes'}
-  why: The only standby is promoted.
+  survives: {zone: restart, node: restart}
+  why: The only standby is promoted, but the only Pgpool may have to start again.
 - name: repmgr-witness
   command: [survive, nodes.yaml, repmgr-witness.yaml]
   survives: {zone: 'no', node: 'yes'}

@@ -100,7 +100,7 @@ final class SurviveGateTest {
                         "whether db/odd (members) keeps working is unknown",
                         "the copies of db/wiki-0 are unknown",
                         "Any node may hold one of them",
-                        "kubectl annotate --overwrite statefulset/odd -n db holdfast.dev/data=majority");
+                        "kubectl annotate --overwrite statefulset/odd -n db holdfast.dev/data=VALUE");
         assertThat(said(cluster.ask("drain-check", "a1", "cluster.yaml")))
                 .startsWith("64 ")
                 .contains("--state cluster.yaml");
@@ -271,7 +271,7 @@ final class SurviveGateTest {
                         "zone a: 2, zone b: 1",
                         "Without zone a: no, if it needs a majority.",
                         "PodDisruptionBudget odd lets 1 of 3 pods be down. There are more in zone a.",
-                        "kubectl annotate --overwrite statefulset/odd -n db holdfast.dev/data=majority")
+                        "kubectl annotate --overwrite statefulset/odd -n db holdfast.dev/data=VALUE")
                 .doesNotContain("Not judged");
     }
 

@@ -143,7 +143,7 @@ final class UsualClusterKT {
                     .contains(
                             "--accept-pause --delete-emptydir-data",
                             "holdfast.dev/may-pause=true",
-                            "statefulset/db -n %s holdfast.dev/data=majority".formatted(rabbit))
+                            "statefulset/db -n %s holdfast.dev/data=VALUE".formatted(rabbit))
                     .doesNotContain("Cordoned");
 
             cluster.in(rabbit)
