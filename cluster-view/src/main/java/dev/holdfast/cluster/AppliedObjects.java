@@ -115,7 +115,7 @@ public final class AppliedObjects implements ObjectSink {
         }
     }
 
-    private static ObjectId named(Map<String, Object> object) {
+    private ObjectId named(Map<String, Object> object) {
         ObjectId id = ObjectId.of(object);
         return id.name().isEmpty()
                 ? new ObjectId(
@@ -125,8 +125,9 @@ public final class AppliedObjects implements ObjectSink {
                         Field.root(object)
                                 .at("metadata")
                                 .at("generateName")
-                                .text()
-                                .replaceFirst("-$", ""))
+                                .nonEmptyText()
+                                .map(stem -> stem + (accounts.size() + 1))
+                                .orElse(""))
                 : id;
     }
 

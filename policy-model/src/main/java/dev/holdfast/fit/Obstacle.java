@@ -118,7 +118,9 @@ public record Obstacle(
                     "let the nodeSelector or node affinity of the pod template allow " + node;
             case Volume -> "add a node where its volumes are";
             case VolumeInUse ->
-                    "stop " + subject + " first; a Deployment does that with strategy: Recreate";
+                    "stop "
+                            + subject
+                            + " first; a Deployment does that with strategy: Recreate and one replica";
         };
     }
 }

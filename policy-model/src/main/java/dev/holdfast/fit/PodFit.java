@@ -35,7 +35,7 @@ final class PodFit {
 
     /**
      * Pods that volumes tie to a domain get their nodes in an order that nobody knows, and one
-     * order may fail where another does not.
+     * order may fail where another does not. That concerns those that a question moves together.
      */
     private boolean dependsOnOrder() {
         return pod.unschedulable().isEmpty()
@@ -43,6 +43,7 @@ final class PodFit {
                 && view.pendingPods(pod.namespace()).stream()
                         .anyMatch(other ->
                                 !other.name().equals(pod.name())
+                                        && other.created() == 0
                                         && other.unschedulable().isEmpty()
                                         && pod.needs().spread().stream()
                                                 .anyMatch(spread ->

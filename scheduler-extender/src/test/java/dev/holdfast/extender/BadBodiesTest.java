@@ -102,7 +102,7 @@ final class BadBodiesTest {
                         "NodeNames"),
                 bad("no pod", "{\"NodeNames\":[]}", "missing_field", "Pod"),
                 bad("pod null", "{\"Pod\":null,\"NodeNames\":[]}", "missing_field", "Pod"),
-                bad("no node names", "{" + POD + "}", "missing_field", "nodeCacheCapable: true"),
+                bad("no node names", "{" + POD + "}", "missing_field", "and so is Nodes"),
                 bad(
                         "node names null",
                         "{" + POD + ",\"NodeNames\":null}",

@@ -14,7 +14,6 @@ import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ManifestObject;
 import dev.holdfast.view.PlannedWorkload;
-import dev.holdfast.view.PodState;
 import dev.holdfast.web.api.ReviewReader;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -24,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -80,7 +80,7 @@ public record ReviewObjects(List<StorageProfile> profiles, List<Preset> presets)
     static Manifests manifests(List<Change> first, AppliedObjects applied, Situation situation) {
         Map<ObjectId, Map<?, ?>> present =
                 situation.resources() instanceof OperatorResources read ? read.found() : Map.of();
-        Map<ObjectId, ManifestObject> accounts = accounts(applied, situation);
+        Map<ObjectId, ManifestObject> accounts = accounts(applied, situation, present);
         List<PlannedWorkload> workloads = new ArrayList<>();
         applied.workloads()
                 .forEach((id, workload) ->
@@ -116,7 +116,7 @@ public record ReviewObjects(List<StorageProfile> profiles, List<Preset> presets)
      * database that nobody plans.
      */
     private static Map<ObjectId, ManifestObject> accounts(
-            AppliedObjects applied, Situation situation) {
+            AppliedObjects applied, Situation situation, Map<ObjectId, Map<?, ?>> present) {
         Set<String> read = OperatorResources.types(situation.presets());
         String users = applied.objects().toString();
         Map<ObjectId, ManifestObject> accounts = new LinkedHashMap<>(applied.accounts());
@@ -130,13 +130,15 @@ public record ReviewObjects(List<StorageProfile> profiles, List<Preset> presets)
                         : account;
             }
             boolean hasPods =
-                    Stream.concat(
-                                    situation.view().pods(id.namespace()).stream()
-                                            .map(PodState::name),
-                                    accounts.keySet().stream()
-                                            .filter(other -> other.kind().equals("StatefulSet"))
-                                            .map(ObjectId::name))
-                            .anyMatch(name -> name.contains(id.name()));
+                    present.containsKey(id)
+                            ? !resizes(
+                                    present.get(id).get("spec"),
+                                    applied.resources().getOrDefault(id, Map.of()).get("spec"))
+                            : situation.view().statefulSets(id.namespace()).stream()
+                                    .anyMatch(set ->
+                                            set.name().contains(id.name())
+                                                    && set.ownerKind()
+                                                            .equals(Optional.of(id.kind())));
             return hasPods || account.pod().isEmpty()
                     ? account.as(ManifestObject.Use.used)
                     : account;
@@ -165,5 +167,25 @@ public record ReviewObjects(List<StorageProfile> profiles, List<Preset> presets)
                 new HashMap<>(metadata instanceof Map<?, ?> its ? its : Map.of());
         placed.put("namespace", id.namespace());
         return placed;
+    }
+
+    /** Whether a field that counts pods differs. A dump may lack it. */
+    private static boolean resizes(@Nullable Object now, @Nullable Object then) {
+        if (now instanceof List<?> before && then instanceof List<?> after) {
+            return before.size() != after.size()
+                    || IntStream.range(0, before.size())
+                            .anyMatch(i -> resizes(before.get(i), after.get(i)));
+        }
+        return now instanceof Map<?, ?> before
+                && then instanceof Map<?, ?> after
+                && before.entrySet().stream()
+                        .anyMatch(field ->
+                                field.getKey()
+                                                        .toString()
+                                                        .matches(
+                                                                "replicas|size|instances|numberOfInstances|members")
+                                                && field.getValue() instanceof Number count
+                                        ? !count.equals(after.get(field.getKey()))
+                                        : resizes(field.getValue(), after.get(field.getKey())));
     }
 }

@@ -51,19 +51,11 @@ final class PlanCommandTest {
 
     @Test
     void aFilterThatIsNotLookedAtLeavesTheAnswerOpen() throws IOException {
-        String affinity =
-                """
-                affinity:
-                        podAffinity:
-                          requiredDuringSchedulingIgnoredDuringExecution:
-                          - {topologyKey: kubernetes.io/hostname, labelSelector: {}}
-                      containers:
-                """;
 
-        Run run = plan("containers:\n", affinity);
+        Run run = plan("containers:\n", "resourceClaims: [{name: gpu}]\n      containers:\n");
 
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.CANNOT_TELL);
-        assertThat(run.out()).startsWith("Unknown: not checked: its required podAffinity.");
+        assertThat(run.out()).startsWith("Unknown: not checked: its resourceClaims.");
     }
 
     @Test

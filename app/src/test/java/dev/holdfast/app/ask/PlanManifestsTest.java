@@ -176,7 +176,7 @@ final class PlanManifestsTest {
         String running = "--state=" + Files.writeString(folder.resolve("old.yaml"), old);
 
         assertThat(plan(1, workload("Deployment", "", APART, "0"), running))
-                .contains("rolling update of wiki/web cannot start");
+                .contains("rolling update of wiki/web would hang");
         assertThat(
                         plan(
                                 0,
@@ -272,5 +272,31 @@ final class PlanManifestsTest {
                                         "-ojson"));
 
         assertThat(best).hasSize(2).contains(answer.at("/status/members/0/node").asString());
+    }
+
+    @Test
+    void whatIsLeftOutAndMayMatterIsNoYes() throws IOException {
+        String web = workload("Deployment", "", "", "1");
+        assertThat(
+                        plan(
+                                2,
+                                web
+                                        + object(
+                                                "acid.zalan.do/v1",
+                                                "postgresql",
+                                                "wiki",
+                                                "spec: {numberOfInstances: 30, volume: {size: 1Gi}}")))
+                .contains("postgresql wiki/wiki is not planned");
+        assertThat(plan(2, web + object("v1", "ResourceQuota", "few", "spec: {hard: {pods: 0}}")))
+                .contains("ResourceQuota wiki/few");
+        assertThat(plan(1, web + workload("DaemonSet", "", "", "100")))
+                .contains("no node has the cpu");
+        assertThat(
+                        plan(
+                                1,
+                                (workload("Job", "", "", "100") + workload("Job", "", "", "1"))
+                                        .replace("name: web", "generateName: m-")))
+                .contains("Job wiki/m-1, Job wiki/m-2");
+        assertThat(plan(65, web.replace("template", "templates"))).isEmpty();
     }
 }

@@ -98,13 +98,14 @@ final class PlanOperatorsTest {
     }
 
     @Test
-    void aSpreadConstraintThatIsNotFollowedIsNoYes() {
+    void aSpreadConstraintWithoutASelectorStillNeedsItsLabel() {
         assertThat(
                         plan(
                                 postgres(
                                         "instances: 3, topologySpreadConstraints: [{topologyKey: rack}], "
                                                 + BY_ZONE)))
-                .startsWith("2 Unknown: not checked: its topologySpreadConstraints");
+                .startsWith("1 No")
+                .contains("lacks the label rack");
     }
 
     private static String spread(int instances, String more) {

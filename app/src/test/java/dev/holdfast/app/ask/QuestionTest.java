@@ -194,7 +194,8 @@ final class QuestionTest {
         String unknown = ask("why", state, "db/db-0").out();
 
         assertThat(known)
-                .startsWith("db/db-0 may run on: n1\n")
+                .startsWith(
+                        "Not checked: the rules of its scheduler nobody. db/db-0 may run on: n1\n")
                 .containsPattern("(?m)^ +n2 .* HF1005$");
         assertThat(unknown)
                 .startsWith("db/db-0 may run on no node.\n")

@@ -313,7 +313,7 @@ final class ConfigurationFileTest {
                         "admission: {url: 'http://x'}",
                         "admission.url: must be https://HOST:PORT, not http://x"),
                 Arguments.of("admission: {url: 'a b'}", "admission.url: Illegal character"),
-                Arguments.of("extender: 5", "extender: must be an object, not 5"),
+                Arguments.of("extender: 5", "extender: must be an object with the fields listen"),
                 Arguments.of("probes: {port: 70000}", "probes.port: must be between 0 and 65535"),
                 Arguments.of("probes: {port: many}", "probes.port: must be a whole number"),
                 Arguments.of(

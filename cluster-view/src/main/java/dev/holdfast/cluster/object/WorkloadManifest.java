@@ -3,6 +3,7 @@ package dev.holdfast.cluster.object;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PlannedWorkload;
+import dev.holdfast.view.PodNeeds;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.Software;
 import java.util.ArrayList;
@@ -65,6 +66,10 @@ public final class WorkloadManifest {
             return Optional.empty();
         }
         WorkloadManifest workload = new WorkloadManifest(id, root);
+        Field containers = workload.template.at("spec").at("containers");
+        if (containers.items().isEmpty()) {
+            throw new MalformedObjectException(containers.path(), "is needed");
+        }
         // Reads every field once, so that errors come with their file.
         var _ = workload.claims(workload.example());
         var _ = workload.surges(workload.replicas(0));
@@ -124,7 +129,6 @@ public final class WorkloadManifest {
                 pods.isEmpty()
                         && count > 0
                         && leaving.stream().anyMatch(PodState::ready)
-                        && leaving.size() <= count
                         && surges(count);
         String hash = pods.isEmpty() ? NEW : hash(pods.getFirst());
         List<ClaimState> claims = new ArrayList<>();
@@ -155,7 +159,14 @@ public final class WorkloadManifest {
         PodState made = pod(pod.name(), hash(pod));
         List<String> images =
                 pod.software().containers().stream().map(Software.Container::image).toList();
-        return !pod.differsFrom(made)
+        boolean asksLess =
+                images.size() == made.software().containers().size()
+                        && !pod.needs()
+                                .requests()
+                                .entrySet()
+                                .containsAll(made.needs().requests().entrySet());
+        return !asksLess
+                && !pod.differsFrom(made)
                 && pod.claims().containsAll(made.claims())
                 && pod.labels().keySet().containsAll(made.labels().keySet())
                 && !(pod.isPending() && !pod.needs().equals(made.needs()))
@@ -240,19 +251,24 @@ public final class WorkloadManifest {
     }
 
     /**
-     * What can be told of the pods of any other object: their labels, and whether they have a
-     * claim. Empty if it seems to make none.
+     * What can be told of the pods of any other object: their labels and requests, and whether they
+     * have a claim. Empty if it seems to make none.
      */
     public static Optional<PodState> guess(ObjectId id, Map<?, ?> object) {
         boolean claims =
                 mentions(
-                        object.get("spec"),
-                        Set.of(
-                                "persistentVolumeClaim",
-                                "volumeClaimTemplate",
-                                "volumeClaimTemplates",
-                                "dataVolumeTemplates",
-                                "storageClassName"));
+                                object.get("spec"),
+                                Set.of(
+                                        "persistentVolumeClaim",
+                                        "volumeClaimTemplate",
+                                        "volumeClaimTemplates",
+                                        "dataVolumeTemplates",
+                                        "storageClassName",
+                                        "storageClass"))
+                        || (id.group().contains(".")
+                                && mentions(
+                                        object.get("spec"),
+                                        Set.of("storage", "volume", "persistence")));
         if (id.kind().equals("CustomResourceDefinition")
                 || !(claims || mentions(object.get("spec"), Set.of("containers")))) {
             return Optional.empty();
@@ -269,6 +285,16 @@ public final class WorkloadManifest {
                                                 .at("metadata")
                                                 .at("labels")
                                                 .texts();
+                                pod.needs =
+                                        new PodNeeds(
+                                                PodRequests.of(
+                                                        Field.root(object)
+                                                                .at("spec")
+                                                                .at("template")
+                                                                .at("spec")),
+                                                List.of(),
+                                                List.of(),
+                                                false);
                             } catch (MalformedObjectException _) {
                                 // Its template is not one of pods.
                             }

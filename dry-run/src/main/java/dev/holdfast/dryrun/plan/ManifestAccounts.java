@@ -45,6 +45,9 @@ final class ManifestAccounts {
             }
         }
         for (ManifestObject object : applied.objects()) {
+            if (object.use() == Use.unplanned) {
+                leaveOut(object, view, objections);
+            }
             if (object.use() == Use.unplanned
                     && object.pod()
                             .filter(pod -> mayHaveData(view, pod) || !applied.makePods())
@@ -118,5 +121,25 @@ final class ManifestAccounts {
                                         .stream()
                                         .anyMatch(set -> !members.rolesOf(set.pod(0)).isEmpty()))
                         .isPresent();
+    }
+
+    private static void leaveOut(
+            ManifestObject object, ClusterView view, PlanObjections objections) {
+        String name = object.kind() + " " + object.name();
+        if (Set.of("ResourceQuota", "LimitRange").contains(object.kind())) {
+            objections.notModelled("what " + name + " does to new pods");
+        }
+        for (String resource : List.of("cpu", "memory")) {
+            long request = object.pod().map(pod -> pod.needs().requests().get(resource)).orElse(0L);
+            if (request > 0
+                    && view.nodes().stream()
+                            .allMatch(node ->
+                                    node.allocatable().getOrDefault(resource, request) < request)) {
+                objections.add(
+                        true,
+                        "no node has the %s for a pod of %s".formatted(resource, name),
+                        Optional.empty());
+            }
+        }
     }
 }

@@ -89,7 +89,6 @@ record PlanScope(
                                 "spec.subject",
                                 "there is no StatefulSet "
                                         + subject
-                                        + ", and no database of that name"
                                         + (everyPod ? "" : "; not all namespaces were read")));
             }
         }

@@ -204,7 +204,10 @@ final class PlannedPlacement {
                         .orElse("there is no other node");
         boolean open = isOpen(pod, places);
         List<String> later = places.afterWait();
-        Optional<String> home = before(pod).filter(leaving::contains);
+        Optional<String> home =
+                before(pod)
+                        .filter(leaving::contains)
+                        .filter(node -> !requireNonNull(view.node(node)).isSupposedLost());
         if (home.isPresent() && !open && !objections.isRefused()) {
             objections.add(
                     true,

@@ -10,6 +10,7 @@ import dev.holdfast.replica.VolumeInUse;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PlannedWorkload;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
@@ -22,6 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The Deployments, Jobs and Pods of a plan. Those of a database join its scope. The others only get
@@ -46,6 +48,11 @@ final class PlannedWorkloads {
             for (ClaimState claim : workload.claims()) {
                 after = WhatIf.applied(after, new Change.ClaimPut(claim));
             }
+            if (workload.pods().stream().anyMatch(pod -> pod.node().isPresent())) {
+                objections.assume(
+                        "The running pods of %s stay: their images, requests and rules are the same."
+                                .formatted(workload.key()));
+            }
             Optional<String> tied =
                     workload.surges() ? startBesideOld(after, workload) : Optional.empty();
             for (PodState pod : workload.leaving()) {
@@ -58,20 +65,17 @@ final class PlannedWorkloads {
         return after;
     }
 
-    /**
-     * Tries the first pod of a rolling update, and returns the node where an old pod keeps its
-     * volume.
-     */
+    /** Tries a rolling update, and returns the node where an old pod keeps its volume. */
     private Optional<String> startBesideOld(ClusterView view, PlannedWorkload workload) {
         PodState first = workload.pods().getFirst();
         ClusterView without = view;
         for (PodState pod : workload.leaving()) {
             without = without.apply(new Change.PodGone(pod.namespace(), pod.name()));
         }
-        if (!fits(view, first) && fits(without, first)) {
+        if (!rolls(view, workload, workload.leaving()) && rolls(without, workload, List.of())) {
             objections.add(
                     !first.needs().mayPreempt(),
-                    "the rolling update of %s cannot start: its new pod has no node while the old ones run"
+                    "the rolling update of %s would hang: a new pod has no node while old ones run"
                             .formatted(workload.key()),
                     Optional.of(ToDo.of("give it strategy: Recreate, or a maxUnavailable of 1")));
             return Optional.empty();
@@ -79,8 +83,23 @@ final class PlannedWorkloads {
         return VolumeInUse.of(view, first).stream().findFirst().map(used -> used.node().name());
     }
 
-    private boolean fits(ClusterView view, PodState pod) {
-        return PodPlaces.of(view, pod, situation.now()).possible().findAny().isPresent();
+    /** Whether each new pod gets a node while so many old ones stay that none is missing. */
+    private boolean rolls(ClusterView view, PlannedWorkload workload, List<PodState> leaving) {
+        ClusterView step = view;
+        List<PodState> old = new ArrayList<>(leaving);
+        int missing = workload.pods().size();
+        for (PodState pod : workload.pods()) {
+            while (old.size() > missing) {
+                step = step.apply(new Change.PodGone(pod.namespace(), old.removeLast().name()));
+            }
+            Optional<NodeState> node = PodPlaces.of(step, pod, situation.now()).likely();
+            if (node.isEmpty()) {
+                return false;
+            }
+            step = step.apply(new Change.PodPut(pod.runningOn(node.get().name())));
+            missing--;
+        }
+        return true;
     }
 
     /**
@@ -90,16 +109,18 @@ final class PlannedWorkloads {
     PlanScope widened(PlanScope scope, Databases databases, boolean hasSubject) {
         PlanScope wider = scope;
         for (PlannedWorkload workload : applied.workloads()) {
+            List<PodState> pods =
+                    Stream.concat(workload.pods().stream(), workload.leaving().stream()).toList();
             boolean judged =
                     !workload.passing()
-                            && workload.pods().stream()
+                            && pods.stream()
                                     .anyMatch(pod ->
                                             isJudged(
                                                     databases,
                                                     marked(databases.view(), pod),
                                                     scope));
             if (judged) {
-                wider = wider.and(workload.key(), workload.pods());
+                wider = wider.and(workload.key(), pods);
             } else {
                 others.add(workload);
             }
@@ -161,11 +182,11 @@ final class PlannedWorkloads {
                         .thenComparing(workload -> !workload.hasClaims()));
         for (PlannedWorkload workload : others) {
             PlanObjections own = new PlanObjections();
-            ClusterView after = place(view, workload, own, members);
+            ClusterView after = place(view, workload, scope, own, members);
             view = workload.passing() ? view : after;
             if (own.isNo()) {
                 PlanObjections alone = new PlanObjections();
-                var _ = place(open, workload, alone, new ArrayList<>());
+                var _ = place(open, workload, scope, alone, new ArrayList<>());
                 if (!alone.isNo() && !workload.hasClaims()) {
                     own.weaken();
                 }
@@ -177,9 +198,18 @@ final class PlannedWorkloads {
 
     /** An assumed policy steers nothing. */
     private ClusterView place(
-            ClusterView view, PlannedWorkload workload, PlanObjections own, List<Member> members) {
+            ClusterView view,
+            PlannedWorkload workload,
+            PlanScope scope,
+            PlanObjections own,
+            List<Member> members) {
         ClusterView with = view;
         for (PodState pod : workload.pods()) {
+            if (pod.owner().isEmpty()
+                    && scope.troubled().stream()
+                            .anyMatch(node -> pod.node().equals(Optional.of(node.name())))) {
+                own.add(true, "no controller would recreate " + pod.key(), Optional.empty());
+            }
             with = workload.passing() ? with.apply(new Change.PodPut(pod)) : with;
             for (PolicyMembers policy : with.policiesOf(marked(with, pod))) {
                 if (policy.policy().generated()
@@ -190,7 +220,7 @@ final class PlannedWorkloads {
                 }
             }
         }
-        PlannedPlacement placing = new PlannedPlacement(situation, with, List.of(), own);
+        PlannedPlacement placing = new PlannedPlacement(situation, with, scope.troubled(), own);
         workload.pods().forEach(pod -> members.add(placing.member(pod.namespace(), pod.name())));
         return placing.view();
     }

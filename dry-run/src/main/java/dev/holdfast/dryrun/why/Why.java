@@ -361,7 +361,9 @@ public record Why(
         }
         boolean mayBeFewer =
                 !notModelled.isEmpty()
-                        && nodes.stream().anyMatch(node -> node.obstacle().isEmpty());
+                        && nodes.stream()
+                                .anyMatch(node ->
+                                        enforced ? node.allowed() : node.obstacle().isEmpty());
         return trouble.map(its -> its.text() + ". ").orElse("")
                 + (mayBeFewer ? "Not checked: " + String.join(", ", notModelled) + ". " : "")
                 + places();

@@ -91,7 +91,8 @@ public record RestartPlan(List<Step> steps, Map<String, String> skipped, boolean
                                         new Step(
                                                 one.pod(),
                                                 to,
-                                                check.apply(one.pod()).answer().warnings())));
+                                                answer(cluster, one.pod(), check.apply(one.pod()))
+                                                        .warnings())));
             }
         }
         return new RestartPlan(steps, skipped, held);
@@ -106,7 +107,12 @@ public record RestartPlan(List<Step> steps, Map<String, String> skipped, boolean
         return check.answer().result() == EvictionResult.NO_POLICY
                         && cluster.databases().view().policiesOf(pod).isEmpty()
                         && !cluster.databases().mayBeMember(pod)
-                ? new EvictionAnswer(EvictionResult.ALLOWED, List.of(), List.of())
+                ? new EvictionAnswer(
+                        EvictionResult.ALLOWED,
+                        List.of(),
+                        cluster.situation().view().siblings(pod).stream().anyMatch(PodState::ready)
+                                ? List.of()
+                                : List.of(pod.key() + " is down until it runs again"))
                 : check.answer();
     }
 
@@ -169,7 +175,11 @@ public record RestartPlan(List<Step> steps, Map<String, String> skipped, boolean
                                     .toList());
             List<String> warnings = steps.stream().flatMap(step -> step.warnings.stream()).toList();
             lines.gap()
-                    .add("", warnings.isEmpty() ? "Their databases keep serving." : "Who pauses:");
+                    .add(
+                            "",
+                            warnings.isEmpty()
+                                    ? "Their databases keep serving. A primary among them fails over."
+                                    : "Who pauses:");
             warnings.forEach(warning -> lines.add("  ", warning));
         }
         if (!skipped.isEmpty()) {

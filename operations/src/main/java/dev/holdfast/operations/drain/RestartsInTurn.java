@@ -66,7 +66,7 @@ final class RestartsInTurn {
         int home = 0;
         for (RestartPlan.Step step : plan.steps()) {
             PodState pod = step.pod();
-            if (evict(pod)) {
+            if (evict(pod, !step.warnings().isEmpty())) {
                 progress.say(
                         Event.evicted,
                         List.of(),
@@ -85,7 +85,7 @@ final class RestartsInTurn {
     }
 
     /** False if there is no reason for it any more. */
-    private boolean evict(PodState pod) throws CommandFailed {
+    private boolean evict(PodState pod, boolean mayPause) throws CommandFailed {
         Instant start = cluster.now();
         List<String> node = pod.node().stream().toList();
         while (true) {
@@ -96,7 +96,7 @@ final class RestartsInTurn {
                 return false;
             }
             if (refusal.isEmpty()) {
-                refusal = objection(pod, AffectedData.of(seen, node));
+                refusal = objection(pod, mayPause, AffectedData.of(seen, node));
             }
             if (refusal.isEmpty()) {
                 refusal = cluster.evict(pod);
@@ -120,6 +120,8 @@ final class RestartsInTurn {
         @Nullable PodState pod = view.pod(planned.namespace(), planned.name());
         return pod != null
                 && pod.uid().equals(planned.uid())
+                && pod.ready()
+                && !pod.terminating()
                 && DataDistance.of(view, pod)
                         .filter(distance -> distance != DataDistance.BESIDE)
                         .isPresent()
@@ -127,7 +129,8 @@ final class RestartsInTurn {
                 && !restart.needsLabel();
     }
 
-    private Optional<String> objection(PodState pod, AffectedData affected) throws CommandFailed {
+    private Optional<String> objection(PodState pod, boolean mayPause, AffectedData affected)
+            throws CommandFailed {
         ClusterView view = seen.situation().view();
         List<String> silent =
                 List.copyOf(
@@ -152,6 +155,9 @@ final class RestartsInTurn {
         }
         if (!answer.allowed()) {
             return Optional.of(Reason.withFixes(answer.reasons()));
+        }
+        if (!mayPause && !answer.outages().isEmpty()) {
+            return Optional.of("the list did not say that " + answer.outages().getFirst());
         }
         return affected.hasSuffered(view, cluster.view())
                 ? Optional.of("other members or their copies have just changed")

@@ -152,7 +152,7 @@ class PolicyDecoderTest {
             textBlock =
                     """
                     {}                                                        | spec.selector: is needed
-                    {selector: [], roles: [{replication: {factor: 1}}]}       | spec.selector: must be an object, not a list
+                    {selector: [], roles: [{replication: {factor: 1}}]}       | spec.selector: must be an object with the fields matchLabels, matchExpressions, not a list
                     {selector: {}, roles: {}}                                 | spec.roles: must be a list, not an object
                     {selector: {}, roles: []}                                 | spec.roles: must have 1 to 16 items, not 0
                     {selector: {}, roles: [null]}                             | spec.roles[0]: must not be null

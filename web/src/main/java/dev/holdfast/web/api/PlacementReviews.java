@@ -110,6 +110,8 @@ public final class PlacementReviews {
     private static Set<String> namespaces(Manifests applied) {
         Set<String> named = new LinkedHashSet<>();
         applied.rollouts().forEach(rollout -> named.add(rollout.namespace()));
+        applied.objects()
+                .forEach(object -> object.pod().ifPresent(pod -> named.add(pod.namespace())));
         List<Change> changes = new ArrayList<>(applied.changes());
         applied.rollouts().forEach(rollout -> changes.addAll(rollout.changes()));
         applied.workloads()
