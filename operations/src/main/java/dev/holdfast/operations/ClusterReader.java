@@ -34,6 +34,12 @@ public interface ClusterReader {
 
         /** Judges the view as it is. That looks at every pod. */
         Questions questions() throws CommandFailed;
+
+        /**
+         * The same for whoever needs only its nodes and pods. It does not know yet what presets
+         * cannot read.
+         */
+        Questions unjudged() throws CommandFailed;
     }
 
     /** One namespace as it is now. */

@@ -39,6 +39,15 @@ record WatchedCluster(
         implements ClusterReader.Watched {
     @Override
     public Questions questions() throws CommandFailed {
+        return questions(true);
+    }
+
+    @Override
+    public Questions unjudged() throws CommandFailed {
+        return questions(false);
+    }
+
+    private Questions questions(boolean judged) throws CommandFailed {
         DisruptionBudgets budgets = budgets();
         ClusterView seen = view.view();
         List<Unread> unread = RunningCluster.unread(seen, view.unreadable(), view.refused(), err);
@@ -64,6 +73,10 @@ record WatchedCluster(
                                                 mode)),
                                 System::nanoTime);
         Questions questions = lacking.apply(unread);
+        if (!judged) {
+            return questions;
+        }
+
         // Only judging tells which resources the presets read.
         var _ = questions.databases();
         var _ = AutoscalerStatus.in(lister);

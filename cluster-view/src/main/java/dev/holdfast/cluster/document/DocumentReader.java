@@ -8,7 +8,9 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.LoadSettings;
@@ -156,9 +158,28 @@ public final class DocumentReader {
      */
     public static @Nullable Object value(InputStream in, String name)
             throws UnreadableDocumentException {
+        return value(in, name, trees -> trees.value(trees.next()));
+    }
+
+    /**
+     * The same, but the items of the list behind these fields are handed out one by one, and that
+     * list stays empty.
+     */
+    public static @Nullable Object value(
+            InputStream in, String name, List<String> fields, Consumer<@Nullable Object> items)
+            throws UnreadableDocumentException {
+        return value(in, name, trees -> trees.streamed(trees.next(), fields, items));
+    }
+
+    private interface Reading {
+        @Nullable Object read(TreeParser trees) throws IOException;
+    }
+
+    private static @Nullable Object value(InputStream in, String name, Reading reading)
+            throws UnreadableDocumentException {
         try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), in)) {
             TreeParser trees = new TreeParser(parser, ParserFailures.of(name), (_, _, _) -> {});
-            @Nullable Object value = trees.value(trees.next());
+            @Nullable Object value = reading.read(trees);
             if (trees.next() != null) {
                 throw trees.refused("goes on after its end");
             }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
@@ -186,5 +187,31 @@ final class TreeParser {
             case END_OBJECT, END_ARRAY, PROPERTY_NAME, NOT_AVAILABLE, VALUE_EMBEDDED_OBJECT ->
                     throw refused("unexpected " + token);
         };
+    }
+
+    /** A value whose list behind these fields is handed out item by item, and stays empty. */
+    @Nullable Object streamed(
+            @Nullable JsonToken token, List<String> fields, Consumer<@Nullable Object> items)
+            throws IOException {
+        if (fields.isEmpty() && token == JsonToken.START_ARRAY) {
+            for (JsonToken item = next(); item != JsonToken.END_ARRAY; item = next()) {
+                items.accept(value(item));
+            }
+            return List.of();
+        }
+        if (fields.isEmpty() || token != JsonToken.START_OBJECT) {
+            return value(token);
+        }
+        Map<String, Object> object = new LinkedHashMap<>();
+        while (next() == JsonToken.PROPERTY_NAME) {
+            String name = name();
+            put(
+                    object,
+                    name,
+                    name.equals(fields.getFirst())
+                            ? streamed(next(), fields.subList(1, fields.size()), items)
+                            : value(next()));
+        }
+        return object;
     }
 }

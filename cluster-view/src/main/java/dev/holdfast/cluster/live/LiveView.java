@@ -14,17 +14,15 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,7 +48,11 @@ public final class LiveView implements AutoCloseable {
     private final ScheduledExecutorService prober = executor("holdfast-view-probe");
     private final ScheduledExecutorService looker = executor("holdfast-view-look");
     private final AtomicBoolean looking = new AtomicBoolean();
-    private final Set<ApiResource> served = new HashSet<>();
+    private final ServedResources served;
+
+    /** Whether the last look has shown that the API server answers, so that no probe must. */
+    private final AtomicBoolean heard = new AtomicBoolean();
+
     private final AtomicLong restores = new AtomicLong();
     private volatile boolean startsOver;
     private volatile Optional<TreeWatch> requiredPods = Optional.empty();
@@ -63,6 +65,13 @@ public final class LiveView implements AutoCloseable {
             KubernetesClient client, LiveOptions options, FactMaker facts, ViewListener listener) {
         this.impatient = ClusterClient.impatient(client);
         this.options = options;
+        this.served =
+                new ServedResources(
+                        impatient,
+                        Stream.concat(
+                                options.profiles().stream()
+                                        .flatMap(profile -> profile.resources().stream()),
+                                Stream.of(Kinds.REPORT)));
         this.updater = new ViewUpdater(client, options, facts, restores::get, listener);
         this.thread = Thread.ofPlatform().name("holdfast-view").daemon().unstarted(updater);
     }
@@ -192,8 +201,10 @@ public final class LiveView implements AutoCloseable {
 
     private void probe() {
         try {
-            impatient.getKubernetesVersion();
-            updater.health().answeredNow();
+            if (!heard.getAndSet(false) || looking.get()) {
+                impatient.getKubernetesVersion();
+                updater.health().answeredNow();
+            }
             if (unreachable != null) {
                 unreachable = null;
                 LOG.atInfo().log("the API server answers");
@@ -221,14 +232,7 @@ public final class LiveView implements AutoCloseable {
     private void look() {
         try {
             lookAtRevision();
-            Map<ApiResource, String> unknown = new HashMap<>();
-            for (var profile : options.profiles()) {
-                for (ApiResource resource : profile.resources()) {
-                    look(resource, unknown);
-                }
-            }
-            look(Kinds.REPORT, unknown);
-            updater.tell(new ViewEvent.Looked(unknown));
+            served.look(this::isFailing, updater::tell);
             updater.sources().forEach(source -> source.ask(impatient, ResourceWatch.LAST_ATTEMPT));
             requiredPods.ifPresent(TreeWatch::look);
         } catch (RuntimeException e) {
@@ -263,6 +267,8 @@ public final class LiveView implements AutoCloseable {
             LOG.atDebug().setCause(e).log("the revision is unknown");
             return;
         }
+        updater.health().answeredNow();
+        heard.set(true);
         if (now < revision) {
             LOG.atWarn()
                     .addKeyValue("revision", now)
@@ -278,23 +284,6 @@ public final class LiveView implements AutoCloseable {
             }
         }
         revision = now;
-    }
-
-    private void look(ApiResource resource, Map<ApiResource, String> unknown) {
-        String version = resource.group() + "/" + resource.version();
-        try {
-            if (!served.contains(resource) && impatient.supports(version, resource.kind())) {
-                served.add(resource);
-                updater.tell(new ViewEvent.Served(resource));
-            } else if (served.contains(resource)
-                    && isFailing(resource)
-                    && !impatient.supports(version, resource.kind())) {
-                served.remove(resource);
-                updater.tell(new ViewEvent.Unserved(resource));
-            }
-        } catch (KubernetesClientException e) {
-            unknown.put(resource, ApiErrors.of(e));
-        }
     }
 
     private boolean isFailing(ApiResource resource) {

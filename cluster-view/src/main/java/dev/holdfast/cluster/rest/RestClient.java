@@ -2,7 +2,7 @@ package dev.holdfast.cluster.rest;
 
 import dev.holdfast.cluster.document.DocumentReader;
 import dev.holdfast.cluster.storage.RestRequests;
-import java.io.ByteArrayInputStream;
+import dev.holdfast.policy.document.ValuePath;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -16,11 +16,13 @@ import java.nio.file.attribute.FileTime;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLParameters;
@@ -52,39 +54,78 @@ final class RestClient implements AutoCloseable {
      * One answer.
      *
      * @param query behind the path, empty for none
-     * @return the JSON value
+     * @param items gets those of its list as they arrive, if plain fields lead to that list
+     * @return the JSON value, without those items
      * @throws RestFailure when the server is not there, too slow, or answers anything but a good
      *     body of the allowed length
      */
-    Object ask(RestRequests.Request request, String query)
+    Object ask(RestRequests.Request request, String query, Consumer<@Nullable Object> items)
             throws IOException, InterruptedException {
-        return ask(uri(request.path(), query), request.body());
+        List<ValuePath.Step> steps = request.items().map(ValuePath::steps).orElse(List.of());
+        List<String> fields =
+                steps.stream()
+                        .flatMap(step ->
+                                step instanceof ValuePath.Step.Name(String name)
+                                        ? Stream.of(name)
+                                        : Stream.empty())
+                        .toList();
+        return ask(
+                uri(request.path(), query),
+                request.body(),
+                fields.size() == steps.size()
+                        ? (body, name) -> DocumentReader.value(body, name, fields, items)
+                        : DocumentReader::value);
     }
 
-    /** The answer to a GET of a path, as {@link #ask(Rest.Request, String)} gives it. */
+    private interface BodyReader {
+        @Nullable Object read(InputStream body, String name) throws IOException;
+    }
+
+    /** The answer to a GET of a path, whole. */
     Object get(String path) throws IOException, InterruptedException {
-        return ask(uri(path, ""), Optional.empty());
+        return ask(uri(path, ""), Optional.empty(), DocumentReader::value);
     }
 
-    private Object ask(URI uri, Optional<String> posted) throws IOException, InterruptedException {
+    private Object ask(URI uri, Optional<String> posted, BodyReader reader)
+            throws IOException, InterruptedException {
         String name = (posted.isPresent() ? "POST " : "GET ") + uri;
         HttpRequest.Builder asked =
                 HttpRequest.newBuilder(uri).header("Accept", "application/json");
         posted.ifPresent(body ->
                 asked.header("Content-Type", "application/json")
                         .POST(HttpRequest.BodyPublishers.ofString(body)));
-        HttpResponse<byte[]> answer =
+        long start = System.nanoTime();
+        HttpResponse<InputStream> answer =
                 sent(
                         name,
                         asked,
-                        BodyHandlers.limiting(BodyHandlers.ofByteArray(), endpoint.maxBytes()));
-        check(name, answer.statusCode());
-        @Nullable Object value =
-                DocumentReader.value(new ByteArrayInputStream(answer.body()), name);
-        if (value == null) {
-            throw new RestFailure(name + " answered null");
+                        BodyHandlers.limiting(BodyHandlers.ofInputStream(), endpoint.maxBytes()));
+        AwaitedBody body =
+                new AwaitedBody(
+                        answer.body(),
+                        endpoint.timing().timeout().minusNanos(System.nanoTime() - start));
+        try (body) {
+            check(name, answer.statusCode());
+            @Nullable Object value = reader.read(body, name);
+            if (value == null) {
+                throw new RestFailure(name + " answered null");
+            }
+            return value;
+        } catch (IOException e) {
+            throw body.failure().<IOException>map(cause -> failed(name, cause)).orElse(e);
         }
-        return value;
+    }
+
+    private RestFailure failed(String name, Throwable cause) {
+        return new RestFailure(
+                name
+                        + (cause instanceof TimeoutException
+                                ? " was not answered within "
+                                        + endpoint.timing().timeout().toMillis()
+                                        + " ms"
+                                : " failed: "
+                                        + Objects.requireNonNullElse(cause.getMessage(), cause)),
+                cause);
     }
 
     /** The body of a stream of events, open until it is closed. */
@@ -135,11 +176,9 @@ final class RestClient implements AutoCloseable {
         try {
             return answer.get(limit, TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
-            throw new RestFailure(name + " was not answered within " + limit + " ms", e);
+            throw failed(name, e);
         } catch (ExecutionException e) {
-            Throwable cause = e.getCause() == null ? e : e.getCause();
-            String what = cause.getMessage() == null ? cause.toString() : cause.getMessage();
-            throw new RestFailure(name + " failed: " + what, cause);
+            throw failed(name, Objects.requireNonNullElse(e.getCause(), e));
         } finally {
             // Ends the exchange unless it is complete.
             answer.cancel(true);

@@ -1,5 +1,9 @@
 package dev.holdfast.cluster.rest;
 
+import dev.holdfast.cluster.object.ObjectId;
+import dev.holdfast.cluster.object.StorageFact;
+import dev.holdfast.cluster.storage.RestJoin;
+import dev.holdfast.cluster.storage.RestReader;
 import dev.holdfast.cluster.storage.RestRequests;
 import dev.holdfast.cluster.storage.StorageProfile;
 import java.io.IOException;
@@ -14,6 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
 /** One round of all requests of a profile: the objects that there are, by request and id. */
@@ -28,6 +34,9 @@ public final class RestRound {
 
     private final RestClient client;
     private final StorageProfile profile;
+
+    /** What stays of each object of the request that is under way. */
+    private BiFunction<String, Map<?, ?>, Map<?, ?>> kept = (_, object) -> object;
 
     RestRound(RestClient client, StorageProfile profile) {
         this.client = client;
@@ -63,21 +72,57 @@ public final class RestRound {
     Map<String, Map<String, Map<?, ?>>> ask() throws IOException, InterruptedException {
         Map<String, Map<String, Map<?, ?>>> answers = new HashMap<>();
         for (RestRequests.Request request : profile.rest().orElseThrow().requests()) {
-            Map<String, Map<?, ?>> objects = new LinkedHashMap<>();
-            if (request.paging().isPresent()) {
-                pages(request, request.paging().get(), objects);
-            } else {
-                objects.putAll(whole(request));
-            }
-            answers.put(request.name(), objects);
+            answers.put(request.name(), all(request));
         }
         return answers;
+    }
+
+    /**
+     * The same, but each object is read as it arrives, and then dropped.
+     *
+     * @param facts gets what each says
+     * @return the answers that copies are joined with
+     */
+    Map<String, Map<String, Map<?, ?>>> read(BiConsumer<ObjectId, List<StorageFact>> facts)
+            throws IOException, InterruptedException {
+        List<String> linked =
+                profile.copies().stream()
+                        .flatMap(rules -> rules.links().stream())
+                        .map(RestJoin::request)
+                        .toList();
+        Map<String, Map<String, Map<?, ?>>> answers = new HashMap<>();
+        for (RestRequests.Request request : profile.rest().orElseThrow().requests()) {
+            if (answers.keySet().containsAll(linked)) {
+                var reader = RestReader.each(profile, request.name(), answers, facts);
+                kept =
+                        (id, object) -> {
+                            reader.accept(id, object);
+                            return Map.of();
+                        };
+                var _ = all(request);
+            } else {
+                answers.put(request.name(), all(request));
+            }
+        }
+        RestReader.read(profile, answers).forEach(facts);
+        answers.keySet().retainAll(linked);
+        return answers;
+    }
+
+    private Map<String, Map<?, ?>> all(RestRequests.Request request)
+            throws IOException, InterruptedException {
+        if (request.paging().isEmpty()) {
+            return whole(request);
+        }
+        Map<String, Map<?, ?>> objects = new LinkedHashMap<>();
+        pages(request, request.paging().get(), objects);
+        return objects;
     }
 
     private Map<String, Map<?, ?>> whole(RestRequests.Request request)
             throws IOException, InterruptedException {
         try {
-            return objects(request, client.ask(request, ""));
+            return page(request, "").objects;
         } catch (RestFailure e) {
             if (e.status() != RESOURCE_EXHAUSTED || request.oneByOne().isEmpty()) {
                 throw e;
@@ -108,9 +153,7 @@ public final class RestRound {
             return each(request, how.path().get(), names);
         }
         Map<String, Map<?, ?>> objects =
-                objects(
-                        request,
-                        client.ask(
+                page(
                                 request,
                                 names.stream()
                                         .map(name ->
@@ -118,7 +161,8 @@ public final class RestRound {
                                                         + "="
                                                         + URLEncoder.encode(
                                                                 name, StandardCharsets.UTF_8))
-                                        .collect(Collectors.joining("&"))));
+                                        .collect(Collectors.joining("&")))
+                        .objects;
         objects.keySet().removeIf(id -> !names.contains(RestRequests.OneVolume.nameIn(id)));
         return objects;
     }
@@ -136,7 +180,7 @@ public final class RestRound {
                         || !request.id().text(object).equals(id)) {
                     throw new RestFailure(path + " answered something else than " + id);
                 }
-                objects.put(id, object);
+                objects.put(id, kept.apply(id, object));
             } catch (RestFailure e) {
                 // An object may be deleted after it was listed.
                 if (e.status() != HttpURLConnection.HTTP_NOT_FOUND) {
@@ -155,11 +199,11 @@ public final class RestRound {
         String start = paging.next().isPresent() ? "" : "0";
         String last = "";
         for (int page = 0; page < MAX_PAGES; page++) {
-            Object answer = client.ask(request, query(paging, start));
-            SequencedMap<String, Map<?, ?>> items = objects(request, answer);
+            Page answer = page(request, query(paging, start));
+            SequencedMap<String, Map<?, ?>> items = answer.objects;
             check(request, paging, objects, items, last);
             objects.putAll(items);
-            String next = next(paging, answer, objects.size(), items.size());
+            String next = next(paging, answer.rest, objects.size(), items.size());
             if (next.isEmpty()) {
                 return;
             }
@@ -216,10 +260,16 @@ public final class RestRound {
                         + URLEncoder.encode(start, StandardCharsets.UTF_8);
     }
 
-    private static SequencedMap<String, Map<?, ?>> objects(
-            RestRequests.Request request, Object answer) throws RestFailure {
+    /** The objects of one answer, and its other fields. */
+    private record Page(SequencedMap<String, Map<?, ?>> objects, Object rest) {}
+
+    private Page page(RestRequests.Request request, String query)
+            throws IOException, InterruptedException {
         try {
-            return request.objects(answer);
+            SequencedMap<String, Map<?, ?>> objects = new LinkedHashMap<>();
+            Object rest = client.ask(request, query, item -> request.add(item, objects, kept));
+            request.objects(rest).values().forEach(item -> request.add(item, objects, kept));
+            return new Page(objects, rest);
         } catch (IllegalArgumentException e) {
             throw new RestFailure(String.valueOf(e.getMessage()), e);
         }

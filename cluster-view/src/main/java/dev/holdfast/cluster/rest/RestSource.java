@@ -6,7 +6,6 @@ import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.cluster.object.PersistentVolume;
 import dev.holdfast.cluster.object.StorageFact;
 import dev.holdfast.cluster.storage.CopyIndex.Trust;
-import dev.holdfast.cluster.storage.RestJoin;
 import dev.holdfast.cluster.storage.RestReader;
 import dev.holdfast.cluster.storage.RestRequests;
 import dev.holdfast.cluster.storage.StorageProfile;
@@ -15,6 +14,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -176,11 +176,11 @@ public final class RestSource implements AutoCloseable {
     }
 
     private void run() {
-        RestRound round = new RestRound(client, profile());
+
         int failures = 0;
         try {
             while (!Thread.currentThread().isInterrupted()) {
-                failures = asked(round) ? 0 : failures + 1;
+                failures = asked() ? 0 : failures + 1;
                 events.forEach(stream ->
                         stream.endIfSilent(endpoint.timing().poll().multipliedBy(SILENT_ROUNDS)));
                 pause(failures);
@@ -190,17 +190,17 @@ public final class RestSource implements AutoCloseable {
         }
     }
 
-    private boolean asked(RestRound round) throws InterruptedException {
+    private boolean asked() throws InterruptedException {
         try {
             long start = System.nanoTime();
-            var answers = round.ask();
-            Map<ObjectId, List<StorageFact>> facts = RestReader.read(profile(), answers);
-            answers.keySet()
-                    .retainAll(
-                            profile().copies().stream()
-                                    .flatMap(rules -> rules.links().stream())
-                                    .map(RestJoin::request)
-                                    .toList());
+            Map<ObjectId, List<StorageFact>> facts = new HashMap<>();
+            var answers =
+                    new RestRound(client, profile())
+                            .read((id, said) -> {
+                                synchronized (told) {
+                                    told.share(id, said, facts);
+                                }
+                            });
             synchronized (told) {
                 linked = answers;
                 listener.answered(this, told.round(facts, start, reads::soon), System.nanoTime());

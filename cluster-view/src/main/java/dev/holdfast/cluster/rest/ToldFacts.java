@@ -88,4 +88,16 @@ final class ToldFacts {
         changed.forEach((id, said) -> told.compute(id, (_, _) -> said.isEmpty() ? null : said));
         return changed;
     }
+
+    /**
+     * Adds what an object says to the facts of a round. What is unchanged is then not kept twice.
+     */
+    void share(ObjectId id, List<StorageFact> said, Map<ObjectId, List<StorageFact>> facts) {
+        var known = told.floorEntry(id);
+        if (known != null && known.getKey().equals(id) && known.getValue().equals(said)) {
+            facts.put(known.getKey(), known.getValue());
+        } else {
+            facts.put(id, said);
+        }
+    }
 }

@@ -1,6 +1,7 @@
 package dev.holdfast.cluster.storage;
 
 import dev.holdfast.cluster.object.ListedCopy;
+import dev.holdfast.cluster.object.SharedValues;
 import dev.holdfast.kube.ApiResource;
 import dev.holdfast.policy.Amount;
 import dev.holdfast.policy.Schema;
@@ -136,7 +137,11 @@ public record CopyRules(
         boolean moves = state == Copy.State.Current && ProfileCondition.any(moving, item);
         long time = since.stream().mapToLong(path -> seconds(path.text(item))).max().orElse(0);
         return new ListedCopy(
-                new Copy(node.text(item), moves ? Copy.State.Moving : state, time, past(item)),
+                new Copy(
+                        SharedValues.of(node.text(item)),
+                        moves ? Copy.State.Moving : state,
+                        time,
+                        past(item)),
                 disk.map(path -> path.text(item)).orElse(""),
                 ProfileCondition.any(clients, item),
                 peers.filter(rules -> ProfileCondition.any(rules.writer, item)).isPresent(),

@@ -6,6 +6,7 @@ import dev.holdfast.kube.ApiResource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the answers of a storage system's REST server as its profile says. */
@@ -27,19 +28,27 @@ public final class RestReader {
             StorageProfile profile,
             Map<String, Map<String, Map<?, ?>>> answers,
             Map<String, Map<String, Map<?, ?>>> linked) {
-        StorageReader.Links links = (request, id) -> item(linked, request, id);
         Map<ObjectId, List<StorageFact>> facts = new HashMap<>();
-        answers.forEach((request, objects) -> {
-            ApiResource resource = RestResources.of(profile.name(), request);
-            objects.forEach((name, object) -> {
-                ObjectId id = new ObjectId(resource.group(), resource.kind(), "", name);
-                List<StorageFact> said = StorageReader.read(profile, id, object, links);
-                if (!said.isEmpty()) {
-                    facts.put(id, said);
-                }
-            });
-        });
+        answers.forEach(
+                (request, objects) -> objects.forEach(each(profile, request, linked, facts::put)));
         return facts;
+    }
+
+    /** Reads the objects of one request by their ids, and hands out what they say. */
+    public static BiConsumer<String, Map<?, ?>> each(
+            StorageProfile profile,
+            String request,
+            Map<String, Map<String, Map<?, ?>>> linked,
+            BiConsumer<ObjectId, List<StorageFact>> facts) {
+        ApiResource resource = RestResources.of(profile.name(), request);
+        StorageReader.Links links = (other, id) -> item(linked, other, id);
+        return (name, object) -> {
+            ObjectId id = new ObjectId(resource.group(), resource.kind(), "", name);
+            List<StorageFact> said = StorageReader.read(profile, id, object, links);
+            if (!said.isEmpty()) {
+                facts.accept(id, List.copyOf(said));
+            }
+        };
     }
 
     private static @Nullable Object item(

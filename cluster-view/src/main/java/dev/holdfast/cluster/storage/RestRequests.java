@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -123,17 +124,28 @@ public record RestRequests(
                 throw new IllegalArgumentException(path + " answered no list of objects");
             }
             SequencedMap<String, Map<?, ?>> objects = new LinkedHashMap<>();
-            for (Object item : list) {
-                String its = item instanceof Map<?, ?> object ? id.text(object) : "";
-                if (!(item instanceof Map<?, ?> object) || its.isEmpty()) {
-                    throw new IllegalArgumentException(
-                            path + " answered an object that does not say which one it is");
-                }
-                if (objects.put(its, object) != null) {
-                    throw new IllegalArgumentException(path + " answered " + its + " twice");
-                }
-            }
+            list.forEach(item -> add(item, objects, (_, object) -> object));
             return objects;
+        }
+
+        /**
+         * Adds one item of an answer by its id.
+         *
+         * @param kept what stays of it
+         * @throws IllegalArgumentException when it has no id, or that of another
+         */
+        public void add(
+                @Nullable Object item,
+                Map<String, Map<?, ?>> objects,
+                BiFunction<String, Map<?, ?>, Map<?, ?>> kept) {
+            String its = item instanceof Map<?, ?> object ? id.text(object) : "";
+            if (!(item instanceof Map<?, ?> object) || its.isEmpty()) {
+                throw new IllegalArgumentException(
+                        path + " answered an object that does not say which one it is");
+            }
+            if (objects.put(its, kept.apply(its, object)) != null) {
+                throw new IllegalArgumentException(path + " answered " + its + " twice");
+            }
         }
     }
 

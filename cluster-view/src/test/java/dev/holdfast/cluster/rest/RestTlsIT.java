@@ -113,9 +113,9 @@ final class RestTlsIT {
                         Optional.of(certificate),
                         Optional.of(key));
         try (RestClient client = new RestClient(endpoint(files))) {
-            assertThatThrownBy(() -> client.ask(nodes, "")).isInstanceOf(RestFailure.class);
+            assertThatThrownBy(() -> client.get(nodes.path())).isInstanceOf(RestFailure.class);
             copy("us", certificate, key, 2);
-            assertThat(client.ask(nodes, "")).isEqualTo(List.of());
+            assertThat(client.get(nodes.path())).isEqualTo(List.of());
         }
     }
 
@@ -149,7 +149,7 @@ final class RestTlsIT {
 
     private Object ask(TlsFiles files) throws IOException, InterruptedException {
         try (RestClient client = new RestClient(endpoint(files))) {
-            return client.ask(nodes, "");
+            return client.get(nodes.path());
         }
     }
 

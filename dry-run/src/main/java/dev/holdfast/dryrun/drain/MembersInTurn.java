@@ -8,9 +8,13 @@ import dev.holdfast.eviction.StorageDrain;
 import dev.holdfast.fit.NodeFit;
 import dev.holdfast.fit.Obstacle;
 import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.replica.PodLocality;
+import dev.holdfast.replica.UsableNodes;
+import dev.holdfast.replica.VolumeInUse;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.DatabaseNeed;
+import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
@@ -21,8 +25,10 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -120,16 +126,41 @@ public record MembersInTurn(boolean frees, List<PodState> moved, List<EvictionAn
                                 .allowed());
         for (PodState pod :
                 members.stream().filter(MembersInTurn::comesBack).sorted(order).toList()) {
-            Optional<NodeState> to = nodeFor(view, pod, situation);
-            if (to.isPresent()) {
-                EvictionAnswer answer = Eviction.of(view, pod, now);
-                if (answer.allowed()) {
+            EvictionAnswer answer = Eviction.of(view, pod, now);
+            if (answer.allowed()) {
+                Optional<NodeState> to = nodeFor(view, pod, situation);
+                if (to.isPresent()) {
                     return Optional.of(pod.with(its -> its.node = Optional.of(to.get().name())));
                 }
+            } else if (hasNode(view, pod, situation)) {
                 refusals.add(answer);
             }
         }
         return Optional.empty();
+    }
+
+    /** Most pods are told by the first node that fits, or by the few that their volumes allow. */
+    private static boolean hasNode(ClusterView view, PodState pod, Situation situation) {
+        int[] usable =
+                view.matching(
+                        UsableNodes.volumeAffinities(view, pod).stream()
+                                .findFirst()
+                                .orElse(NodeAffinity.ANYWHERE));
+        if (IntStream.of(usable)
+                .noneMatch(
+                        id -> NodeFit.admits(view, pod, Objects.requireNonNull(view.node(id))))) {
+            return false;
+        }
+        NodeFit room = new NodeFit(view);
+        boolean free =
+                !view.mayRefuse(pod)
+                        && !PodLocality.isRequired(view, pod)
+                        && VolumeInUse.of(view, pod).isEmpty();
+        return (free
+                        && IntStream.of(usable)
+                                .anyMatch(id ->
+                                        room.fits(pod, Objects.requireNonNull(view.node(id)))))
+                || nodeFor(view, pod, situation).isPresent();
     }
 
     private static Optional<NodeState> nodeFor(

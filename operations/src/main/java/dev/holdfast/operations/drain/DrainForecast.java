@@ -8,6 +8,7 @@ import dev.holdfast.dryrun.waves.Waves;
 import dev.holdfast.dryrun.waves.WavesText;
 import dev.holdfast.operations.drain.DrainProgress.Event;
 import dev.holdfast.presets.facts.DrainConsent;
+import dev.holdfast.reason.RiskRemedy;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -40,17 +41,19 @@ final class DrainForecast {
         DrainOptions options = context.options();
         List<Waves.Blocked> blocked =
                 new ArrayList<>(NextWave.plan(state, nodes, options, false).blocked());
-        if (!blocked.isEmpty()) {
+        List<String> acceptable =
+                blocked.stream()
+                        .filter(one ->
+                                one.blocker().remedies().stream()
+                                        .anyMatch(RiskRemedy.class::isInstance))
+                        .map(Waves.Blocked::node)
+                        .toList();
+        if (!acceptable.isEmpty()) {
             // A node shows only its worst obstacle. Whoever accepts that one must not be surprised
             // by the next.
             Questions accepted = state.accepting(new DrainConsent(true, true, options.lossOf()));
             List<Waves.Blocked> behind =
-                    NextWave.plan(
-                                    accepted,
-                                    blocked.stream().map(Waves.Blocked::node).toList(),
-                                    options,
-                                    false)
-                            .blocked();
+                    NextWave.plan(accepted, acceptable, options, false).blocked();
             behind.stream()
                     .filter(next ->
                             blocked.stream()

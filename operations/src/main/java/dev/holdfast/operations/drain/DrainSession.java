@@ -189,7 +189,7 @@ public final class DrainSession {
     private Questions first(ClusterReader.Watched watched) throws CommandFailed {
         try {
             watched.view().refresh();
-            return watched.questions();
+            return watched.unjudged();
         } catch (KubernetesClientException e) {
             throw reader.kubeconfig().unavailable(e);
         } catch (InterruptedException _) {

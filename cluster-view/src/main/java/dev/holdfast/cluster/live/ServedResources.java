@@ -1,0 +1,107 @@
+package dev.holdfast.cluster.live;
+
+import dev.holdfast.kube.ApiErrors;
+import dev.holdfast.kube.ApiResource;
+import io.fabric8.kubernetes.api.model.APIResource;
+import io.fabric8.kubernetes.api.model.GroupVersionForDiscovery;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Finds out which of some custom resources the API server serves. One list of the API groups
+ * answers for all that are not installed. For one thread.
+ */
+final class ServedResources {
+    /**
+     * A group that lacks a kind is asked at each of its first so many looks, and then once in so
+     * many.
+     */
+    private static final int LOOKS = 10;
+
+    private final KubernetesClient client;
+    private final Map<String, List<ApiResource>> byVersion;
+    private final Set<ApiResource> served = new HashSet<>();
+
+    /** By the version of a group, in how many looks in a row it was there and answered. */
+    private final Map<String, Integer> looks = new HashMap<>();
+
+    ServedResources(KubernetesClient client, Stream<ApiResource> wanted) {
+        this.client = client;
+        this.byVersion =
+                wanted.distinct()
+                        .collect(
+                                Collectors.groupingBy(
+                                        each -> each.group() + "/" + each.version(),
+                                        LinkedHashMap::new,
+                                        Collectors.toList()));
+    }
+
+    /**
+     * Tells what has changed, and then {@link ViewEvent.Looked}.
+     *
+     * @param failing whether the watch of a resource fails, so that it may be gone
+     */
+    void look(Predicate<ApiResource> failing, Consumer<ViewEvent> tell) {
+        Predicate<String> installed = installed();
+        Map<ApiResource, String> unknown = new HashMap<>();
+        byVersion.forEach((version, resources) -> {
+            int count = installed.test(version) ? looks.getOrDefault(version, 0) + 1 : 0;
+            looks.put(version, count);
+            boolean due = count > 0 && (count < LOOKS || count % LOOKS == 0);
+            List<ApiResource> open =
+                    resources.stream()
+                            .filter(each -> served.contains(each) ? failing.test(each) : due)
+                            .toList();
+            try {
+                if (!open.isEmpty()) {
+                    ask(version, open, tell);
+                }
+            } catch (KubernetesClientException e) {
+                open.forEach(each -> unknown.put(each, ApiErrors.of(e)));
+                looks.remove(version);
+            }
+        });
+        tell.accept(new ViewEvent.Looked(unknown));
+    }
+
+    /** Without the list, any may be. The core group is not in it. */
+    private Predicate<String> installed() {
+        try {
+            Set<String> versions =
+                    Stream.ofNullable(client.getApiGroups())
+                            .flatMap(list -> list.getGroups().stream())
+                            .flatMap(group -> group.getVersions().stream())
+                            .map(GroupVersionForDiscovery::getGroupVersion)
+                            .collect(Collectors.toSet());
+            return version ->
+                    versions.isEmpty() || version.startsWith("/") || versions.contains(version);
+        } catch (KubernetesClientException _) {
+            return _ -> true;
+        }
+    }
+
+    private void ask(String version, List<ApiResource> resources, Consumer<ViewEvent> tell) {
+        Set<String> kinds =
+                Stream.ofNullable(client.getApiResources(version.replaceFirst("^/", "")))
+                        .flatMap(list -> list.getResources().stream())
+                        .map(APIResource::getKind)
+                        .collect(Collectors.toSet());
+        for (ApiResource resource : resources) {
+            if (kinds.contains(resource.kind()) && served.add(resource)) {
+                tell.accept(new ViewEvent.Served(resource));
+            } else if (!kinds.contains(resource.kind()) && served.remove(resource)) {
+                tell.accept(new ViewEvent.Unserved(resource));
+            }
+        }
+    }
+}
