@@ -42,7 +42,7 @@ final class Idle {
                             .split(",", -1));
     private static final int ROUNDS = Integer.getInteger("holdfast.benchmark.rounds", 1);
     private static final int VOLUMES = Integer.getInteger("holdfast.benchmark.volumes", 12_500);
-    private static final Duration SETTLE = Duration.ofSeconds(10);
+    private static final Duration SETTLE = Duration.ofSeconds(30);
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
     private final Cluster cluster;
@@ -60,6 +60,7 @@ final class Idle {
         cluster.kubectl("scale", "-n", "holdfast", "deployment/holdfast", "--replicas=1").orThrow();
         cluster.kubectl("label", "namespace", "default", "holdfast.dev/locality=Preferred")
                 .orThrow();
+        // The harness would replace 127.0.0.1 by the pod's address.
         cluster.client()
                 .configMaps()
                 .inNamespace("holdfast")
@@ -68,8 +69,8 @@ final class Idle {
                     map.getData()
                             .merge(
                                     "serve.yaml",
-                                    "\nsource: {storage: [{profile: linstor, url: '%s'}]}\n"
-                                            .formatted(linstor.url()),
+                                    "\nsource: {storage: [{profile: linstor, url: 'http://localhost:%d'}]}\n"
+                                            .formatted(linstor.url().getPort()),
                                     String::concat);
                     return map;
                 });
@@ -146,10 +147,12 @@ final class Idle {
 
     private void measure(int arm, int volumes) throws IOException, InterruptedException {
         choose(IMAGES.get(arm));
+        int rounds = linstor.asked().size();
         pod.start();
         cluster.await(pod::isReady, "the instance is ready");
         ProcessHandle process = pod.process("holdfast").orElseThrow();
         double start = seconds(process);
+        cluster.await(() -> linstor.asked().size() > rounds, "LINSTOR is asked");
         Thread.sleep(SETTLE);
         int before = requests().size();
         double settled = seconds(process);

@@ -23,10 +23,10 @@ import java.util.stream.Stream;
  */
 final class ServedResources {
     /**
-     * A group that lacks a kind is asked at each of its first so many looks, and then once in so
-     * many.
+     * The groups, and a group that lacks a kind, are asked at each of the first so many looks, and
+     * then once in so many.
      */
-    private static final int LOOKS = 10;
+    private static final int LOOKS = 6;
 
     private final KubernetesClient client;
     private final Map<String, List<ApiResource>> byVersion;
@@ -34,6 +34,11 @@ final class ServedResources {
 
     /** By the version of a group, in how many looks in a row it was there and answered. */
     private final Map<String, Integer> looks = new HashMap<>();
+
+    /** The versions of groups in the last list; empty when it failed. */
+    private Set<String> listed = Set.of();
+
+    private long allLooks;
 
     ServedResources(KubernetesClient client, Stream<ApiResource> wanted) {
         this.client = client;
@@ -52,12 +57,14 @@ final class ServedResources {
      * @param failing whether the watch of a resource fails, so that it may be gone
      */
     void look(Predicate<ApiResource> failing, Consumer<ViewEvent> tell) {
-        Predicate<String> installed = installed();
+        if (isDue(++allLooks) || listed.isEmpty()) {
+            listed = list();
+        }
         Map<ApiResource, String> unknown = new HashMap<>();
         byVersion.forEach((version, resources) -> {
-            int count = installed.test(version) ? looks.getOrDefault(version, 0) + 1 : 0;
+            int count = mayBeInstalled(version) ? looks.getOrDefault(version, 0) + 1 : 0;
             looks.put(version, count);
-            boolean due = count > 0 && (count < LOOKS || count % LOOKS == 0);
+            boolean due = count > 0 && isDue(count);
             List<ApiResource> open =
                     resources.stream()
                             .filter(each -> served.contains(each) ? failing.test(each) : due)
@@ -74,19 +81,24 @@ final class ServedResources {
         tell.accept(new ViewEvent.Looked(unknown));
     }
 
+    private static boolean isDue(long look) {
+        return look < LOOKS || look % LOOKS == 0;
+    }
+
     /** Without the list, any may be. The core group is not in it. */
-    private Predicate<String> installed() {
+    private boolean mayBeInstalled(String version) {
+        return listed.isEmpty() || version.startsWith("/") || listed.contains(version);
+    }
+
+    private Set<String> list() {
         try {
-            Set<String> versions =
-                    Stream.ofNullable(client.getApiGroups())
-                            .flatMap(list -> list.getGroups().stream())
-                            .flatMap(group -> group.getVersions().stream())
-                            .map(GroupVersionForDiscovery::getGroupVersion)
-                            .collect(Collectors.toSet());
-            return version ->
-                    versions.isEmpty() || version.startsWith("/") || versions.contains(version);
+            return Stream.ofNullable(client.getApiGroups())
+                    .flatMap(list -> list.getGroups().stream())
+                    .flatMap(group -> group.getVersions().stream())
+                    .map(GroupVersionForDiscovery::getGroupVersion)
+                    .collect(Collectors.toSet());
         } catch (KubernetesClientException _) {
-            return _ -> true;
+            return Set.of();
         }
     }
 

@@ -33,6 +33,9 @@ public final class TrustedRoots implements LeaderTask {
     /** The Secret with the client certificate; its keys are those of kubernetes.io/tls. */
     public static final String CLIENT_SECRET = "holdfast-scheduler-client";
 
+    /** Between two reads of a ConfigMap that had the roots. New roots are written at once. */
+    private static final Duration UNCHANGED = Duration.ofMinutes(1);
+
     private static final Logger LOG = LoggerFactory.getLogger(TrustedRoots.class);
 
     private final KubernetesClient client;
@@ -44,6 +47,8 @@ public final class TrustedRoots implements LeaderTask {
     private final InstantSource clock;
     private Instant last = Instant.EPOCH;
     private String problem = "";
+    private String kept = "";
+    private Instant keptAt = Instant.EPOCH;
 
     /**
      * The client stays the caller's.
@@ -79,7 +84,13 @@ public final class TrustedRoots implements LeaderTask {
         }
         last = now;
         try {
-            keepRoots(stored.get());
+            String bundle = stored.get().bundle();
+            if (!bundle.equals(kept)
+                    || Duration.between(keptAt, now).abs().compareTo(UNCHANGED) >= 0) {
+                keepRoots(bundle);
+                kept = bundle;
+                keptAt = now;
+            }
             if (withClient) {
                 keepClient(stored.get(), now);
             }
@@ -93,8 +104,8 @@ public final class TrustedRoots implements LeaderTask {
         }
     }
 
-    private void keepRoots(Authority stored) {
-        Map<String, String> wanted = Map.of("bundle.crt", stored.bundle());
+    private void keepRoots(String bundle) {
+        Map<String, String> wanted = Map.of("bundle.crt", bundle);
         @Nullable ConfigMap read =
                 client.configMaps().inNamespace(namespace).withName(configMap).get();
         if (read == null || !wanted.equals(read.getData())) {

@@ -31,6 +31,9 @@ public final class InstanceSpread implements LeaderTask {
     /** Between two looks. */
     static final Duration PERIOD = Duration.ofSeconds(3);
 
+    /** For so long settled pods are not read again. Before an eviction they always are. */
+    static final Duration REMEMBERED = Duration.ofSeconds(30);
+
     /** So long all must have been ready in one place, and so long is it between two searches. */
     static final Duration CALM = Duration.ofSeconds(15);
 
@@ -48,6 +51,8 @@ public final class InstanceSpread implements LeaderTask {
     private final NodeHeartbeats heartbeats = new NodeHeartbeats();
     private long nextLook;
     private boolean failing;
+    private Pods known = new Pods(List.of(), false);
+    private long readAt;
 
     /** Where all were when they were last settled. */
     private Optional<SharedDomain> crowd = Optional.empty();
@@ -85,10 +90,10 @@ public final class InstanceSpread implements LeaderTask {
         }
         nextLook = now + PERIOD.toNanos();
         try {
-            Pods pods = deployment.pods();
+            Pods pods = known.settled() && now - readAt < REMEMBERED.toNanos() ? known : read(now);
             Optional<PodState> dead = onSilentNode(pods, now);
             if (leads && dead.isPresent()) {
-                evict(dead.get(), "its node does not renew its Lease");
+                evict(dead.get(), "its node does not renew its Lease", now);
             } else if (leads && pods.settled()) {
                 bringApart(pods.all(), view, now);
             }
@@ -100,6 +105,12 @@ public final class InstanceSpread implements LeaderTask {
             }
             failing = true;
         }
+    }
+
+    private Pods read(long now) {
+        known = deployment.pods();
+        readAt = now;
+        return known;
     }
 
     /** Only nodes of ready instances are heard, so there is a ready one on a node that lives. */
@@ -145,7 +156,7 @@ public final class InstanceSpread implements LeaderTask {
         List<NodeState> nodes = found.get().waysOut(youngest, view);
         Collections.shuffle(nodes);
         if (nodes.stream().limit(SAMPLE).anyMatch(node -> hasRoom(view, node, youngest))
-                && evict(youngest, "all instances share " + found.get())) {
+                && evict(youngest, "all instances share " + found.get(), now)) {
             nextSearch = now + pause.toNanos();
             pause = pause.multipliedBy(2);
         }
@@ -164,9 +175,11 @@ public final class InstanceSpread implements LeaderTask {
                 .hasRoom(pod, node);
     }
 
-    private boolean evict(PodState pod, String because) {
-        boolean evicted = deployment.evict(pod);
+    private boolean evict(PodState pod, String because, long now) {
+        Pods judged = known;
+        boolean evicted = (readAt == now || judged.equals(read(now))) && deployment.evict(pod);
         if (evicted) {
+            known = new Pods(List.of(), false);
             LOG.atInfo()
                     .addKeyValue("pod", pod.key())
                     .addKeyValue("node", pod.node().orElse(""))

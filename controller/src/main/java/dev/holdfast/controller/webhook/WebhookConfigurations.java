@@ -319,7 +319,8 @@ public final class WebhookConfigurations implements LeaderTask {
                 }
             }
             // What stood in the spare ones may have its place in one that was not written.
-            if (problem.isEmpty()) {
+            // Only a change or another leader leaves any.
+            if (problem.isEmpty() && !last.equals(Optional.of(access))) {
                 attempt("the entries for pods", () -> deleteFrom(parts.size()));
             }
         }

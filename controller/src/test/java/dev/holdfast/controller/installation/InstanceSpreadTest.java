@@ -36,18 +36,23 @@ final class InstanceSpreadTest {
         final List<Long> evictedAt = new ArrayList<>();
         boolean settled = true;
         boolean away;
+        int reads;
 
         @Override
         public Pods pods() {
             if (away) {
                 throw new KubernetesClientException("connection refused");
             }
-            return new Pods(pods, settled);
+            reads++;
+            return new Pods(List.copyOf(pods), settled);
         }
 
         /** Each kubelet renews every 10 s, by a clock that is decades behind. */
         @Override
         public Optional<NodeLease> lease(String node) {
+            if (away) {
+                throw new KubernetesClientException("connection refused");
+            }
             long last = Math.min(seconds, diedAt.getOrDefault(node, seconds)) / 10 * 10;
             return Optional.of(new NodeLease(Instant.ofEpochSecond(last), Duration.ofSeconds(40)));
         }
@@ -103,6 +108,23 @@ final class InstanceSpreadTest {
         for (long end = seconds + time; seconds < end; seconds++) {
             instances.follow(view);
         }
+    }
+
+    @Test
+    void settledPodsAreReadTwiceAMinute() {
+        runOn("a1", "b1");
+        lead(600);
+        assertThat(deployment.reads).isEqualTo(20);
+    }
+
+    @Test
+    void theLastInstanceIsNotEvictedForWhatWasRemembered() {
+        runOn("a1", "b1");
+        lead(31);
+        deployment.diedAt.put("a1", seconds);
+        deployment.pods.removeLast();
+        lead(120);
+        assertThat(deployment.evicted).isEmpty();
     }
 
     @Test
