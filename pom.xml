@@ -8,7 +8,7 @@
   <version>${revision}</version>
   <packaging>pom</packaging>
   <name>Holdfast</name>
-  <description>Tells whether databases on Kubernetes survive the loss of a node or a zone.</description>
+  <description>Puts pods beside the copies of their volumes, and keeps replicas apart.</description>
   <licenses>
     <license>
       <name>Apache-2.0</name>

@@ -3,10 +3,11 @@ kind: Plugin
 metadata:
   name: holdfast
 spec:
-  shortDescription: Tell if databases survive a lost node or zone
+  shortDescription: Keep pods beside their data and replicas apart
   description: |
-    Tells whether the databases of a cluster survive the loss of a node or a
-    zone, and whether a node may be drained now. It changes nothing.
+    Lists the pods that run away from the copies of their volumes, and shows
+    where a manifest's pods would go. Tells whether databases survive the loss
+    of a node or a zone, and drains nodes without breaking them.
   caveats: |
     On macOS this plugin needs Java 25 or newer.
     For completion, put an executable file kubectl_complete-holdfast on your PATH:

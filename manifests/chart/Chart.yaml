@@ -1,6 +1,6 @@
 apiVersion: v2
 name: holdfast
-description: Keeps replicated databases able to survive the loss of a node or a zone.
+description: Puts pods beside the copies of their volumes, and keeps replicas apart.
 type: application
 version: 0.5.0
 appVersion: 0.5.0

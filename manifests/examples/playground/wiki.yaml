@@ -1,9 +1,7 @@
-# An application without a policy. The label of its namespace starts it beside a copy of its volume.
+# An application without a policy. The playground starts it away from the copies of its volume.
 apiVersion: v1
 kind: Namespace
-metadata:
-  name: wiki
-  labels: {holdfast.dev/locality: Preferred}
+metadata: {name: wiki}
 ---
 apiVersion: v1
 kind: PersistentVolumeClaim

@@ -7,7 +7,7 @@ import tools.jackson.databind.JsonNode;
 /**
  * How much may be written on a pod, by its owner. An operator that makes pods itself compares the
  * live pod with the one that it wants, and replaces it again and again if a webhook changed what it
- * compares. The page docs/reference/admission.md says what each operator compares.
+ * compares. The module's README says what each operator compares.
  */
 enum PodEdits {
     /** The member label and schedulerName: for owners that are not in the list. */

@@ -191,7 +191,7 @@ final class OperatorsTest {
 
     @Test
     void everyKnownOwnerIsOnThePage() throws IOException {
-        List<String> page = Files.readAllLines(Path.of("../docs/reference/admission.md"));
+        List<String> page = Files.readAllLines(Path.of("README.md"));
 
         assertThat(PodEdits.KNOWN)
                 .allSatisfy(group ->

@@ -52,13 +52,14 @@ import picocli.CommandLine.Spec;
 /** The process's entry. The only place that ends the process. */
 @Command(
         name = "holdfast",
-        description =
-                "Tells whether your databases on Kubernetes survive the loss of a node or a zone.",
+        description = "Puts pods beside the copies of their volumes, and keeps replicas apart.",
         synopsisSubcommandLabel = "COMMAND",
         footerHeading = "%nExamples:%n",
         footer = {
+            "  holdfast locality           # which pods are beside their data",
+            "  holdfast plan -f FILE       # where the pods of a manifest would go",
             "  holdfast survive            # which databases of your cluster survive what",
-            "  holdfast page               # the same in your browser",
+            "  holdfast page               # pods and databases in your browser",
             "  holdfast drain-check NODE   # may this node be drained now?",
             "  holdfast survive --help     # more about a command"
         },

@@ -104,14 +104,15 @@ final class BuiltInPresetsTest {
         String policy =
                 Init.of(Databases.of(cluster(example), Presets.builtIn(), resources), _ -> true)
                         .text();
-        String file = "docs/how-to/databases/" + page + ".md";
+        String file = "docs/how-to/databases.md";
         String text = Files.readString(Committed.path(file));
+        assertThat(text).containsIgnoringCase("## " + page + "\n");
 
         Committed.mustBe(
                 file,
                 text.replaceFirst(
-                        "(?s)```yaml\n.*?```",
-                        Matcher.quoteReplacement("```yaml\n" + policy + "```")));
+                        "(?si)(## " + page + "\n.*?)```yaml\n.*?```",
+                        "$1" + Matcher.quoteReplacement("```yaml\n" + policy + "```")));
     }
 
     @Test

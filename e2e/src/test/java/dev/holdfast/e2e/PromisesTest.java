@@ -16,13 +16,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The table of promises in CONTRIBUTING names tests that {@code ./verify --all} runs. */
+/** The table of promises in the module's README names tests that {@code ./verify --all} runs. */
 final class PromisesTest {
     private static final Path SOURCES = Path.of("src/test/java");
 
     static Stream<String> named() throws IOException {
         return Pattern.compile("`(\\w+KT#\\w+)`")
-                .matcher(Files.readString(Path.of("../CONTRIBUTING.md")))
+                .matcher(Files.readString(Path.of("README.md")))
                 .results()
                 .map(match -> match.group(1));
     }

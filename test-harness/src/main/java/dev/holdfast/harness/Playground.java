@@ -39,7 +39,11 @@ public final class Playground {
             Files.deleteIfExists(kubeconfig);
             Files.createSymbolicLink(kubeconfig, runner.kubeconfig());
             kubeconfig.toFile().deleteOnExit();
-            LocalPod holdfast = install(new Cluster(runner), root);
+            LocalPod holdfast =
+                    install(
+                            new Cluster(runner),
+                            root,
+                            List.of(root.resolve("holdfast").toString()));
             System.out.print(
                     whatToTry(
                             root,
@@ -68,12 +72,14 @@ public final class Playground {
                         folder));
     }
 
-    /** Returns one of Holdfast's instances. */
-    private static LocalPod install(Cluster cluster, Path root) {
+    /** Fills an empty cluster, and returns one of the instances that {@code program} runs. */
+    public static LocalPod install(Cluster cluster, Path root, List<String> program) {
         ZONES.forEach(zone -> cluster.addNodes(zone, 3));
         cluster.addZonalDisks("cloud-disk", DISK_TAKES);
         cluster.addNetworkDisks("network-disk", DISK_TAKES);
         cluster.addLonghorn("replicated-disk", 2);
+        Path examples = root.resolve("manifests/examples/playground");
+        startRemote(cluster, examples.resolve("wiki.yaml"));
         cluster.kubectl("apply", "-k", root.resolve("manifests/install").toString()).orThrow();
         // The program that runs is this cluster's, whatever the tag says. Holdfast goes by the tag.
         String scheduler =
@@ -86,9 +92,7 @@ public final class Playground {
                         "deployment/holdfast",
                         "kube-scheduler=" + scheduler)
                 .orThrow();
-        List<LocalPod> instances =
-                cluster.runDeployment(
-                        "holdfast", "holdfast", List.of(root.resolve("holdfast").toString()));
+        List<LocalPod> instances = cluster.runDeployment("holdfast", "holdfast", program);
         cluster.kubectl("create", "serviceaccount", "viewer").orThrow();
         cluster.kubectl(
                         "create",
@@ -97,15 +101,12 @@ public final class Playground {
                         "--clusterrole=view",
                         "--serviceaccount=default:viewer")
                 .orThrow();
-        Path examples = root.resolve("manifests/examples/playground");
+
         cluster.kubectl("apply", "-f", examples.resolve("policies.yaml").toString()).orThrow();
         // Pods that come earlier would not be prepared for Holdfast's scheduler.
         cluster.kubectl("wait", "--for=condition=AdmissionReady", "dpp", "--all", "--timeout=3m")
                 .orThrow();
         cluster.kubectl("apply", "-f", examples.resolve("databases.yaml").toString()).orThrow();
-        cluster.kubectl("apply", "-f", examples.resolve("wiki.yaml").toString()).orThrow();
-        cluster.kubectl("rollout", "status", "-n=wiki", "statefulset/wiki", "--timeout=3m")
-                .orThrow();
         for (String database : List.of("postgres", "cassandra")) {
             cluster.kubectl("rollout", "status", "statefulset/" + database, "--timeout=3m")
                     .orThrow();
@@ -114,12 +115,43 @@ public final class Playground {
         return instances.getFirst();
     }
 
+    /** Restarts the wiki while the nodes of its copies are cordoned, as a drain does. */
+    private static void startRemote(Cluster cluster, Path wiki) {
+        cluster.kubectl("apply", "-f", wiki.toString()).orThrow();
+        awaitWiki(cluster);
+        List<String> copies =
+                List.of(
+                        cluster.kubectl(
+                                        "get",
+                                        "replicas.longhorn.io",
+                                        "-A",
+                                        "-o=jsonpath={.items[*].spec.nodeID}")
+                                .orThrow()
+                                .output()
+                                .strip()
+                                .split(" ", -1));
+        copies.forEach(node -> cluster.kubectl("cordon", node).orThrow());
+        cluster.kubectl("delete", "pod", "-n=wiki", "wiki-0").orThrow();
+        awaitWiki(cluster);
+        copies.forEach(node -> cluster.kubectl("uncordon", node).orThrow());
+    }
+
+    private static void awaitWiki(Cluster cluster) {
+        cluster.await(
+                () -> cluster.client().pods().inNamespace("wiki").withName("wiki-0").isReady(),
+                "wiki-0 is Ready");
+    }
+
     private static String whatToTry(Path root, Path kubeconfig, Path programs, LocalPod holdfast) {
         return """
 
         Ready: nine nodes in the zones a, b and c. In another terminal:
 
           export KUBECONFIG=%1$s PATH="%2$s:%3$s:$PATH"
+
+        Then follow docs/first-steps.md, or try:
+
+          holdfast locality -A                          # which pods are beside their data?
           kubectl get dpp                               # is my data safe?
           kubectl get pods -o wide                      # where the members are
           kubectl get pvc                               # their disks; each of cassandra's belongs to one zone
@@ -128,12 +160,6 @@ public final class Playground {
           %3$s/scripts/playground lose a       # cut the power of zone a; heal a gives it back
           %3$s/scripts/playground fence a      # declare its nodes dead; after heal a, Holdfast moves postgres back
           holdfast survive                              # the same question from the command line
-
-        The pod wiki-0 has no policy. It follows the two copies of its volume:
-
-          holdfast why wiki/wiki-0                      # its node, its copies, and the preferred nodes
-          kubectl cordon NODE                           # take its node away
-          kubectl delete pod -n wiki wiki-0             # the next pod starts beside the other copy
 
         The page and the dry-run API are at http://%5$s:%6$d; sign in with: kubectl create token viewer
         Simulated nodes have no kubectl port-forward, logs or exec.

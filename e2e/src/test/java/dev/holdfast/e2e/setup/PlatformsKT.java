@@ -17,7 +17,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One cluster has the published rules of GKE Autopilot, AKS Automatic and OpenShift at once. */
+/**
+ * One cluster has the published rules of GKE Autopilot and OpenShift, and AKS's deployment
+ * safeguards.
+ */
 @ControlPlane(scheduler = Scheduler.MANUAL)
 final class PlatformsKT {
     private static final String PODS = "mutatingwebhookconfiguration/zz-holdfast-pods";

@@ -120,7 +120,9 @@ final class ScriptsIT {
     })
     void aSkippedTestOrAPromiseThatDidNotPassIsNamed(String test, String outcome, String said)
             throws IOException {
-        Files.writeString(folder.resolve("CONTRIBUTING.md"), "| It holds | `OneKT#holds` |\n");
+        Files.writeString(
+                Files.createDirectories(folder.resolve("e2e")).resolve("README.md"),
+                "| It holds | `OneKT#holds` |\n");
         Files.writeString(
                 Files.createDirectories(folder.resolve("e2e/target/failsafe-reports"))
                         .resolve("TEST-one.xml"),

@@ -11,12 +11,16 @@ import dev.holdfast.harness.ControlPlane;
 import dev.holdfast.harness.Namespaced;
 import dev.holdfast.harness.Nodes;
 import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Preemption and rolling updates with the packaged image and chart, under real kubelets. */
+/**
+ * Preemption and rolling updates with the packaged image and chart, under real kubelets. These
+ * enforce the memory limits for a small cluster.
+ */
 @Tag("full")
 @ControlPlane(nodes = Nodes.REAL, nodeMonitorGracePeriodSeconds = 50)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -36,8 +40,18 @@ final class RealKubeletsKT {
                         chart.toString(),
                         "-n=holdfast",
                         "--create-namespace",
+                        "--values="
+                                + Terminal.ROOT.resolve("manifests/examples/small-cluster.yaml"),
                         "--wait");
         this.empty = cluster.addNodes("b", 1).getFirst();
+    }
+
+    @AfterEach
+    void noContainerOfHoldfastHasRestarted() {
+        assertThat(cluster.in("holdfast").pods())
+                .flatMap(pod -> pod.getStatus().getContainerStatuses())
+                .hasSize(4)
+                .allMatch(container -> container.getRestartCount() == 0);
     }
 
     private Namespaced withPolicy(String namespace) {

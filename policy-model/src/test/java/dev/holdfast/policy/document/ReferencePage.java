@@ -24,7 +24,7 @@ public final class ReferencePage {
 
                         `%s/%s`, namespaced, short name `dpp`. An absent field has its default; an unknown one is refused.
 
-                        This policy is for Cassandra with three copies of each row, in racks that are zones. [Policies for other databases](../how-to/databases) are ready to copy.
+                        This policy is for Cassandra with three copies of each row, in racks that are zones. [Policies for other databases](../how-to/databases.md) are ready to copy.
 
                         ```yaml
                         apiVersion: holdfast.dev/v1alpha1
