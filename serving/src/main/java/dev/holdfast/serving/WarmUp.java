@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,7 +19,7 @@ public final class WarmUp implements AutoCloseable {
     private static final Duration LOOK_AGAIN = Duration.ofMillis(20);
 
     private final ServerShell shell;
-    private final int requests;
+    private final IntSupplier requests;
     private final Duration limit;
     private final Supplier<Optional<List<Rehearsal>>> rehearsals;
     private final Thread thread =
@@ -35,7 +36,7 @@ public final class WarmUp implements AutoCloseable {
 
     private WarmUp(
             ServerShell shell,
-            int requests,
+            IntSupplier requests,
             Duration limit,
             Supplier<Optional<List<Rehearsal>>> rehearsals) {
         this.shell = shell;
@@ -47,11 +48,12 @@ public final class WarmUp implements AutoCloseable {
     /**
      * Begins on a thread of its own, and ends after so many requests or so much time.
      *
+     * @param requests is asked once there are rehearsals
      * @param rehearsals is asked again and again until it has them
      */
     public static WarmUp start(
             ServerShell shell,
-            int requests,
+            IntSupplier requests,
             Duration limit,
             Supplier<Optional<List<Rehearsal>>> rehearsals) {
         WarmUp warmUp = new WarmUp(shell, requests, limit, rehearsals);
@@ -101,7 +103,7 @@ public final class WarmUp implements AutoCloseable {
         try (LoopbackClient client = new LoopbackClient(port, limit)) {
             for (Rehearsal each : all) {
                 List<byte[]> bodies = each.bodies();
-                int count = bodies.isEmpty() ? 0 : requests / each.share();
+                int count = bodies.isEmpty() ? 0 : requests.getAsInt() / each.share();
                 for (int i = 0; i < count && System.nanoTime() < end; i++) {
                     client.post(each.endpoint().path(), bodies.get(i % bodies.size()));
                 }

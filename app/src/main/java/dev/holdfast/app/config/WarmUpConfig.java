@@ -11,4 +11,13 @@ import java.time.Duration;
  */
 public record WarmUpConfig(
         @Schema.Range(min = 0, max = 100_000) @Schema.Default("300") int requests,
-        @Schema.Default("\"5s\"") Duration limit) {}
+        @Schema.Default("\"5s\"") Duration limit) {
+
+    /** Enough to call each endpoint several times. */
+    private static final int FEWEST = 30;
+
+    /** Calls about few nodes are quick without compiled code, so a small cluster gets fewer. */
+    public int requestsFor(int nodes) {
+        return Math.min(requests, Math.max(FEWEST, nodes));
+    }
+}

@@ -194,7 +194,11 @@ public final class Service implements AutoCloseable {
                 };
         return WarmUp.start(
                 shell,
-                configuration.warmUp().requests(),
+                () ->
+                        configuration
+                                .warmUp()
+                                .requestsFor(
+                                        source.readyView().map(ClusterView::nodeBound).orElse(0)),
                 configuration.warmUp().limit(),
                 () -> source.readyView().map(rehearsals));
     }

@@ -192,9 +192,9 @@ final class InstanceSpreadTest {
         assertThat(deployment.evictedAt).containsExactly(21L, 621L, 1821L, 4221L);
 
         runOn("a1", "b1");
-        lead(5);
+        lead(InstanceSpread.REMEMBERED.toSeconds());
         runOn("a1", "a2");
-        lead(35);
+        lead(InstanceSpread.REMEMBERED.toSeconds() + 35);
         assertThat(deployment.evicted).hasSize(5);
     }
 

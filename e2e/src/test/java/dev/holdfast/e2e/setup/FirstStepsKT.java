@@ -47,7 +47,7 @@ final class FirstStepsKT {
 
         assertThat(printed.get("holdfast locality -A")).containsPattern("wiki-0 .* remote");
         assertThat(printed.get("holdfast locality -n wiki")).containsPattern("wiki-0 .* beside");
-        assertThat(printed.get("holdfast survive -n shop")).containsPattern("store +yes");
+        assertThat(printed.get("holdfast survive -n shop")).containsPattern("any 1 zone +yes");
         assertThat(cluster.in("shop").pods())
                 .extracting(pod -> pod.getSpec().getNodeName().substring(0, 1))
                 .containsExactlyInAnyOrder("a", "b", "c");
