@@ -5,7 +5,6 @@ import dev.holdfast.harness.Component;
 import dev.holdfast.harness.ControlPlane;
 import dev.holdfast.harness.LocalPod;
 import dev.holdfast.harness.MockLinstor;
-import dev.holdfast.harness.Scheduler;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +29,6 @@ import tools.jackson.databind.json.JsonMapper;
  * What an installed instance costs while nothing happens, for {@code benchmarks/idle}. Not a test.
  */
 @ControlPlane(
-        scheduler = Scheduler.MANUAL,
         nodeMonitorGracePeriodSeconds = 300,
         apiServerFlags = {"--audit-policy-file=" + Idle.POLICY, "--audit-log-path=-"})
 @Timeout(value = 2, unit = TimeUnit.HOURS)

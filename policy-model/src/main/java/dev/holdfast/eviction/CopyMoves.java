@@ -13,6 +13,7 @@ import dev.holdfast.view.VolumeState.Copies.Listed;
 import dev.holdfast.view.VolumeState.Copy;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -103,6 +104,22 @@ public final class CopyMoves {
                 listed.usable(),
                 listed.source(),
                 listed.traits());
+    }
+
+    /** The nodes for which {@link #afterCordon} finds anything. This looks at every volume. */
+    public static Set<String> nodesThatGiveUpCopies(ClusterView view) {
+        Set<String> nodes = new HashSet<>();
+        view.forEachVolume(volume -> {
+            if (volume.copies() instanceof Listed listed) {
+                listed.serving()
+                        .filter(node ->
+                                !nodes.contains(node)
+                                        && needs(view, volume, node)
+                                        && target(view, volume, node).isPresent())
+                        .forEach(nodes::add);
+            }
+        });
+        return nodes;
     }
 
     private static boolean needs(ClusterView view, VolumeState volume, String node) {

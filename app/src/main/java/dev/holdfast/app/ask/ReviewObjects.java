@@ -180,12 +180,15 @@ public record ReviewObjects(List<StorageProfile> profiles, List<Preset> presets)
                 && then instanceof Map<?, ?> after
                 && before.entrySet().stream()
                         .anyMatch(field ->
-                                field.getKey()
-                                                        .toString()
-                                                        .matches(
-                                                                "replicas|size|instances|numberOfInstances|members")
-                                                && field.getValue() instanceof Number count
-                                        ? !count.equals(after.get(field.getKey()))
+                                isSize(field)
+                                        ? !field.getValue().equals(after.get(field.getKey()))
                                         : resizes(field.getValue(), after.get(field.getKey())));
+    }
+
+    private static boolean isSize(Map.Entry<?, ?> field) {
+        return field.getValue() instanceof Number
+                && field.getKey()
+                        .toString()
+                        .matches("replicas|size|instances|numberOfInstances|members");
     }
 }

@@ -20,6 +20,9 @@ import java.util.function.LongSupplier;
  * threads.
  */
 public final class OperatorObjects {
+    /** A watch begins far more slowly than a list answers. That adds up over many namespaces. */
+    private static final int MOST_AWAITED = 50;
+
     private final OperatorWatch.Shared shared;
     private final Consumer<String> changed;
     private final Map<Scope, Followed> watches = new HashMap<>();
@@ -76,8 +79,16 @@ public final class OperatorObjects {
         return watch(kind, namespace).current().flatMap(objects -> objects.in(namespace));
     }
 
+    /** Beyond {@link #MOST_AWAITED} watches it only starts the watch. */
     void awaitFirstList(ApiResource kind, String namespace) {
-        watch(kind, namespace).awaitFirstAttempt();
+        OperatorWatch watch = watch(kind, namespace);
+        if (hasFewWatches()) {
+            watch.awaitFirstAttempt();
+        }
+    }
+
+    private synchronized boolean hasFewWatches() {
+        return watches.size() <= MOST_AWAITED;
     }
 
     /** Why {@link #in} is empty: the beginning of a sentence that ends in the kind. */

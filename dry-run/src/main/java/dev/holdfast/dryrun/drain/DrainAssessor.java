@@ -11,6 +11,7 @@ import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -34,6 +35,7 @@ public final class DrainAssessor {
     private final UnknownNodes unknown;
     private final BudgetHolds holds;
     private @Nullable JointDrain none;
+    private @Nullable Set<String> givingUpCopies;
 
     /** What the data allows. */
     public enum Verdict {
@@ -179,8 +181,15 @@ public final class DrainAssessor {
 
         /** What a cordon of the only node sets going. The places of moved copies are a guess. */
         public DrainSteps steps() {
+            if (givingUpCopies == null) {
+                givingUpCopies = CopyMoves.nodesThatGiveUpCopies(view);
+            }
             if (steps == null) {
-                steps = steps(CopyMoves.afterCordon(view, Set.copyOf(nodes)));
+                steps =
+                        steps(
+                                Collections.disjoint(givingUpCopies, nodes)
+                                        ? List.of()
+                                        : CopyMoves.afterCordon(view, Set.copyOf(nodes)));
             }
             return steps;
         }

@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -29,6 +28,9 @@ public final class StatelessWorkloads {
 
     /** Their Ready pods, by their keys. */
     private final Map<String, List<PodState>> ready = new TreeMap<>();
+
+    /** Their keys, by the node of their first Ready pod. */
+    private final Map<String, List<String>> byNode;
 
     public StatelessWorkloads(Situation situation, Databases databases) {
         this(situation, new PodShapes(databases.view(), situation.budgets()));
@@ -55,6 +57,13 @@ public final class StatelessWorkloads {
                             }
                         }));
         ready.keySet().retainAll(several);
+        byNode =
+                ready.entrySet().stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        each -> each.getValue().getFirst().node().orElseThrow(),
+                                        Collectors.mapping(
+                                                Map.Entry::getKey, Collectors.toList())));
     }
 
     /** The {@code namespace/name} of a pod's workload; empty unless its owner replaces pods. */
@@ -83,31 +92,30 @@ public final class StatelessWorkloads {
     }
 
     /** Sentences about those that stop with one of these nodes, or hold it up, whenever it goes. */
-    public List<String> risks(Predicate<String> going) {
+    public List<String> risks(Set<String> going) {
         List<String> risks = new ArrayList<>();
-        ready.forEach((key, pods) -> {
-            String where = Wording.names(nodes(pods));
-            if (isOnlyOn(pods, going) && stops(pods)) {
-                risks.add(
-                        "%s has no Ready pod until %s is back, because no other node can take its pods"
-                                .formatted(key, where));
-            } else if (isOnlyOn(pods, going) && pods.size() == 1) {
-                risks.add(
-                        "only one pod of %s is Ready, so holdfast drain empties %s only once another is"
-                                .formatted(key, where));
-            }
-        });
+        onlyOn(going)
+                .forEach((key, pods) -> {
+                    String where = Wording.names(nodes(pods));
+                    if (stops(pods)) {
+                        risks.add(
+                                "%s has no Ready pod until %s is back, because no other node can take its pods"
+                                        .formatted(key, where));
+                    } else if (pods.size() == 1) {
+                        risks.add(
+                                "only one pod of %s is Ready, so holdfast drain empties %s only once another is"
+                                        .formatted(key, where));
+                    }
+                });
         return risks;
     }
 
     /** Sentences about those that have no Ready pod outside the nodes of a wave. */
-    List<String> warnings(Predicate<String> wave) {
+    List<String> warnings(Set<String> wave) {
         List<String> warnings = new ArrayList<>(risks(wave));
         Map<Boolean, List<String>> spread =
-                ready.entrySet().stream()
-                        .filter(each ->
-                                isOnlyOn(each.getValue(), wave)
-                                        && nodes(each.getValue()).size() > 1)
+                onlyOn(wave).entrySet().stream()
+                        .filter(each -> nodes(each.getValue()).size() > 1)
                         .collect(
                                 Collectors.groupingBy(
                                         each -> cannotMove(each.getValue()),
@@ -123,7 +131,13 @@ public final class StatelessWorkloads {
         return warnings;
     }
 
-    private static boolean isOnlyOn(List<PodState> pods, Predicate<String> nodes) {
-        return pods.stream().allMatch(pod -> pod.node().filter(nodes).isPresent());
+    /** The part of {@link #ready} that has no pod on other nodes. */
+    private Map<String, List<PodState>> onlyOn(Set<String> nodes) {
+        Map<String, List<PodState>> found = new TreeMap<>();
+        nodes.stream()
+                .flatMap(node -> byNode.getOrDefault(node, List.of()).stream())
+                .forEach(key -> found.put(key, ready.getOrDefault(key, List.of())));
+        found.values().removeIf(pods -> !nodes.containsAll(nodes(pods)));
+        return found;
     }
 }

@@ -70,7 +70,7 @@ final class WaveDraft {
                         ofData,
                         room.warnings(),
                         rules.lacks.warnings(waiting()),
-                        rules.workloads.warnings(names::contains))
+                        rules.workloads.warnings(names))
                 .flatMap(List::stream)
                 .toList();
     }

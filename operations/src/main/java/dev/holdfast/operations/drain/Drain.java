@@ -173,7 +173,7 @@ final class Drain {
         }
         foretold.addAll(
                 new StatelessWorkloads(first.situation(), first.databases())
-                        .risks(remaining::contains));
+                        .risks(Set.copyOf(remaining)));
         foretold.forEach(risk -> progress.say(Event.note, List.of(), "Warning: " + risk));
         List<DrainJournal.Entry> adopted = history.adopted(selected);
         List<RoleBaseline> before =
