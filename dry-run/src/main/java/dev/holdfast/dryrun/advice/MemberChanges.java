@@ -23,6 +23,7 @@ import dev.holdfast.view.PodState;
 import dev.holdfast.view.Topology;
 import dev.holdfast.view.VolumeState;
 import dev.holdfast.whatif.PodPlaces;
+import dev.holdfast.whatif.StartTrouble;
 import dev.holdfast.whatif.Unparking;
 import dev.holdfast.whatif.WhatIf;
 import java.util.ArrayList;
@@ -212,6 +213,14 @@ final class MemberChanges {
 
     /** The member on the best other node that is open, and on the best that is cordoned. */
     private Stream<Option> elsewhere(AdviceTrial trial, PodState pod) {
+        // It starts nowhere before enough copies of its volumes are back.
+        if (StartTrouble.of(trial.view(), pod, places.now())
+                .filter(trouble -> trouble.kind() == StartTrouble.Kind.NO_COPY)
+                .isPresent()) {
+            return nodesOfCopies(trial, List.of(pod))
+                    .limit(1)
+                    .flatMap(back -> elsewhere(trial.with(back), pod).map(back::and));
+        }
         PodPlaces where = places.of(trial.view(), pod);
         Stream<Option> opened =
                 where.cordoned().stream()
@@ -240,6 +249,12 @@ final class MemberChanges {
     }
 
     private Optional<Option> onBest(AdviceTrial trial, PodState pod, PodPlaces where) {
+        // A dead node may hold its volume, for example.
+        if (StartTrouble.of(trial.view(), pod, places.now())
+                .flatMap(StartTrouble::obstacle)
+                .isPresent()) {
+            return Optional.empty();
+        }
         return where.best()
                 .filter(to -> !isOn(pod, to))
                 .map(to -> {
