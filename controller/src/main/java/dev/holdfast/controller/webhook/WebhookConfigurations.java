@@ -43,6 +43,9 @@ public final class WebhookConfigurations implements LeaderTask {
      */
     private static final int REST = 4;
 
+    /** Without a change, only a former leader leaves a spare object. One round in so many looks. */
+    private static final int SPARE_EVERY = 4;
+
     private static final Duration LONGEST_REST = Duration.ofSeconds(5);
 
     /**
@@ -79,6 +82,7 @@ public final class WebhookConfigurations implements LeaderTask {
     private String user = "";
     private long notBefore;
     private long readAt;
+    private long quietRounds;
     private String problem = "";
 
     /**
@@ -319,8 +323,8 @@ public final class WebhookConfigurations implements LeaderTask {
                 }
             }
             // What stood in the spare ones may have its place in one that was not written.
-            // Only a change or another leader leaves any.
-            if (problem.isEmpty() && !last.equals(Optional.of(access))) {
+            if (problem.isEmpty()
+                    && (!last.equals(Optional.of(access)) || ++quietRounds % SPARE_EVERY == 0)) {
                 attempt("the entries for pods", () -> deleteFrom(parts.size()));
             }
         }

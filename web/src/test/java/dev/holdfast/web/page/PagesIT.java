@@ -66,10 +66,12 @@ final class PagesIT {
     @Test
     void podsBesideTheirVolumesAreCountedOnlyForTheNamespaceThatIsAskedFor()
             throws IOException, InterruptedException {
-        assertThat(page.ask("/", "").body()).contains("db</th><td>2</td><td>0</td><td>0</td>");
+        assertThat(page.ask("/", "").body())
+                .contains("Beside a current copy: 2 of 3 running pods.", "db/pay-1", "wiki/wiki-0");
         assertThat(page.ask("/database?name=db/postgres", "").body())
                 .contains("node a1, beside a copy");
-        assertThat(page.ask("/?namespace=cassandra", "").body()).doesNotContain("db</th>");
+        assertThat(page.ask("/?namespace=cassandra", "").body())
+                .doesNotContain("db/pay-1", "wiki/wiki-0");
     }
 
     @Test
