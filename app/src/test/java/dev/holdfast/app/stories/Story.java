@@ -99,6 +99,25 @@ record Story(World.Setting setting, List<Step> before, int size, List<Step> step
         return seed < 0 ? story.replicated(random) : story;
     }
 
+    /**
+     * A zone opens after the disks were made, so the advice empties one. Few seeds come to that.
+     */
+    private static Story lateZone() {
+        Database etcd =
+                Database.ALL.stream()
+                        .filter(each -> each.preset().name().equals("etcd"))
+                        .findFirst()
+                        .orElseThrow();
+        return new Story(
+                new World.Setting(etcd, World.Disks.ZONAL, 0, false, CLUSTERS.getLast(), 0),
+                List.of(new Step(Kind.CORDON_ZONE, 0)),
+                3,
+                List.of(
+                        new Step(Kind.WAIT, 0),
+                        new Step(Kind.HEAL_ALL, 0),
+                        new Step(Kind.FOLLOW_ADVICE, 3)));
+    }
+
     private Story replicated(SplittableRandom random) {
         List<String> nodes = new ArrayList<>(setting.nodes());
         if (random.nextBoolean()) {
@@ -138,9 +157,10 @@ record Story(World.Setting setting, List<Step> before, int size, List<Step> step
         Long only = Long.getLong("holdfast.seed");
         Set<Harm.Promise> reached = ConcurrentHashMap.newKeySet();
         List<String> failures =
-                (only == null ? seeds : LongStream.of(only))
+                (only == null
+                                ? Stream.concat(seeds.mapToObj(Story::of), Stream.of(lateZone()))
+                                : Stream.of(of(only)))
                         .parallel()
-                        .mapToObj(Story::of)
                         .filter(story -> story.run(reached).isPresent())
                         .limit(MOST_TOLD)
                         .map(Story::shortest)

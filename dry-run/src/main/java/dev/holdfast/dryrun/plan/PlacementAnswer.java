@@ -224,7 +224,7 @@ final class PlacementAnswer {
         ours.sort(IN_TURN);
         ClusterView open = WhatIf.drained(view, scope.drained());
         PlannedPlacement placing =
-                new PlannedPlacement(situation, open, scope.drained(), objections);
+                new PlannedPlacement(situation, open, scope.drained(), false, objections);
         placing.settle(others);
         for (PodState pod : ours) {
             Member member = placing.member(pod.namespace(), pod.name());
@@ -394,7 +394,7 @@ final class PlacementAnswer {
         }
         ours.sort(IN_TURN);
         PlannedPlacement placing =
-                new PlannedPlacement(situation, open, scope.lost(), new PlanObjections());
+                new PlannedPlacement(situation, open, scope.lost(), true, new PlanObjections());
         placing.settle(others);
         for (PodState pod : ours) {
             members.put(pod.key(), placing.member(pod.namespace(), pod.name()));

@@ -34,6 +34,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +49,7 @@ final class PlannedPlacement {
             Set.of(ReasonCode.COPIES_UNKNOWN, ReasonCode.GROUP_UNKNOWN);
 
     private final Situation situation;
+    private final boolean failure;
 
     private final PlanObjections objections;
     private final NodeFit room;
@@ -65,12 +67,15 @@ final class PlannedPlacement {
 
     /**
      * @param leaving nodes that members have to leave, which are no news to who asks
+     * @param failure whether nodes are lost. A failover takes dead nodes as fenced
      */
     PlannedPlacement(
             Situation situation,
             ClusterView view,
             List<NodeState> leaving,
+            boolean failure,
             PlanObjections objections) {
+        this.failure = failure;
         leaving.forEach(node -> this.leaving.add(node.name()));
         this.situation = situation;
 
@@ -116,10 +121,14 @@ final class PlannedPlacement {
             return none(pod, places, refused);
         }
         Optional<StartTrouble> trouble =
-                leaving.isEmpty()
-                        ? StartTrouble.of(situation.view(), pod, situation.now())
-                                .filter(its -> its.obstacle().isPresent())
-                        : Optional.empty();
+                failure
+                        ? Optional.empty()
+                        : StartTrouble.of(
+                                        situation.view(),
+                                        Objects.requireNonNullElse(
+                                                situation.view().pod(namespace, name), pod),
+                                        situation.now())
+                                .filter(its -> its.obstacle().isPresent());
         if (trouble.isPresent()) {
             objections.add(true, trouble.get().text(), Optional.of(trouble.get().toDo()));
             return new Member(

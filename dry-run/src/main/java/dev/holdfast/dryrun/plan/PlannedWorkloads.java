@@ -220,7 +220,9 @@ final class PlannedWorkloads {
                 }
             }
         }
-        PlannedPlacement placing = new PlannedPlacement(situation, with, scope.troubled(), own);
+        PlannedPlacement placing =
+                new PlannedPlacement(
+                        situation, with, scope.troubled(), !scope.lost().isEmpty(), own);
         workload.pods().forEach(pod -> members.add(placing.member(pod.namespace(), pod.name())));
         return placing.view();
     }
