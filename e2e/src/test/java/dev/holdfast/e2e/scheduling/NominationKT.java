@@ -155,7 +155,7 @@ class NominationKT {
                 .formatted(namespace);
     }
 
-    /** A member that asks for the whole node of a pool, next to a pod that there is not. */
+    /** A member that asks for the whole node of a pool, and for the port that is taken there. */
     private static String misled(String namespace, String pool) {
         return """
         apiVersion: v1
@@ -164,13 +164,10 @@ class NominationKT {
         spec:
           schedulerName: %s
           nodeSelector: {example.org/pool: %s}
-          affinity:
-            podAffinity:
-              requiredDuringSchedulingIgnoredDuringExecution:
-              - {labelSelector: {matchLabels: {app: absent}}, topologyKey: kubernetes.io/hostname}
           containers:
           - name: db
             image: registry.example/db
+            ports: [{containerPort: 80, hostPort: 80}]
             resources:
               requests: {cpu: 1, holdfast.dev/member: "0"}
               limits: {cpu: 1, holdfast.dev/member: "0"}
@@ -178,12 +175,25 @@ class NominationKT {
                 .formatted(namespace, Holdfast.SCHEDULER, pool);
     }
 
+    /** One node. A pod of a namespace that Holdfast does not watch has its port 80. */
     private void addPoolOfOneCpu(String pool) {
-        cluster.addNodes(
-                NodeSpec.of(1)
-                        .inZone(pool)
-                        .labelled("example.org/pool", pool)
-                        .allocatable("cpu", "1"));
+        List<String> nodes =
+                cluster.addNodes(
+                        NodeSpec.of(1)
+                                .inZone(pool)
+                                .labelled("example.org/pool", pool)
+                                .allocatable("cpu", "1"));
+        cluster.in(cluster.namespace())
+                .apply(
+                        """
+                        apiVersion: v1
+                        kind: Pod
+                        metadata: {name: proxy}
+                        spec:
+                          nodeName: %s
+                          containers: [{name: proxy, image: registry.example/proxy, ports: [{containerPort: 80, hostPort: 80}]}]
+                        """
+                                .formatted(nodes.getFirst()));
     }
 
     @Test
