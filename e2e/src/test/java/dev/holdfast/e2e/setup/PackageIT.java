@@ -68,6 +68,8 @@ final class PackageIT {
                             scores -> assertThat(scores).contains("{\"Host\":\"c2\",\"Score\":10}"),
                             webhook -> assertThat(webhook).contains("\"patchType\":\"JSONPatch\""),
                             dryRun -> assertThat(dryRun).contains("db/pay-3", "\"node\" : \"c2\""),
+                            wiki -> assertThat(wiki).contains("\"patchType\":\"JSONPatch\""),
+                            copies -> assertThat(copies).contains("{\"Host\":\"a2\",\"Score\":10}"),
                             why -> assertThat(why).startsWith("db/pay-3 may run on: c2"));
         }
     }
