@@ -122,7 +122,7 @@ public final class CommandView implements AutoCloseable {
 
     private void follow(Instant oldest) throws InterruptedException {
         publish();
-        for (ResourceWatch watch : updater.sources()) {
+        for (ResourceWatch watch : updater.watches().all()) {
             sources.computeIfAbsent(watch.resource(), _ -> new CommandSource(client, watch))
                     .listIfBefore(oldest);
         }
@@ -133,7 +133,7 @@ public final class CommandView implements AutoCloseable {
     }
 
     private void publish() {
-        updater.health().answeredNow();
+        updater.watches().health().answeredNow();
         var _ = updater.call(ViewAssembly::view);
     }
 

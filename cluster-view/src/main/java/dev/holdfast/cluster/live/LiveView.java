@@ -1,6 +1,5 @@
 package dev.holdfast.cluster.live;
 
-import dev.holdfast.cluster.object.Field;
 import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.kube.ApiErrors;
 import dev.holdfast.kube.ApiResource;
@@ -43,6 +42,7 @@ public final class LiveView implements AutoCloseable {
 
     private final LiveOptions options;
     private final ViewUpdater updater;
+    private final ViewWatches watches;
     private final Thread thread;
     private final KubernetesClient impatient;
     private final ScheduledExecutorService prober = executor("holdfast-view-probe");
@@ -73,6 +73,7 @@ public final class LiveView implements AutoCloseable {
                                         .flatMap(profile -> profile.resources().stream()),
                                 Stream.of(Kinds.REPORT)));
         this.updater = new ViewUpdater(client, options, facts, restores::get, listener);
+        this.watches = updater.watches();
         this.thread = Thread.ofPlatform().name("holdfast-view").daemon().unstarted(updater);
     }
 
@@ -103,22 +104,19 @@ public final class LiveView implements AutoCloseable {
     /** From now on it also watches each namespace where a waiting pod has the label Required. */
     public void followRequiredPods(KubernetesClient client) {
         if (!options.watchesEveryPod()) {
+            ListRequest waiting =
+                    ListRequest.of(Kinds.POD, "")
+                            .where("spec.nodeName=")
+                            .labelled(
+                                    Optional.of(
+                                            WellKnown.LOCALITY
+                                                    + " in (Required,required,REQUIRED)"));
             requiredPods =
                     Optional.of(
                             new TreeWatch(
                                     client,
-                                    ListRequest.of(Kinds.POD, "")
-                                            .where("spec.nodeName=")
-                                            .labelled(
-                                                    Optional.of(
-                                                            WellKnown.LOCALITY
-                                                                    + " in (Required,required,REQUIRED)")),
-                                    pod ->
-                                            updater.sawRequiredPod(
-                                                    Field.root(pod)
-                                                            .at("metadata")
-                                                            .at("namespace")
-                                                            .text()),
+                                    waiting,
+                                    pod -> updater.sawRequiredPod(ObjectId.of(pod).namespace()),
                                     _ -> {}));
         }
     }
@@ -149,7 +147,7 @@ public final class LiveView implements AutoCloseable {
      * nothing is wrong.
      */
     public Duration silence() {
-        return updater.health().silence();
+        return watches.health().silence();
     }
 
     /**
@@ -157,14 +155,14 @@ public final class LiveView implements AutoCloseable {
      * empty while {@link #silence} is below the limit.
      */
     public Optional<String> tooOld() {
-        return Optional.ofNullable(updater.health().tooOld());
+        return Optional.ofNullable(watches.health().tooOld());
     }
 
     /**
      * Whether the policies of {@link #view} are to be believed, also if it is too old otherwise.
      */
     public boolean knowsPolicies() {
-        return updater.health().knowsPolicies(updater.sources());
+        return watches.health().knowsPolicies(watches.all());
     }
 
     /**
@@ -187,10 +185,10 @@ public final class LiveView implements AutoCloseable {
 
     /** How each watched resource and each REST server is. */
     public List<SourceState> sources() {
-        long answered = updater.health().answered();
-        List<SourceState> states = new ArrayList<>(updater.copies().unknown());
-        updater.sources().forEach(source -> states.add(source.state(answered)));
-        updater.restSources().forEach(source -> states.add(SourceState.of(source)));
+        long answered = watches.health().answered();
+        List<SourceState> states = new ArrayList<>(watches.copies().unknown());
+        watches.all().forEach(source -> states.add(source.state(answered)));
+        watches.rest().forEach(source -> states.add(SourceState.of(source)));
         return states;
     }
 
@@ -203,7 +201,7 @@ public final class LiveView implements AutoCloseable {
         try {
             if (!heard.getAndSet(false) || looking.get()) {
                 impatient.getKubernetesVersion();
-                updater.health().answeredNow();
+                watches.health().answeredNow();
             }
             if (unreachable != null) {
                 unreachable = null;
@@ -214,7 +212,7 @@ public final class LiveView implements AutoCloseable {
             }
         } catch (KubernetesClientException e) {
             String cause = ApiErrors.of(e);
-            updater.health().unanswered(cause);
+            watches.health().unanswered(cause);
             if (!cause.equals(unreachable)) {
                 unreachable = cause;
                 LOG.atWarn()
@@ -233,7 +231,7 @@ public final class LiveView implements AutoCloseable {
         try {
             lookAtRevision();
             served.look(this::isFailing, updater::tell);
-            updater.sources().forEach(source -> source.ask(impatient, ResourceWatch.LAST_ATTEMPT));
+            watches.all().forEach(source -> source.ask(impatient, ResourceWatch.LAST_ATTEMPT));
             requiredPods.ifPresent(TreeWatch::look);
         } catch (RuntimeException e) {
             LOG.atWarn().setCause(e).log("the discovery of storage systems failed");
@@ -248,7 +246,7 @@ public final class LiveView implements AutoCloseable {
      * of objects that the backup does not have.
      */
     private void lookAtRevision() {
-        for (ResourceWatch source : updater.sources()) {
+        for (ResourceWatch source : watches.all()) {
             // Versions compare only within one resource: pods may have an etcd of their own.
             if (source.resource().equals(Kinds.NODE)) {
                 revision = Math.max(revision, source.revision());
@@ -267,7 +265,7 @@ public final class LiveView implements AutoCloseable {
             LOG.atDebug().setCause(e).log("the revision is unknown");
             return;
         }
-        updater.health().answeredNow();
+        watches.health().answeredNow();
         heard.set(true);
         if (now < revision) {
             LOG.atWarn()
@@ -277,7 +275,7 @@ public final class LiveView implements AutoCloseable {
             startsOver = true;
             restores.incrementAndGet();
             try {
-                updater.sources().forEach(ResourceWatch::startOver);
+                watches.all().forEach(ResourceWatch::startOver);
                 requiredPods.ifPresent(TreeWatch::startOver);
             } finally {
                 startsOver = false;
@@ -287,7 +285,7 @@ public final class LiveView implements AutoCloseable {
     }
 
     private boolean isFailing(ApiResource resource) {
-        return updater.sources().stream()
+        return watches.all().stream()
                 .anyMatch(source -> source.resource().equals(resource) && source.problem() != null);
     }
 

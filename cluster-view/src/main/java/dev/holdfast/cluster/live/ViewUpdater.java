@@ -1,16 +1,13 @@
 package dev.holdfast.cluster.live;
 
 import dev.holdfast.cluster.ViewAssembly;
-import dev.holdfast.cluster.object.NamespaceReader;
 import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.cluster.object.ObjectReader;
 import dev.holdfast.cluster.object.ObservedObject;
 import dev.holdfast.cluster.object.StorageFact;
-import dev.holdfast.cluster.rest.RestEndpoint;
 import dev.holdfast.cluster.rest.RestSource;
 import dev.holdfast.cluster.storage.StorageReader;
 import dev.holdfast.kube.ApiResource;
-import dev.holdfast.kube.ListRequest;
 import dev.holdfast.policy.DataLocality;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.WellKnown;
@@ -33,7 +30,6 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,19 +41,14 @@ final class ViewUpdater implements Runnable {
     private static final long TICK_MILLIS = 500;
     private static final long FACTS_MILLIS = 10;
 
-    private final KubernetesClient client;
     private final LiveOptions options;
     private final ViewListener listener;
     private final BlockingQueue<ViewEvent> queue = new LinkedBlockingQueue<>();
     private final AffectedNamespaces changes = new AffectedNamespaces();
     private final ViewAssembly assembly;
     private final StorageReader storage;
-    private final List<ResourceWatch> everywhere = new ArrayList<>();
-    private final StorageSources copies;
-    private final WatchHealth health;
-    private final FirstLists lists = new FirstLists();
-    private final ResourceWatch labels;
-    private final ResourceWatch drivers;
+
+    private final ViewWatches watches;
     private final WatchedNamespaces namespaces;
     private final OperatorObjects objects;
 
@@ -70,14 +61,8 @@ final class ViewUpdater implements Runnable {
 
     private final Map<ObjectId, List<Problem>> refused = new ConcurrentSkipListMap<>();
     private volatile ClusterView view = ClusterView.EMPTY;
-    private volatile List<ResourceWatch> sources = List.of();
-    private volatile List<RestSource> rest = List.of();
-    private volatile @Nullable String missing = "nothing is listed yet";
 
-    /**
-     * Null until the API server serves reports. Without their watch they turn stale by themselves.
-     */
-    private @Nullable ResourceWatch reports;
+    private volatile @Nullable String missing = "nothing is listed yet";
 
     /** The view after the last change that was noted. */
     private ClusterView previous = ClusterView.EMPTY;
@@ -85,9 +70,6 @@ final class ViewUpdater implements Runnable {
     /** Whether the trust in storage systems may have changed. Single objects do not change it. */
     private boolean sourcesSpoke;
 
-    private boolean saidForbidden;
-    private boolean looked;
-    private boolean reportsUnknown;
     private long lookedAt = System.nanoTime();
 
     /**
@@ -99,28 +81,15 @@ final class ViewUpdater implements Runnable {
             FactMaker maker,
             LongSupplier restores,
             ViewListener listener) {
-        this.client = client;
+
         this.options = options;
         this.listener = listener;
 
         this.assembly = new ViewAssembly(options.speakers(), this::changed);
         this.storage = new StorageReader(options.profiles());
-        this.copies = new StorageSources(options);
-        this.health = new WatchHealth(options.lostAfter());
-        // First, so that a protected namespace with policies is listed once, not twice.
-        this.labels =
-                new ResourceWatch(
-                        client,
-                        ListRequest.of(Kinds.NAMESPACE, ""),
-                        tree -> Optional.of(NamespaceReader.read(tree)),
-                        this::tell);
-        if (options.command().isEmpty()) {
-            lists.add(labels);
-        }
-        Kinds.EVERYWHERE.forEach(resource -> everywhere.add(queued(resource)));
-        this.drivers = queued(Kinds.CSI_NODE);
-        this.namespaces =
-                new WatchedNamespaces(options, assembly, this::watch, lists, refused::containsKey);
+
+        this.watches = new ViewWatches(client, options, assembly, this::tell, refused::containsKey);
+        this.namespaces = watches.namespaces();
         this.objects =
                 new OperatorObjects(
                         client,
@@ -129,14 +98,8 @@ final class ViewUpdater implements Runnable {
                         namespace -> tell(new ViewEvent.Touched(namespace)));
         this.quiet = new QuietPods(maker::mayRead);
         this.fresh = new FreshCopies(this::view, options.replicatingDrivers());
-        this.facts = new LiveFacts(maker, objects, assembly, namespaces, this::mayExist, changes);
-    }
-
-    /** Without the permission to list namespaces, any may. */
-    private boolean mayExist(String namespace) {
-        return labels.isListed()
-                ? labels.has(new ObjectId("", Kinds.NAMESPACE.kind(), "", namespace))
-                : !labels.isListing();
+        this.facts =
+                new LiveFacts(maker, objects, assembly, namespaces, watches::mayExist, changes);
     }
 
     private void changed(Change change) {
@@ -193,20 +156,8 @@ final class ViewUpdater implements Runnable {
         return Map.copyOf(refused);
     }
 
-    List<ResourceWatch> sources() {
-        return sources;
-    }
-
-    List<RestSource> restSources() {
-        return rest;
-    }
-
-    StorageSources copies() {
-        return copies;
-    }
-
-    WatchHealth health() {
-        return health;
+    ViewWatches watches() {
+        return watches;
     }
 
     void tell(ViewEvent event) {
@@ -218,7 +169,7 @@ final class ViewUpdater implements Runnable {
         return CompletableFuture.supplyAsync(
                         () -> {
                             T result = work.apply(assembly);
-                            sources = allSources();
+                            watches.collect();
                             proceed();
                             return result;
                         },
@@ -234,8 +185,7 @@ final class ViewUpdater implements Runnable {
             options.locality().defaults().forEach(assembly::put);
             assembly.aliases(options.locality().aliases());
         }
-        lists.proceed();
-        rest = options.endpoints().stream().map(this::started).toList();
+        watches.start();
         List<ViewEvent> batch = new ArrayList<>(BATCH);
         try {
             while (!Thread.currentThread().isInterrupted()) {
@@ -252,37 +202,18 @@ final class ViewUpdater implements Runnable {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } finally {
-            allSources().forEach(ResourceWatch::stop);
-            rest.forEach(RestSource::close);
+            watches.stop();
             objects.close();
         }
     }
 
     private void proceed() {
         try {
-            lists.proceed();
+            watches.proceed();
             publish();
         } catch (RuntimeException e) {
             LOG.atError().setCause(e).log("view not published; this is a bug");
         }
-    }
-
-    private RestSource started(RestEndpoint endpoint) {
-        return RestSource.start(
-                endpoint,
-                new RestSource.Listener() {
-                    @Override
-                    public void answered(
-                            RestSource source, Map<ObjectId, List<StorageFact>> changed, long at) {
-                        tell(new ViewEvent.Polled(source, changed, at));
-                    }
-
-                    @Override
-                    public void read(Map<ObjectId, List<StorageFact>> changed, Runnable done) {
-                        tell(new ViewEvent.Read(changed, done));
-                    }
-                },
-                RandomGenerator.getDefault());
     }
 
     /** One event that we cannot digest must not end the watch of everything else. */
@@ -321,19 +252,9 @@ final class ViewUpdater implements Runnable {
             }
             case ViewEvent.Listed(ResourceWatch source) when namespaces.reads(source) ->
                     listed(source);
-            case ViewEvent.Served(ApiResource resource) when resource.equals(Kinds.REPORT) ->
-                    reports = queued(resource);
-            case ViewEvent.Served(ApiResource resource) -> copies.served(resource, this::queued);
-            case ViewEvent.Unserved(ApiResource resource) when resource.equals(Kinds.REPORT) -> {
-                Optional.ofNullable(reports).ifPresent(ResourceWatch::end);
-                reports = null;
-            }
-            case ViewEvent.Unserved(ApiResource resource) -> copies.unserved(resource);
-            case ViewEvent.Looked(Map<ApiResource, String> unknown) -> {
-                copies.looked(unknown);
-                reportsUnknown = unknown.containsKey(Kinds.REPORT);
-                looked = true;
-            }
+            case ViewEvent.Served(ApiResource resource) -> watches.served(resource);
+            case ViewEvent.Unserved(ApiResource resource) -> watches.unserved(resource);
+            case ViewEvent.Looked(Map<ApiResource, String> unknown) -> watches.looked(unknown);
             case ViewEvent.Polled(
                             RestSource source,
                             Map<ObjectId, List<StorageFact>> facts,
@@ -400,7 +321,7 @@ final class ViewUpdater implements Runnable {
                 }
             }
             case ObservedObject.OfVolume(var volume) -> {
-                fresh.put(volume, rest, missing == null);
+                fresh.put(volume, watches.rest(), missing == null);
                 assembly.put(id, fact);
             }
             case ObservedObject.OfOther(var node) -> {
@@ -446,64 +367,15 @@ final class ViewUpdater implements Runnable {
         }
     }
 
-    /** A watch in all of the cluster, which starts when its turn comes. */
-    private ResourceWatch queued(ApiResource resource) {
-        ResourceWatch source = watch(resource, "", false);
-        lists.add(source);
-        return source;
-    }
-
-    private ResourceWatch watch(ApiResource resource, String namespace, boolean everyPod) {
-        ListRequest list =
-                ListRequest.of(resource, namespace)
-                        .labelled(
-                                options.podSelector()
-                                        .filter(_ -> resource.equals(Kinds.POD) && !everyPod));
-        boolean ofCommand = options.command().isPresent();
-        ResourceWatch watch =
-                ofCommand && resource.equals(Kinds.NODE)
-                        ? new ResourceWatch(
-                                client,
-                                list,
-                                tree -> Optional.of(new ObservedObject.OfOther(tree)),
-                                this::tell)
-                        : new ResourceWatch(
-                                client,
-                                list.without(ObjectReader.UNREAD.of(resource)),
-                                new ObjectReader(storage, true)::read,
-                                this::tell);
-        return ofCommand ? watch.startingByHand() : watch;
-    }
-
-    private List<ResourceWatch> allSources() {
-        List<ResourceWatch> all = new ArrayList<>(everywhere);
-        if (options.command().isEmpty()) {
-            all.add(labels);
-        }
-        all.add(drivers);
-        all.addAll(copies.sources());
-        if (reports != null) {
-            all.add(reports);
-        }
-        all.addAll(namespaces.sources());
-        return List.copyOf(all);
-    }
-
     private void publish() {
         if (sourcesSpoke || isTimeToLook()) {
             sourcesSpoke = false;
-            options.profiles()
-                    .forEach(profile ->
-                            assembly.trust(profile, copies.trust(profile, health.answered())));
-            rest.forEach(source -> assembly.trust(source.profile(), source.trust()));
+            watches.updateTrust();
         }
         assembly.tick(System.nanoTime());
         lookAtSources();
-        assembly.halfRead(
-                "",
-                options.command().isEmpty()
-                        && (!labels.isUpToDate(options.staleAfter()) || namespaces.areAllBehind()));
-        @Nullable String unlisted = missing == null ? null : stillMissing();
+        assembly.halfRead("", watches.areNamespacesBehind());
+        @Nullable String unlisted = missing == null ? null : watches.stillMissing();
         if (unlisted == null) {
             facts.proceed();
         }
@@ -530,43 +402,6 @@ final class ViewUpdater implements Runnable {
         }
     }
 
-    /**
-     * A storage system whose objects cannot be listed does not hold up the rest. Nor do reports,
-     * CSINodes or namespaces that may not be listed.
-     */
-    private @Nullable String stillMissing() {
-        if (!looked) {
-            @Nullable String cause = health.unanswered();
-            return cause == null
-                    ? "waiting for the API server"
-                    : "cannot reach the API server: " + cause;
-        }
-        if (reportsUnknown) {
-            return "it is not known yet whether the API server serves reports";
-        }
-        for (RestSource source : rest) {
-            if (!source.isAnswered() && source.problem().isEmpty()) {
-                return source.name() + " has not answered yet";
-            }
-        }
-        for (ResourceWatch source : sources) {
-            @Nullable String problem = source.problem();
-            boolean optional =
-                    (problem != null && copies.contains(source))
-                            || namespaces.isOnlyNeeded(source)
-                            || ((source == reports || source == labels || source == drivers)
-                                    && source.isForbidden());
-            if (!source.isListed() && !optional) {
-                return source.place() + " are not listed yet" + because(problem);
-            }
-        }
-        return null;
-    }
-
-    private static String because(@Nullable String cause) {
-        return cause == null ? "" : ": " + cause;
-    }
-
     /** However many events there are, twice a second is enough. */
     private boolean isTimeToLook() {
         return System.nanoTime() - lookedAt >= TimeUnit.MILLISECONDS.toNanos(TICK_MILLIS);
@@ -575,37 +410,15 @@ final class ViewUpdater implements Runnable {
     private void lookAtSources() {
         boolean due = isTimeToLook();
         if (due || missing != null) {
-            sources = allSources();
+            watches.collect();
         }
         if (due) {
             lookedAt = System.nanoTime();
             sourcesSpoke = true;
-            sources.forEach(ResourceWatch::look);
+            watches.all().forEach(ResourceWatch::look);
             namespaces.look();
             facts.look();
-            List<ResourceWatch> needed = new ArrayList<>(everywhere);
-            needed.addAll(namespaces.needed());
-            boolean mayListDrivers = !drivers.isForbidden() || drivers.problem() == null;
-            assembly.trustDrivers(mayListDrivers);
-            if (mayListDrivers) {
-                needed.add(drivers);
-            }
-            health.lookAt(needed, missing == null);
-            sayWhetherForbidden();
+            watches.lookAtHealth(missing == null);
         }
-    }
-
-    private void sayWhetherForbidden() {
-        boolean forbidden = labels.isForbidden() && labels.problem() != null;
-        if (forbidden && !saidForbidden) {
-            LOG.atWarn()
-                    .log(
-                            "Holdfast may not list namespaces, so it generates no policies: the"
-                                    + " label {} and the key protect have no effect. Existing"
-                                    + " policies still apply. Give its ClusterRole list and watch"
-                                    + " on namespaces, as the chart of this version does",
-                            WellKnown.PROTECT);
-        }
-        saidForbidden = forbidden;
     }
 }

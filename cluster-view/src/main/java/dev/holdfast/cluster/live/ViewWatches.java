@@ -1,0 +1,293 @@
+package dev.holdfast.cluster.live;
+
+import dev.holdfast.cluster.ViewAssembly;
+import dev.holdfast.cluster.object.NamespaceReader;
+import dev.holdfast.cluster.object.ObjectId;
+import dev.holdfast.cluster.object.ObjectReader;
+import dev.holdfast.cluster.object.ObservedObject;
+import dev.holdfast.cluster.object.StorageFact;
+import dev.holdfast.cluster.rest.RestEndpoint;
+import dev.holdfast.cluster.rest.RestSource;
+import dev.holdfast.cluster.storage.StorageReader;
+import dev.holdfast.kube.ApiResource;
+import dev.holdfast.kube.ListRequest;
+import dev.holdfast.policy.WellKnown;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Which watches and REST servers a view has, and how they are. The {@link ViewUpdater}'s thread
+ * alone touches what is not volatile here.
+ */
+final class ViewWatches {
+    private static final Logger LOG = LoggerFactory.getLogger(ViewWatches.class);
+
+    private final KubernetesClient client;
+    private final LiveOptions options;
+    private final ViewAssembly assembly;
+    private final Consumer<ViewEvent> tell;
+    private final StorageReader storage;
+    private final List<ResourceWatch> everywhere = new ArrayList<>();
+    private final StorageSources copies;
+    private final WatchHealth health;
+    private final FirstLists lists = new FirstLists();
+    private final ResourceWatch labels;
+    private final ResourceWatch drivers;
+    private final WatchedNamespaces namespaces;
+    private volatile List<ResourceWatch> sources = List.of();
+    private volatile List<RestSource> rest = List.of();
+
+    /**
+     * Null until the API server serves reports. Without their watch they turn stale by themselves.
+     */
+    private @Nullable ResourceWatch reports;
+
+    private boolean saidForbidden;
+    private boolean looked;
+    private boolean reportsUnknown;
+
+    /**
+     * @param refused tests whether an object was set aside
+     */
+    ViewWatches(
+            KubernetesClient client,
+            LiveOptions options,
+            ViewAssembly assembly,
+            Consumer<ViewEvent> tell,
+            Predicate<ObjectId> refused) {
+        this.client = client;
+        this.options = options;
+        this.assembly = assembly;
+        this.tell = tell;
+        this.storage = new StorageReader(options.profiles());
+        this.copies = new StorageSources(options);
+        this.health = new WatchHealth(options.lostAfter());
+        // First, so that a protected namespace with policies is listed once, not twice.
+        this.labels =
+                new ResourceWatch(
+                        client,
+                        ListRequest.of(Kinds.NAMESPACE, ""),
+                        tree -> Optional.of(NamespaceReader.read(tree)),
+                        tell);
+        if (options.command().isEmpty()) {
+            lists.add(labels);
+        }
+        Kinds.EVERYWHERE.forEach(resource -> everywhere.add(queued(resource)));
+        this.drivers = queued(Kinds.CSI_NODE);
+        this.namespaces = new WatchedNamespaces(options, assembly, this::watch, lists, refused);
+    }
+
+    /** The watches at the last {@link #collect}. */
+    List<ResourceWatch> all() {
+        return sources;
+    }
+
+    List<RestSource> rest() {
+        return rest;
+    }
+
+    StorageSources copies() {
+        return copies;
+    }
+
+    WatchHealth health() {
+        return health;
+    }
+
+    WatchedNamespaces namespaces() {
+        return namespaces;
+    }
+
+    /** Without the permission to list namespaces, any may. */
+    boolean mayExist(String namespace) {
+        return labels.isListed()
+                ? labels.has(new ObjectId("", Kinds.NAMESPACE.kind(), "", namespace))
+                : !labels.isListing();
+    }
+
+    void start() {
+        proceed();
+        rest = options.endpoints().stream().map(this::started).toList();
+    }
+
+    /** Starts the lists whose turn has come. */
+    void proceed() {
+        lists.proceed();
+    }
+
+    void stop() {
+        collect();
+        sources.forEach(ResourceWatch::stop);
+        rest.forEach(RestSource::close);
+    }
+
+    void served(ApiResource resource) {
+        if (resource.equals(Kinds.REPORT)) {
+            reports = queued(resource);
+        } else {
+            copies.served(resource, this::queued);
+        }
+    }
+
+    void unserved(ApiResource resource) {
+        if (resource.equals(Kinds.REPORT)) {
+            Optional.ofNullable(reports).ifPresent(ResourceWatch::end);
+            reports = null;
+        } else {
+            copies.unserved(resource);
+        }
+    }
+
+    void looked(Map<ApiResource, String> unknown) {
+        copies.looked(unknown);
+        reportsUnknown = unknown.containsKey(Kinds.REPORT);
+        looked = true;
+    }
+
+    private RestSource started(RestEndpoint endpoint) {
+        return RestSource.start(
+                endpoint,
+                new RestSource.Listener() {
+                    @Override
+                    public void answered(
+                            RestSource source, Map<ObjectId, List<StorageFact>> changed, long at) {
+                        tell.accept(new ViewEvent.Polled(source, changed, at));
+                    }
+
+                    @Override
+                    public void read(Map<ObjectId, List<StorageFact>> changed, Runnable done) {
+                        tell.accept(new ViewEvent.Read(changed, done));
+                    }
+                },
+                RandomGenerator.getDefault());
+    }
+
+    /** A watch in all of the cluster, which starts when its turn comes. */
+    private ResourceWatch queued(ApiResource resource) {
+        ResourceWatch source = watch(resource, "", false);
+        lists.add(source);
+        return source;
+    }
+
+    private ResourceWatch watch(ApiResource resource, String namespace, boolean everyPod) {
+        ListRequest list =
+                ListRequest.of(resource, namespace)
+                        .labelled(
+                                options.podSelector()
+                                        .filter(_ -> resource.equals(Kinds.POD) && !everyPod));
+        boolean ofCommand = options.command().isPresent();
+        ResourceWatch watch =
+                ofCommand && resource.equals(Kinds.NODE)
+                        ? new ResourceWatch(
+                                client,
+                                list,
+                                tree -> Optional.of(new ObservedObject.OfOther(tree)),
+                                tell)
+                        : new ResourceWatch(
+                                client,
+                                list.without(ObjectReader.UNREAD.of(resource)),
+                                new ObjectReader(storage, true)::read,
+                                tell);
+        return ofCommand ? watch.startingByHand() : watch;
+    }
+
+    /** Brings {@link #all} up to date. */
+    void collect() {
+        List<ResourceWatch> all = new ArrayList<>(everywhere);
+        if (options.command().isEmpty()) {
+            all.add(labels);
+        }
+        all.add(drivers);
+        all.addAll(copies.sources());
+        if (reports != null) {
+            all.add(reports);
+        }
+        all.addAll(namespaces.sources());
+        sources = List.copyOf(all);
+    }
+
+    /** Tells the view how far each storage system is to be believed. */
+    void updateTrust() {
+        options.profiles()
+                .forEach(profile ->
+                        assembly.trust(profile, copies.trust(profile, health.answered())));
+        rest.forEach(source -> assembly.trust(source.profile(), source.trust()));
+    }
+
+    boolean areNamespacesBehind() {
+        return options.command().isEmpty()
+                && (!labels.isUpToDate(options.staleAfter()) || namespaces.areAllBehind());
+    }
+
+    /**
+     * A storage system whose objects cannot be listed does not hold up the rest. Nor do reports,
+     * CSINodes or namespaces that may not be listed.
+     */
+    @Nullable String stillMissing() {
+        if (!looked) {
+            @Nullable String cause = health.unanswered();
+            return cause == null
+                    ? "waiting for the API server"
+                    : "cannot reach the API server: " + cause;
+        }
+        if (reportsUnknown) {
+            return "it is not known yet whether the API server serves reports";
+        }
+        for (RestSource source : rest) {
+            if (!source.isAnswered() && source.problem().isEmpty()) {
+                return source.name() + " has not answered yet";
+            }
+        }
+        for (ResourceWatch source : sources) {
+            @Nullable String problem = source.problem();
+            boolean optional =
+                    (problem != null && copies.contains(source))
+                            || namespaces.isOnlyNeeded(source)
+                            || ((source == reports || source == labels || source == drivers)
+                                    && source.isForbidden());
+            if (!source.isListed() && !optional) {
+                return source.place() + " are not listed yet" + because(problem);
+            }
+        }
+        return null;
+    }
+
+    private static String because(@Nullable String cause) {
+        return cause == null ? "" : ": " + cause;
+    }
+
+    void lookAtHealth(boolean complete) {
+        List<ResourceWatch> needed = new ArrayList<>(everywhere);
+        needed.addAll(namespaces.needed());
+        boolean mayListDrivers = !drivers.isForbidden() || drivers.problem() == null;
+        assembly.trustDrivers(mayListDrivers);
+        if (mayListDrivers) {
+            needed.add(drivers);
+        }
+        health.lookAt(needed, complete);
+        sayWhetherForbidden();
+    }
+
+    private void sayWhetherForbidden() {
+        boolean forbidden = labels.isForbidden() && labels.problem() != null;
+        if (forbidden && !saidForbidden) {
+            LOG.atWarn()
+                    .log(
+                            "Holdfast may not list namespaces, so it generates no policies: the"
+                                    + " label {} and the key protect have no effect. Existing"
+                                    + " policies still apply. Give its ClusterRole list and watch"
+                                    + " on namespaces, as the chart of this version does",
+                            WellKnown.PROTECT);
+        }
+        saidForbidden = forbidden;
+    }
+}
