@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +38,9 @@ final class Neighbours {
 
     /** The same for all that are on a node: by that node, and by their keys. */
     private final Map<String, Map<String, PlacedPod>> arrived = new HashMap<>();
+
+    /** The waiting pods that hold a node, by that node; found on demand. */
+    private @Nullable Map<String, List<PodState>> nominated;
 
     Neighbours(ClusterView view, NodeFit.Requested requested) {
         this.view = view;
@@ -123,6 +127,44 @@ final class Neighbours {
                         .orElse(Map.of());
         return new FreeRoom(
                 node, resource -> used(node, resource) - own.getOrDefault(resource, 0L));
+    }
+
+    /**
+     * The same without what kube-scheduler keeps for nominated pods of its priority or a higher one
+     * (addNominatedPods).
+     */
+    FreeRoom roomAfterNominated(PodState pod, NodeState node) {
+        if (nominated == null) {
+            nominated =
+                    view.namespacesWithPendingPods().stream()
+                            .flatMap(namespace -> view.pendingPods(namespace).stream())
+                            .filter(other -> other.reservedNode().isPresent())
+                            .collect(
+                                    Collectors.groupingBy(
+                                            other -> other.reservedNode().orElseThrow()));
+        }
+        FreeRoom free = roomFor(pod, node);
+        List<PodState> waiting = nominated.getOrDefault(node.name(), List.of());
+        return waiting.isEmpty()
+                ? free
+                : new FreeRoom(
+                        node,
+                        resource ->
+                                free.allocatable(resource)
+                                        - free.left(resource)
+                                        + waiting.stream()
+                                                .filter(other -> comesBefore(other, pod))
+                                                .mapToLong(other ->
+                                                        other.needs()
+                                                                .requests()
+                                                                .getOrDefault(resource, 0L))
+                                                .sum());
+    }
+
+    private boolean comesBefore(PodState waiting, PodState pod) {
+        return !waiting.key().equals(pod.key())
+                && !changedIn(waiting.namespace()).containsKey(waiting.name())
+                && waiting.needs().priority().value() >= pod.needs().priority().value();
     }
 
     /** Whether a pod counts as on a node. */

@@ -137,7 +137,7 @@ public final class NodeFit {
 
     private Optional<Obstacle> tooLittle(PodState pod, NodeState node) {
         Map<String, Long> requests = pod.needs().requests();
-        FreeRoom free = neighbours.roomFor(pod, node);
+        FreeRoom free = neighbours.roomAfterNominated(pod, node);
         return free.lacking(requests)
                 .filter(_ -> isKnown(node))
                 .map(resource -> tooLittle(free, resource, requests.getOrDefault(resource, 0L)));

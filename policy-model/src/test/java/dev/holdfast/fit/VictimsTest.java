@@ -8,11 +8,23 @@ import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodNeeds;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class VictimsTest {
+    private final NodeState full =
+            new NodeState(
+                    "a2",
+                    SmallCluster.labels("a2"),
+                    true,
+                    0,
+                    true,
+                    List.of(),
+                    Map.of("cpu", 1000L),
+                    List.of());
+
     private static PodNeeds wholeNode(int priority) {
         return new PodNeeds(
                 Map.of("cpu", 1000L),
@@ -32,16 +44,7 @@ final class VictimsTest {
     @CsvSource({"Warn, 4, 0", "Warn, 5, 0", "Warn, 6, 1", "Enforce, 4, 1"})
     void noPreemptionIsCountedOnThatMayHitAnUnguardedMember(
             String enforcement, int ofMember, int victims) {
-        NodeState full =
-                new NodeState(
-                        "a2",
-                        SmallCluster.labels("a2"),
-                        true,
-                        0,
-                        true,
-                        List.of(),
-                        Map.of("cpu", 1000L),
-                        List.of());
+
         SmallCluster cluster =
                 new SmallCluster()
                         .nodes("a1", "b1")
@@ -61,5 +64,30 @@ final class VictimsTest {
         assertThat(new NodeFit(cluster.view()).victims(cluster.pod("db-0"), full, _ -> false))
                 .as("victims that a budget keeps")
                 .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4, false", "5, false", "6, true"})
+    void onlyAHigherPriorityGetsTheRoomOfANominatedPod(int priority, boolean fits) {
+        SmallCluster cluster =
+                new SmallCluster()
+                        .nodes("a1")
+                        .put(new Change.NodePut(full))
+                        .db("db-0@a1", "db-1@a1")
+                        .change("db-0", pod -> pod.needs = wholeNode(priority))
+                        .change(
+                                "db-1",
+                                pod -> {
+                                    pod.needs = wholeNode(5);
+                                    pod.node = Optional.empty();
+                                    pod.reservedNode = Optional.of("a2");
+                                });
+        NodeFit fit = new NodeFit(cluster.view());
+
+        assertThat(fit.fits(cluster.pod("db-0"), full)).isEqualTo(fits);
+        assertThat(fit.fits(cluster.pod("db-1"), full)).as("the nominated pod itself").isTrue();
+
+        fit.remove(cluster.pod("db-1"));
+        assertThat(fit.fits(cluster.pod("db-0"), full)).as("once that pod is gone").isTrue();
     }
 }
