@@ -7,6 +7,7 @@ import dev.holdfast.cluster.object.MalformedObjectException;
 import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.cluster.object.ObjectReader;
 import dev.holdfast.cluster.object.ObservedObject;
+import dev.holdfast.cluster.object.UnplannedPods;
 import dev.holdfast.cluster.object.WorkloadManifest;
 import dev.holdfast.cluster.operator.Operators;
 import dev.holdfast.cluster.storage.StorageReader;
@@ -94,7 +95,7 @@ public final class AppliedObjects implements ObjectSink {
             Use use = read(named, placed).orElseGet(() -> keep(placed, file, line));
             Optional<PodState> pod =
                     use == Use.unrelated
-                            ? WorkloadManifest.guess(named, placed)
+                            ? UnplannedPods.guess(named, placed)
                             : Optional.ofNullable(workloads.get(named))
                                     .map(WorkloadManifest::example);
             if (use == Use.unrelated && (pod.isPresent() || LIMITING.contains(id.kind()))) {

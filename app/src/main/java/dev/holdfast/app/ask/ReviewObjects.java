@@ -17,12 +17,14 @@ import dev.holdfast.view.PlannedWorkload;
 import dev.holdfast.web.api.ReviewReader;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -82,23 +84,17 @@ public record ReviewObjects(List<StorageProfile> profiles, List<Preset> presets)
                 situation.resources() instanceof OperatorResources read ? read.found() : Map.of();
         Map<ObjectId, ManifestObject> accounts = accounts(applied, situation, present);
         List<PlannedWorkload> workloads = new ArrayList<>();
-        applied.workloads()
-                .forEach((id, workload) ->
-                        workload.in(
-                                        situation.view(),
-                                        PlacementReview.MOST_PODS
-                                                - workloads.stream()
-                                                        .mapToInt(each -> each.pods().size())
-                                                        .sum())
-                                .ifPresentOrElse(
-                                        workloads::add,
-                                        () ->
-                                                accounts.computeIfPresent(
-                                                        id,
-                                                        (_, its) ->
-                                                                its.as(
-                                                                        ManifestObject.Use
-                                                                                .unplanned))));
+        int left = PlacementReview.MOST_PODS;
+        for (var each : applied.workloads().entrySet()) {
+            Optional<PlannedWorkload> planned = each.getValue().in(situation.view(), left);
+            if (planned.isPresent()) {
+                workloads.add(planned.get());
+                left -= planned.get().pods().size();
+            } else {
+                accounts.computeIfPresent(
+                        each.getKey(), (_, its) -> its.as(ManifestObject.Use.unplanned));
+            }
+        }
         return new Manifests(
                 Stream.of(first, applied.newVolumes(situation.view()), applied.changes())
                         .flatMap(List::stream)
@@ -118,14 +114,14 @@ public record ReviewObjects(List<StorageProfile> profiles, List<Preset> presets)
     private static Map<ObjectId, ManifestObject> accounts(
             AppliedObjects applied, Situation situation, Map<ObjectId, Map<?, ?>> present) {
         Set<String> read = OperatorResources.types(situation.presets());
-        String users = applied.objects().toString();
+        Set<Object> named = values(applied.objects()).collect(Collectors.toSet());
         Map<ObjectId, ManifestObject> accounts = new LinkedHashMap<>(applied.accounts());
         accounts.replaceAll((id, account) -> {
             if (account.use() == ManifestObject.Use.planned || !read.contains(id.type())) {
                 return account;
             }
             if (id.type().equals("ConfigMap")) {
-                return applied.objects().isEmpty() || users.contains("=" + id.name())
+                return applied.objects().isEmpty() || named.contains(id.name())
                         ? account.as(ManifestObject.Use.used)
                         : account;
             }
@@ -144,6 +140,15 @@ public record ReviewObjects(List<StorageProfile> profiles, List<Preset> presets)
                     : account;
         });
         return accounts;
+    }
+
+    /** The leaves of a tree. */
+    private static Stream<Object> values(@Nullable Object tree) {
+        return switch (tree) {
+            case Map<?, ?> object -> values(object.values());
+            case Collection<?> items -> items.stream().flatMap(ReviewObjects::values);
+            case null, default -> Stream.ofNullable(tree);
+        };
     }
 
     /** An applied object takes the place of the cluster's, whose status stays. */

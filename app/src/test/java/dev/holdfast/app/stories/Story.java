@@ -19,6 +19,7 @@ import java.util.stream.Stream;
  * A random life of one database, from a seed. It ends in a whole cluster.
  *
  * @param before steps that come before the database is created
+ * @param size the seed by which the database gets one of its sizes
  */
 record Story(World.Setting setting, List<Step> before, int size, List<Step> steps) {
     private static final int MOST_TOLD = 5;

@@ -3,7 +3,6 @@ package dev.holdfast.cluster.object;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PlannedWorkload;
-import dev.holdfast.view.PodNeeds;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.Software;
 import java.util.ArrayList;
@@ -16,7 +15,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A Deployment, a ReplicaSet, a Job, a CronJob or a Pod of a manifest, with the pods that
@@ -248,65 +246,6 @@ public final class WorkloadManifest {
                                 volume.at("ephemeral").at("volumeClaimTemplate").at("spec"),
                                 true))
                 .toList();
-    }
-
-    /**
-     * What can be told of the pods of any other object: their labels and requests, and whether they
-     * have a claim. Empty if it seems to make none.
-     */
-    public static Optional<PodState> guess(ObjectId id, Map<?, ?> object) {
-        boolean claims =
-                mentions(
-                                object.get("spec"),
-                                Set.of(
-                                        "persistentVolumeClaim",
-                                        "volumeClaimTemplate",
-                                        "volumeClaimTemplates",
-                                        "dataVolumeTemplates",
-                                        "storageClassName",
-                                        "storageClass"))
-                        || (id.group().contains(".")
-                                && mentions(
-                                        object.get("spec"),
-                                        Set.of("storage", "volume", "persistence")));
-        if (id.kind().equals("CustomResourceDefinition")
-                || !(claims || mentions(object.get("spec"), Set.of("containers")))) {
-            return Optional.empty();
-        }
-        return Optional.of(
-                PodState.pending(id.namespace(), id.name())
-                        .with(pod -> {
-                            pod.claims = claims ? List.of(new PodState.Mount("", "")) : List.of();
-                            try {
-                                pod.labels =
-                                        Field.root(object)
-                                                .at("spec")
-                                                .at("template")
-                                                .at("metadata")
-                                                .at("labels")
-                                                .texts();
-                                pod.needs =
-                                        new PodNeeds(
-                                                PodRequests.of(
-                                                        Field.root(object)
-                                                                .at("spec")
-                                                                .at("template")
-                                                                .at("spec")),
-                                                List.of(),
-                                                List.of(),
-                                                false);
-                            } catch (MalformedObjectException _) {
-                                // Its template is not one of pods.
-                            }
-                        }));
-    }
-
-    private static boolean mentions(@Nullable Object tree, Set<String> fields) {
-        return tree instanceof Map<?, ?> object
-                ? fields.stream().anyMatch(object::containsKey)
-                        || object.values().stream().anyMatch(each -> mentions(each, fields))
-                : tree instanceof List<?> items
-                        && items.stream().anyMatch(each -> mentions(each, fields));
     }
 
     /** Whether its pods end by themselves. */

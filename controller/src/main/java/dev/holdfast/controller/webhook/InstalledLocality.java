@@ -3,6 +3,7 @@ package dev.holdfast.controller.webhook;
 import dev.holdfast.cluster.LocalityNamespaces;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.view.Change;
+import dev.holdfast.view.PodNeeds;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.MutatingWebhook;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.MutatingWebhookConfiguration;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -39,35 +40,25 @@ public record InstalledLocality(List<Change> settings, boolean absent) {
                 read.getWebhooks().stream()
                         .filter(entry -> entry.getName().startsWith("locality"))
                         .toList();
+        boolean all =
+                entries.stream()
+                        .anyMatch(entry -> entry.getName().startsWith(LocalityEntries.EVERYWHERE));
         List<Change> settings =
-                new ArrayList<>(
-                        new LocalityNamespaces(
-                                        entries.stream()
-                                                .anyMatch(entry ->
-                                                        entry.getName()
-                                                                .startsWith(
-                                                                        LocalityEntries
-                                                                                .EVERYWHERE)),
-                                        entries.stream()
-                                                .flatMap(entry ->
-                                                        entry
-                                                                .getNamespaceSelector()
-                                                                .getMatchExpressions()
-                                                                .stream())
-                                                .filter(term ->
-                                                        term.getKey()
-                                                                        .equals(
-                                                                                "kubernetes.io/metadata.name")
-                                                                && term.getOperator()
-                                                                        .equals("NotIn"))
-                                                .flatMap(term -> term.getValues().stream())
-                                                .collect(Collectors.toSet()),
-                                        Set.of())
-                                .defaults());
+                new ArrayList<>(new LocalityNamespaces(all, leftOut(entries), Set.of()).defaults());
         Optional.ofNullable(read.getMetadata().getAnnotations().get(WellKnown.SCHEDULER_ALIASES))
                 .ifPresent(names ->
                         settings.add(
                                 new Change.AliasesPut(Set.copyOf(List.of(names.split(",", -1))))));
         return new InstalledLocality(settings, false);
+    }
+
+    private static Set<String> leftOut(List<MutatingWebhook> entries) {
+        return entries.stream()
+                .flatMap(entry -> entry.getNamespaceSelector().getMatchExpressions().stream())
+                .filter(term ->
+                        term.getKey().equals(PodNeeds.Apart.NAMESPACE_NAME)
+                                && term.getOperator().equals("NotIn"))
+                .flatMap(term -> term.getValues().stream())
+                .collect(Collectors.toSet());
     }
 }
