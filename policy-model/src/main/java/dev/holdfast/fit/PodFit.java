@@ -97,7 +97,8 @@ final class PodFit {
         return Stream.of(
                         pod.needs().notModelled().stream().filter(what -> !isFollowed(what)),
                         affinities.unchecked().stream(),
-                        volumes.unchecked())
+                        volumes.unchecked(),
+                        Provisioning.doubts(view, pod))
                 .flatMap(some -> some)
                 .distinct()
                 .toList();

@@ -2,7 +2,6 @@ package dev.holdfast.fit;
 
 import dev.holdfast.policy.Domain;
 import dev.holdfast.replica.UsableNodes;
-import dev.holdfast.view.AccessModes;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.ListedFact;
@@ -133,11 +132,7 @@ final class VolumeRoom {
                                 && volume.affinity().matches(node)
                                 && !taken.contains(volume)
                                 && !own.contains(volume))
-                .filter(volume -> volume.size() == 0 || volume.size() >= wish.size())
-                .filter(volume ->
-                        claim.access() == AccessModes.UNKNOWN
-                                || volume.access().isEmpty()
-                                || volume.access().contains(claim.access()))
+                .filter(volume -> volume.satisfies(claim))
                 .min(Comparator.comparingLong(FreeVolume::size).thenComparing(FreeVolume::name));
     }
 

@@ -214,6 +214,14 @@ public record DataVolume(
         return made == null || !made.immediate() || everywhere ? null : made.name();
     }
 
+    /** Whether the claim waits for a volume, and has none of the StorageClasses that were read. */
+    public boolean lacksClass(ClusterView view) {
+        return claim != null
+                && !claim.hasPlace()
+                && view.hasStorageClasses()
+                && storageClass(view, claim) == null;
+    }
+
     /** Whether the claim is known and waits for a volume. */
     public boolean unbound() {
         return claim != null && claim.volume().isEmpty();

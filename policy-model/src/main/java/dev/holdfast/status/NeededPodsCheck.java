@@ -67,6 +67,16 @@ final class NeededPodsCheck {
         return goals;
     }
 
+    /** What is down now of that which the members need to attach a volume, for people. */
+    static Stream<String> stoppedForRestart(ClusterView view, PolicyMembers policy) {
+        return NeededPods.of(view, policy).stream()
+                .filter(needed -> needed.purpose() == NeededPods.Purpose.RESTART)
+                .map(needed -> new NeededPodsCheck(view, policy, 0, needed))
+                .filter(check ->
+                        !check.pods.isEmpty() && check.serving(List.of()).size() < check.enough())
+                .map(check -> check.needed.what());
+    }
+
     /** The answer where no failover may be waited for. */
     static GoalReport atOnce(GoalReport goal) {
         return goal.result() == Result.HOLD && goal.needed().isPresent()
@@ -80,12 +90,8 @@ final class NeededPodsCheck {
         if (goal.result() != Result.HOLD) {
             return goal;
         }
-        List<NodeState> serving =
-                pods.stream()
-                        .filter(pod -> pod.ready() && !pod.terminating())
-                        .flatMap(pod -> pod.node().map(view::node).stream())
-                        .filter(node -> node.ready() && !takes(failure, node))
-                        .toList();
+
+        List<NodeState> serving = serving(failure);
         if (serving.size() < enough()) {
             return stopped(failure, rest, goal);
         }
@@ -108,6 +114,14 @@ final class NeededPodsCheck {
             }
         }
         return worst;
+    }
+
+    private List<NodeState> serving(List<DomainValue> failure) {
+        return pods.stream()
+                .filter(pod -> pod.ready() && !pod.terminating())
+                .flatMap(pod -> pod.node().map(view::node).stream())
+                .filter(node -> node.ready() && !takes(failure, node))
+                .toList();
     }
 
     private int enough() {

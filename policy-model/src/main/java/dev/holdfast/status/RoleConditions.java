@@ -117,9 +117,7 @@ final class RoleConditions {
             if (data.volume() != null && pod.node().isEmpty() && !pod.refused()) {
                 ofMembers.add(
                         new RoleCondition(
-                                RoleCondition.Type.VolumeBoundBeforeMember,
-                                "pod %s is pending; it can run only where its volume can be attached"
-                                        .formatted(pod.name())));
+                                RoleCondition.Type.VolumeBoundBeforeMember, whyPending(pod)));
             }
             LostData.of(context.view(), pod, data, this::keepsData)
                     .ifPresent(text ->
@@ -177,5 +175,14 @@ final class RoleConditions {
         }
         int value = topology.value(domain, node);
         return value < 0 ? "" : topology.name(domain, value);
+    }
+
+    private String whyPending(PodState pod) {
+        return StartTrouble.of(context.view(), pod, context.view().time())
+                .filter(trouble -> trouble.obstacle().isPresent())
+                .map(StartTrouble::text)
+                .orElse(
+                        "pod %s is pending; it can run only where its volume can be attached"
+                                .formatted(pod.name()));
     }
 }

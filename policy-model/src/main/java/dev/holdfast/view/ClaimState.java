@@ -31,9 +31,10 @@ public record ClaimState(
      *
      * @param size in thousandths of a byte; 0 when unknown
      * @param chooses it wants no StorageClass, or has a selector, so no volume is made for it
+     * @param block it wants a device without a file system
      */
-    public record Request(long size, boolean chooses) {
-        public static final Request UNKNOWN = new Request(0, false);
+    public record Request(long size, boolean chooses, boolean block) {
+        public static final Request UNKNOWN = new Request(0, false, false);
     }
 
     /** The annotation by which kube-scheduler tells a provisioner where to make the volume. */

@@ -346,6 +346,11 @@ public final class ClusterView {
         return parts.storageSystems.values();
     }
 
+    /** Whether it has any. If not, they may not have been read. */
+    public boolean hasStorageClasses() {
+        return !parts.storageClasses.isEmpty();
+    }
+
     /** A StorageClass, or null. */
     public @Nullable StorageClassState storageClass(String name) {
         return parts.storageClasses.get(name);

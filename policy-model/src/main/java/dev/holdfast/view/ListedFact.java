@@ -25,8 +25,9 @@ public sealed interface ListedFact {
     /** A CSIDriver whose capacity kube-scheduler follows. */
     record TrackedDriver(String name) implements ListedFact {}
 
-    /** By driver, how many volumes a CSINode takes. */
-    record VolumeLimits(String node, Map<String, Integer> most) implements ListedFact {}
+    /** The drivers of a CSINode, and how many volumes it takes of those that have a limit. */
+    record VolumeLimits(String node, Set<String> drivers, Map<String, Integer> most)
+            implements ListedFact {}
 
     /**
      * A PersistentVolume that no claim has.
@@ -39,9 +40,22 @@ public sealed interface ListedFact {
             String storageClass,
             long size,
             Set<AccessModes> access,
+            boolean block,
             NodeAffinity affinity,
             String reservedFor)
-            implements ListedFact {}
+            implements ListedFact {
+        /** Whether its size and its modes are what a claim asks for. */
+        public boolean satisfies(ClaimState claim) {
+            return (size == 0 || size >= claim.request().size())
+                    && block == claim.request().block()
+                    && (claim.access() == AccessModes.UNKNOWN
+                            || access.isEmpty()
+                            || access.contains(claim.access()));
+        }
+    }
+
+    /** A claim that kube-scheduler refuses: it is Lost, or else is being deleted. */
+    record UnusableClaim(String key, boolean lost) implements ListedFact {}
 
     /** The zones that the label of a PersistentVolume without a node affinity names. */
     record VolumeZones(String volume, List<String> zones) implements ListedFact {}

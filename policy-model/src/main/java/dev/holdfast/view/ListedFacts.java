@@ -47,6 +47,7 @@ public final class ListedFacts {
             case ListedFact.VolumeZones it -> it.volume();
             case ListedFact.NamespaceLabels it -> it.name();
             case ListedFact.SetStatus it -> it.key();
+            case ListedFact.UnusableClaim it -> it.key();
         };
     }
 
@@ -60,11 +61,16 @@ public final class ListedFacts {
     }
 
     /**
-     * The facts about one volume, StorageClass, driver, node, namespace or StatefulSet. Applied
-     * ones come first.
+     * The facts about one volume, claim, StorageClass, driver, node, namespace or StatefulSet.
+     * Applied ones come first.
      */
     public <F extends ListedFact> Stream<F> about(Class<F> kind, String subject) {
         return byKey.getOrDefault(new Key(kind, subject), List.of()).stream().map(kind::cast);
+    }
+
+    /** All facts of a kind. This looks at every fact. */
+    public <F extends ListedFact> Stream<F> all(Class<F> kind) {
+        return all.stream().filter(kind::isInstance).map(kind::cast);
     }
 
     /** The VolumeAttachments of a node. */

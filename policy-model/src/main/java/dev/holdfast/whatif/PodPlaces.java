@@ -360,6 +360,10 @@ public final class PodPlaces {
 
     /** A new node is of no use to a pod whose volumes tie it to the old ones. */
     private String apart(String other, String node) {
+        if (VolumeInUse.sharers(view, pod).stream().map(PodState::key).anyMatch(other::equals)) {
+            return "remove the podAntiAffinity, or give each pod a claim of its own: it shares a ReadWriteOnce volume with "
+                    + other;
+        }
         // Who asks may have no permission to see other namespaces.
         String named =
                 other.startsWith(pod.namespace() + "/") ? other : "a pod of another namespace";

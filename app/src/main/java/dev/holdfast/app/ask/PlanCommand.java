@@ -140,7 +140,12 @@ public final class PlanCommand implements Callable<Integer> {
         PrintWriter err = command.commandLine().getErr();
         Situation read = source.situation(List.of(), Optional.of(""), ExitCode.CANNOT_TELL, err);
         Situation situation =
-                ask.of(new Questions(read, System::nanoTime), source, _ -> true, err)
+                ask.of(
+                                source.asInstalled(
+                                        new Questions(read, System::nanoTime), List.of()),
+                                source,
+                                _ -> true,
+                                err)
                         .situation()
                         .requiring(required.evidence());
         boolean byContext = name.isPresent() && source.namespace().isEmpty() && manifests.isEmpty();

@@ -299,4 +299,28 @@ final class PlanManifestsTest {
                 .contains("Job wiki/m-1, Job wiki/m-2");
         assertThat(plan(65, web.replace("template", "templates"))).isEmpty();
     }
+
+    @Test
+    void aSelectorThatMatchesNothingIsNoYes() throws IOException {
+        String web = workload("Deployment", "", "", "1");
+        String nowhere = "nodeSelector: {pool: typo}, ";
+
+        assertThat(
+                        plan(
+                                1,
+                                web
+                                        + workload("Rollout", "", nowhere, "1")
+                                                .replace("apps/v1", "argoproj.io/v1alpha1")))
+                .contains("no node matches");
+        assertThat(plan(0, web + workload("DaemonSet", "", nowhere, "1"))).startsWith("Yes");
+        assertThat(
+                        plan(
+                                65,
+                                workload(
+                                        "Deployment",
+                                        "selector: {matchLabels: {app: wbe}}, ",
+                                        "",
+                                        "1")))
+                .isEmpty();
+    }
 }

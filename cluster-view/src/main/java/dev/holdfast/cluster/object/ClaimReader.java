@@ -55,7 +55,13 @@ final class ClaimReader {
                 new ClaimState.Request(
                         PodRequests.amount(spec.at("resources").at("requests").at("storage")),
                         (ofClass.isPresent() && ofClass.text().isEmpty())
-                                || spec.at("selector").isPresent()));
+                                || spec.at("selector").isPresent(),
+                        isBlock(spec)));
+    }
+
+    /** For the spec of a claim or a volume. */
+    static boolean isBlock(Field spec) {
+        return spec.at("volumeMode").text().equals("Block");
     }
 
     /**

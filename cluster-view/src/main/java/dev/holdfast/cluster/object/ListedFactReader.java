@@ -6,6 +6,7 @@ import dev.holdfast.view.AccessModes;
 import dev.holdfast.view.ListedFact;
 import dev.holdfast.view.PodNeeds;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,6 +34,7 @@ public final class ListedFactReader {
                             : Optional.empty();
             case ObjectReader.CSI_NODE -> Optional.of(limits(root));
             case "PersistentVolume" -> volume(root);
+            case "PersistentVolumeClaim" -> claim(id, root);
             case "Namespace" -> namespace(root);
             case "StatefulSet.apps" -> Optional.of(status(id, root));
             default -> Optional.empty();
@@ -71,13 +73,25 @@ public final class ListedFactReader {
 
     private static ListedFact limits(Field root) {
         Map<String, Integer> most = new HashMap<>();
+        Set<String> drivers = new HashSet<>();
         for (Field driver : root.at("spec").at("drivers").items()) {
+            drivers.add(driver.at("name").text());
             Field count = driver.at("allocatable").at("count");
             if (count.isPresent()) {
                 most.put(driver.at("name").text(), count.number(0));
             }
         }
-        return new ListedFact.VolumeLimits(Metadata.name(root), SharedValues.of(Map.copyOf(most)));
+        return new ListedFact.VolumeLimits(
+                Metadata.name(root),
+                SharedValues.of(Set.copyOf(drivers)),
+                SharedValues.of(Map.copyOf(most)));
+    }
+
+    private static Optional<ListedFact> claim(ObjectId id, Field root) {
+        boolean lost = root.at("status").at("phase").text().equals("Lost");
+        return lost || root.at("metadata").at("deletionTimestamp").isPresent()
+                ? Optional.of(new ListedFact.UnusableClaim(id.namespace() + "/" + id.name(), lost))
+                : Optional.empty();
     }
 
     private static Optional<ListedFact> volume(Field root) {
@@ -108,6 +122,7 @@ public final class ListedFactReader {
                 spec.at("accessModes").textItems().stream()
                         .map(mode -> AccessModes.of(List.of(mode)))
                         .collect(Collectors.toSet()),
+                ClaimReader.isBlock(spec),
                 volume.affinity(),
                 volume.claim());
     }

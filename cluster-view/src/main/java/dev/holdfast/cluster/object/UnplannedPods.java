@@ -24,8 +24,8 @@ public final class UnplannedPods {
     private UnplannedPods() {}
 
     /**
-     * A pod with their labels and requests, and a nameless claim if they have one. Empty if the
-     * object seems to make none.
+     * A pod with their labels, requests and constraints, and a nameless claim if they have one.
+     * Empty if the object seems to make none.
      */
     public static Optional<PodState> guess(ObjectId id, Map<?, ?> object) {
         @Nullable Object spec = object.get("spec");
@@ -52,6 +52,9 @@ public final class UnplannedPods {
                 pod.needs =
                         new PodNeeds(
                                 PodRequests.of(template.at("spec")), List.of(), List.of(), false);
+                pod.constraints =
+                        PodReader.read(template, bare.namespace(), bare.name(), HostPaths.NONE)
+                                .constraints();
             } catch (MalformedObjectException _) {
                 // Its template is not one of pods.
             }

@@ -68,6 +68,16 @@ public final class WorkloadManifest {
         if (containers.items().isEmpty()) {
             throw new MalformedObjectException(containers.path(), "is needed");
         }
+        Field selector = root.at("spec").at("selector");
+        if (id.group().equals("apps")
+                && selector.isPresent()
+                && NeedsReader.selector(selector)
+                        .filter(its ->
+                                its.matches(workload.template.at("metadata").at("labels").texts()))
+                        .isEmpty()) {
+            throw new MalformedObjectException(
+                    selector.path(), "does not match the labels of the template");
+        }
         // Reads every field once, so that errors come with their file.
         var _ = workload.claims(workload.example());
         var _ = workload.surges(workload.replicas(0));

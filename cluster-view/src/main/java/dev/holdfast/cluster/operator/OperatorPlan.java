@@ -190,7 +190,8 @@ final class OperatorPlan {
                                 0,
                                 AccessModes.UNKNOWN,
                                 false,
-                                new ClaimState.Request(PodRequests.amount(claim.size()), false))));
+                                new ClaimState.Request(
+                                        PodRequests.amount(claim.size()), false, false))));
     }
 
     private PodState pod(PodState.Owner owner, String name, PodTemplate template) {

@@ -129,6 +129,18 @@ final class ManifestAccounts {
         if (Set.of("ResourceQuota", "LimitRange").contains(object.kind())) {
             objections.notModelled("what " + name + " does to new pods");
         }
+        // A DaemonSet wants no pod where no node matches.
+        if (!object.kind().equals("DaemonSet")
+                && object.pod()
+                        .map(pod -> pod.constraints().affinity())
+                        .filter(affinity ->
+                                !affinity.isEmpty() && view.matching(affinity).length == 0)
+                        .isPresent()) {
+            objections.add(
+                    true,
+                    "no node matches the nodeSelector and the node affinity of " + name,
+                    Optional.empty());
+        }
         for (String resource : List.of("cpu", "memory")) {
             long request = object.pod().map(pod -> pod.needs().requests().get(resource)).orElse(0L);
             if (request > 0

@@ -22,6 +22,7 @@ import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ToDo;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.Change;
+import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
@@ -71,6 +72,11 @@ final class PlacementAnswer {
         ClusterView changed = situation.view();
         for (Change change : applied.changes()) {
             changed = WhatIf.applied(changed, change);
+        }
+        for (Change change : applied.changes()) {
+            if (change instanceof Change.ClaimPut(ClaimState claim)) {
+                new PlannedVolumes(changed, objections).doubtBinding(claim, situation.view());
+            }
         }
         List<Problem> problems = new ArrayList<>();
         PlanScope named =

@@ -9,25 +9,18 @@ import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.dryrun.text.NodeNames;
 import dev.holdfast.fit.NodeFit;
 import dev.holdfast.fit.Obstacle;
-import dev.holdfast.policy.DataLocality;
 import dev.holdfast.policy.Domain;
-import dev.holdfast.policy.Role;
 import dev.holdfast.reason.Kubectl;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.reason.ToDo;
-import dev.holdfast.replica.DataVolume;
-import dev.holdfast.replica.PodLocality;
-import dev.holdfast.replica.VolumeInUse;
+import dev.holdfast.status.StartTrouble;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
-import dev.holdfast.view.StorageClassState;
 import dev.holdfast.view.Topology;
 import dev.holdfast.whatif.PodPlaces;
-import dev.holdfast.whatif.StartTrouble;
-import dev.holdfast.whatif.WhatIf;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -268,69 +261,8 @@ final class PlannedPlacement {
         if (!situation.everyPod() || !NodeFit.isKnown(chosen)) {
             objections.notModelled("how much room the nodes have");
         }
-        DataVolume.assumptions(view, List.of(pod)).forEach(objections::assume);
-        for (DataVolume volume : DataVolume.allOf(view, pod)) {
-            if (volume.claim() == null) {
-                objections.notModelled(
-                        "claim %s, which is neither in the manifest nor in the state"
-                                .formatted(volume.mount().claim()));
-            } else if (volume.unbound()) {
-                doubt(pod, volume);
-            } else if (volume.volume() == null && view.policiesOf(pod).isEmpty()) {
-                objections.notModelled(
-                        "the volume of claim %s, which is not in the state"
-                                .formatted(volume.mount().claim()));
-            }
-        }
-        NodeFit.assumed(view, pod).forEach(objections::assume);
-    }
-
-    /**
-     * Whether the pod and its goals are the same wherever a StorageClass puts the copies of a new
-     * volume.
-     */
-    private boolean anyPlaceServes(PodState pod, StorageClassState made) {
-        List<Role> roles =
-                view.policiesOf(pod).stream()
-                        .flatMap(policy ->
-                                policy.rolesOf(pod).stream()
-                                        .map(role -> policy.roles().get(role).role()))
-                        .toList();
-        if (made.copies() >= view.nodeCount() && view.allReady()) {
-            return true;
-        }
-        if (made.copies() == 0
-                || PodLocality.isRequired(view, pod)
-                || roles.stream()
-                        .anyMatch(
-                                role -> role.dataLocality().mode() == DataLocality.Mode.Required)) {
-            return roles.isEmpty()
-                    && made.affinity().isEmpty()
-                    && VolumeInUse.isSharedFileSystem(made.provisioner());
-        }
-        return roles.stream()
-                .flatMap(role -> role.survive().stream())
-                .flatMap(goal -> goal.lose().entrySet().stream())
-                .allMatch(loss ->
-                        loss.getKey().equals(Domain.NODE_NAME)
-                                ? 2 * loss.getValue() <= made.copies()
-                                : WhatIf.valuesOf(view, loss.getKey()).isEmpty());
-    }
-
-    private void doubt(PodState pod, DataVolume volume) {
-        @Nullable String chooses = volume.placedFirstBy(view);
-        Optional<String> named =
-                volume.claim() == null ? Optional.empty() : volume.claim().storageClass();
-        if (chooses != null && !anyPlaceServes(pod, requireNonNull(view.storageClass(chooses)))) {
-            objections.notModelled(
-                    "where StorageClass "
-                            + chooses
-                            + " makes volumes: it does not wait for the pod");
-        } else if (named.map(view::storageClass).isEmpty()) {
-            objections.notModelled(
-                    "where volumes can be made: "
-                            + named.map(name -> "StorageClass " + name + " is not in the state")
-                                    .orElse("there is not one default StorageClass"));
-        }
+        PlannedVolumes volumes = new PlannedVolumes(view, objections);
+        volumes.doubt(pod);
+        volumes.doubtSharing(pod, room);
     }
 }

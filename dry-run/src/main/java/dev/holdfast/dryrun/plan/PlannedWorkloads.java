@@ -2,11 +2,13 @@ package dev.holdfast.dryrun.plan;
 
 import dev.holdfast.dryrun.plan.PlacementReview.Member;
 import dev.holdfast.dryrun.situation.Situation;
+import dev.holdfast.fit.NodeFit;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.reason.ToDo;
 import dev.holdfast.replica.VolumeInUse;
+import dev.holdfast.status.StartTrouble;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
@@ -80,6 +82,7 @@ final class PlannedWorkloads {
                     Optional.of(ToDo.of("give it strategy: Recreate, or a maxUnavailable of 1")));
             return Optional.empty();
         }
+        new PlannedVolumes(view, objections).doubtSharing(first, new NodeFit(view));
         return VolumeInUse.of(view, first).stream().findFirst().map(used -> used.node().name());
     }
 
@@ -210,6 +213,9 @@ final class PlannedWorkloads {
                             .anyMatch(node -> pod.node().equals(Optional.of(node.name())))) {
                 own.add(true, "no controller would recreate " + pod.key(), Optional.empty());
             }
+            if (pod.node().isPresent()) {
+                doubtStaying(pod, scope, own);
+            }
             with = workload.passing() ? with.apply(new Change.PodPut(pod)) : with;
             for (PolicyMembers policy : with.policiesOf(marked(with, pod))) {
                 if (policy.policy().generated()
@@ -225,6 +231,21 @@ final class PlannedWorkloads {
                         situation, with, scope.troubled(), !scope.lost().isEmpty(), own);
         workload.pods().forEach(pod -> members.add(placing.member(pod.namespace(), pod.name())));
         return placing.view();
+    }
+
+    /** No goal tells that such a pod does not run. A failover takes dead nodes as fenced. */
+    private void doubtStaying(PodState pod, PlanScope scope, PlanObjections own) {
+        Optional<StartTrouble> trouble = StartTrouble.of(situation.view(), pod, situation.now());
+        if (trouble.isPresent()) {
+            own.add(
+                    trouble.get().obstacle().isPresent() && scope.lost().isEmpty(),
+                    trouble.get().text(),
+                    Optional.of(trouble.get().toDo()));
+        } else if (WhatIf.isOnDownNode(situation.view(), pod)) {
+            own.doubt(
+                    "%s is on %s, which is not Ready"
+                            .formatted(pod.key(), pod.node().orElseThrow()));
+        }
     }
 
     /** With the labels by which an assumed policy selects it. */

@@ -25,13 +25,13 @@ import dev.holdfast.reason.ToDo;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.replica.PodLocality;
 import dev.holdfast.status.DataDistance;
+import dev.holdfast.status.StartTrouble;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.ListedFact;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyWait;
 import dev.holdfast.view.Schedulers;
 import dev.holdfast.whatif.PodPlaces;
-import dev.holdfast.whatif.StartTrouble;
 import dev.holdfast.whatif.WhatIf;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -182,7 +182,7 @@ public record Why(
                         .assumed(pod)
                         .filter(_ -> decision.locality().isEmpty())
                         .map(text -> text + withoutLocality(view, pod)),
-                takenForGranted(view, pod),
+                everywhere.isEmpty() ? takenForGranted(view, pod) : List.of(),
                 databases.evidence(pod),
                 databases.reports(
                         view.policiesOf(pod).stream().map(it -> it.policy().key()).toList()),
@@ -193,21 +193,32 @@ public record Why(
         return Stream.concat(
                         NodeFit.notModelled(view, pod).stream(),
                         DataVolume.allOf(view, pod).stream()
-                                .filter(data -> data.claim() == null)
-                                .map(data ->
-                                        "its claim %s, which was not found"
-                                                .formatted(data.mount().claim())))
+                                .flatMap(data -> notFound(view, data).stream()))
                 .toList();
+    }
+
+    private static Optional<String> notFound(ClusterView view, DataVolume data) {
+        String claim = "its claim %s, which was not found".formatted(data.mount().claim());
+        if (data.claim() == null) {
+            return Optional.of(claim);
+        }
+        if (data.unbound()) {
+            return Optional.of("the StorageClass of " + claim).filter(_ -> data.lacksClass(view));
+        }
+        return Optional.of("the volume of " + claim).filter(_ -> data.volume() == null);
     }
 
     /** Only for a pod that is seen to wait: these may be the cause. */
     private static List<String> takenForGranted(ClusterView view, PodState pod) {
-        if (pod.starting()
-                && !pod.claims().isEmpty()
-                && !view.listed().has(ListedFact.Attachment.class)) {
-            return List.of("No other node holds its volumes. No VolumeAttachment was read.");
+        List<String> assumed =
+                new ArrayList<>(pod.isPending() ? NodeFit.assumed(view, pod) : List.of());
+        if ((pod.starting() || (pod.isPending() && !view.allReady()))
+                && !view.listed().has(ListedFact.Attachment.class)
+                && DataVolume.allOf(view, pod).stream()
+                        .anyMatch(data -> !data.unbound() && !data.isOnOneNode())) {
+            assumed.add("No other node holds its volumes. No VolumeAttachment was read.");
         }
-        return pod.isPending() ? NodeFit.assumed(view, pod) : List.of();
+        return assumed;
     }
 
     /** The preferences of an assumed policy steer nothing. */
@@ -386,7 +397,10 @@ public record Why(
                     .formatted(pod, NodeNames.of(open));
         }
         if (trouble.isPresent() && !allowed.isEmpty()) {
-            return "Its successor may run on: " + NodeNames.of(allowed);
+            boolean held = trouble.get().kind() == StartTrouble.Kind.ATTACHED_ELSEWHERE;
+            return (held ? "Once that is detached, it" : "Its successor")
+                    + " may run on: "
+                    + NodeNames.of(allowed);
         }
         if (unschedulable.isPresent() && !allowed.isEmpty()) {
             return "kube-scheduler has found no node for %s. As far as Holdfast checks, it may run on: %s"

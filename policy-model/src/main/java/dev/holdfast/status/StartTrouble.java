@@ -1,4 +1,4 @@
-package dev.holdfast.whatif;
+package dev.holdfast.status;
 
 import dev.holdfast.fit.Obstacle;
 import dev.holdfast.reason.Kubectl;
@@ -6,26 +6,21 @@ import dev.holdfast.reason.ToDo;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.replica.UsableNodes;
 import dev.holdfast.replica.VolumeInUse;
-import dev.holdfast.status.StuckMembers;
-import dev.holdfast.status.Wording;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.ListedFact;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
-import dev.holdfast.view.VolumeState;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiConsumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What is seen to keep a pod from starting now. It changes answers, and no placement.
  *
  * @param claim the one that it is about; else empty
- * @param subject the node or the pod in the way; else empty
+ * @param subject the node, the pods or the StorageClass that it is about; else empty
  */
 public record StartTrouble(Kind kind, PodState pod, String claim, String subject) {
 
@@ -34,7 +29,12 @@ public record StartTrouble(Kind kind, PodState pod, String claim, String subject
         NO_COPY,
         DEAD_NODE,
         DELETED_NODE,
+        NOBODY_ATTACHES,
+        LOST_CLAIM,
+        DELETED_CLAIM,
+        NO_CLASS,
         UNBOUND,
+        LOST_DISK,
         OLD_TEMPLATE,
         IN_USE,
         ATTACHED_ELSEWHERE,
@@ -49,16 +49,19 @@ public record StartTrouble(Kind kind, PodState pod, String claim, String subject
         if (pod.finished() || pod.isParked() || (pod.ready() && node.isPresent())) {
             return Optional.empty();
         }
-        List<StartTrouble> all = new ArrayList<>();
-        for (DataVolume data : DataVolume.allOf(view, pod)) {
-            ofVolume(
-                    view,
-                    pod,
-                    data,
-                    (kind, subject) ->
-                            all.add(new StartTrouble(kind, pod, data.mount().claim(), subject)));
+        List<StartTrouble> all = new ArrayList<>(VolumeTroubles.of(view, pod));
+        if (!pod.claims().isEmpty() && (pod.isPending() || pod.starting())) {
+            view.policiesOf(pod).stream()
+                    .flatMap(policy -> NeededPodsCheck.stoppedForRestart(view, policy))
+                    .forEach(what ->
+                            all.add(
+                                    new StartTrouble(
+                                            Kind.NOBODY_ATTACHES,
+                                            pod,
+                                            pod.claims().getFirst().claim(),
+                                            what)));
         }
-        if (hasOldTemplate(view, pod)) {
+        if (hasOldTemplate(view, pod, now)) {
             all.add(new StartTrouble(Kind.OLD_TEMPLATE, pod, "", ""));
         }
         if (node.isPresent() && pod.starting()) {
@@ -78,90 +81,19 @@ public record StartTrouble(Kind kind, PodState pod, String claim, String subject
         return all.stream().min(Comparator.comparing(StartTrouble::kind));
     }
 
-    private static void ofVolume(
-            ClusterView view, PodState pod, DataVolume data, BiConsumer<Kind, String> found) {
-        @Nullable VolumeState volume = data.volume();
-        if (data.unbound() && pod.attempted() && data.placedFirstBy(view) != null) {
-            found.accept(Kind.UNBOUND, "");
-        }
-        if (volume == null) {
-            return;
-        }
-        if (volume.copies() instanceof VolumeState.Copies.Listed listed
-                && !volume.isUnused()
-                && isOffline(view, listed)) {
-            found.accept(Kind.NO_COPY, Wording.names(listed.withData().sorted().toList()));
-        }
-        List<ListedFact.Attachment> attachments =
-                view.listed().about(ListedFact.Attachment.class, volume.name()).toList();
-        attachments.stream()
-                .filter(each ->
-                        !each.attached()
-                                && pod.starting()
-                                && pod.node().equals(Optional.of(each.node())))
-                .forEach(each -> found.accept(Kind.NOT_ATTACHED, each.node()));
-        for (String holder : holders(view, data, volume, attachments)) {
-            @Nullable NodeState node = view.node(holder);
-            if (node == null) {
-                found.accept(Kind.DELETED_NODE, holder);
-            } else if (!node.ready() && !node.isOutOfService()) {
-                found.accept(Kind.DEAD_NODE, holder);
-            } else if (pod.starting() && !pod.node().equals(Optional.of(holder))) {
-                found.accept(Kind.ATTACHED_ELSEWHERE, holder);
-            }
-        }
-    }
-
-    /** Too few copies may serve. One on a host outside the cluster, or in an unknown state, may. */
-    private static boolean isOffline(ClusterView view, VolumeState.Copies.Listed listed) {
-        List<VolumeState.Copy> up =
-                listed.copies().stream()
-                        .filter(copy ->
-                                Optional.ofNullable(view.node(copy.node()))
-                                        .map(NodeState::ready)
-                                        .orElse(listed.traits().outside()))
-                        .toList();
-        long serving =
-                up.stream()
-                        .filter(copy ->
-                                copy.serves() || copy.state() == VolumeState.Copy.State.Unknown)
-                        .count();
-        long votes =
-                serving
-                        + up.stream()
-                                .filter(copy -> copy.state() == VolumeState.Copy.State.TieBreaker)
-                                .count();
-        return listed.withData().findAny().isPresent()
-                && (serving == 0 || votes < listed.usable().of(Math.max(1, listed.wanted())));
-    }
-
-    /**
-     * The nodes that keep a volume from all others. Where no VolumeAttachments were read, its pods
-     * tell.
-     */
-    private static List<String> holders(
-            ClusterView view,
-            DataVolume data,
-            VolumeState volume,
-            List<ListedFact.Attachment> attachments) {
-        if (!VolumeInUse.attachesToOneNode(view, data) || data.isOnOneNode()) {
-            return List.of();
-        }
-        return view.listed().has(ListedFact.Attachment.class)
-                ? attachments.stream()
-                        .filter(ListedFact.Attachment::attached)
-                        .map(ListedFact.Attachment::node)
-                        .toList()
-                : view.usersOf(volume.name()).stream()
-                        .filter(user -> WhatIf.isOnDownNode(view, user))
-                        .flatMap(user -> user.node().stream())
-                        .toList();
-    }
-
     /** A StatefulSet waits for a pod to be Ready before it replaces it. */
-    private static boolean hasOldTemplate(ClusterView view, PodState pod) {
+    private static boolean hasOldTemplate(ClusterView view, PodState pod, Instant now) {
+        // The way out deletes the pod, so one that has run must have its data on claims that stay.
+        boolean crashes =
+                StuckMembers.isStuck(view, pod, now)
+                        && !pod.claims().isEmpty()
+                        && DataVolume.allOf(view, pod).stream()
+                                .noneMatch(data -> data.goesWith(pod));
         String revision = pod.labels().getOrDefault("controller-revision-hash", "");
-        return (pod.isPending() || pod.starting() || pod.past() == PodState.Past.NEVER_READY)
+        return (pod.isPending()
+                        || pod.starting()
+                        || pod.past() == PodState.Past.NEVER_READY
+                        || crashes)
                 && !pod.terminating()
                 && !revision.isEmpty()
                 && pod.isOwnedBy("StatefulSet")
@@ -195,6 +127,22 @@ public record StartTrouble(Kind kind, PodState pod, String claim, String subject
                     case DELETED_NODE ->
                             "a VolumeAttachment keeps %s on %s, which was deleted"
                                     .formatted(volume, subject);
+                    case NOBODY_ATTACHES ->
+                            "%s is down, so nothing attaches %s".formatted(subject, volume);
+                    case LOST_CLAIM ->
+                            "claim %s is Lost, because its PersistentVolume is gone or taken"
+                                    .formatted(claim);
+                    case DELETED_CLAIM -> "claim %s is being deleted".formatted(claim);
+                    case NO_CLASS ->
+                            "claim %s has no volume, and %s"
+                                    .formatted(
+                                            claim,
+                                            subject.isEmpty()
+                                                    ? "no StorageClass"
+                                                    : "there is no StorageClass " + subject);
+                    case LOST_DISK ->
+                            "%s is on a node that is gone or fenced%s"
+                                    .formatted(volume, subject.isEmpty() ? "" : ": " + subject);
                     case UNBOUND ->
                             "claim %s has no volume yet, and its StorageClass does not wait for a pod"
                                     .formatted(claim);
@@ -218,7 +166,7 @@ public record StartTrouble(Kind kind, PodState pod, String claim, String subject
         return switch (kind) {
             case NO_COPY ->
                     ToDo.of(
-                            "bring back the nodes with its copies, or repair the volume in its storage system");
+                            "if a node with a copy is down, bring it back. Otherwise repair the volume in its storage system");
             case DEAD_NODE ->
                     ToDo.of(
                             "bring %s back; if it is gone, holdfast survive says whether to fence it"
@@ -227,6 +175,17 @@ public record StartTrouble(Kind kind, PodState pod, String claim, String subject
                     ToDo.of(
                             "make sure that the machine %s is off. Then detach the volume in its storage system, and delete that VolumeAttachment"
                                     .formatted(subject));
+            case NOBODY_ATTACHES -> ToDo.of("bring back a majority of the pods of " + subject);
+            case LOST_CLAIM ->
+                    ToDo.of("recreate its PersistentVolume, or restore the data into a new claim");
+            case DELETED_CLAIM ->
+                    ToDo.of(
+                            "see which pod or finalizer still holds the claim",
+                            Kubectl.of(pod.namespace(), "describe", "pvc", claim));
+            case NO_CLASS ->
+                    ToDo.of(
+                            "create a PersistentVolume for the claim, or recreate it with a StorageClass that exists");
+            case LOST_DISK -> ToDo.of("bring that node back, or restore the data into a new claim");
             case UNBOUND ->
                     ToDo.of(
                             "read in the claim's events why it gets no volume",

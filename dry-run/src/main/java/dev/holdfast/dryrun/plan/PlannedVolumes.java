@@ -1,0 +1,176 @@
+package dev.holdfast.dryrun.plan;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.holdfast.fit.NodeFit;
+import dev.holdfast.fit.Provisioning;
+import dev.holdfast.policy.DataLocality;
+import dev.holdfast.policy.Domain;
+import dev.holdfast.policy.Role;
+import dev.holdfast.policy.WellKnown;
+import dev.holdfast.reason.ToDo;
+import dev.holdfast.replica.DataVolume;
+import dev.holdfast.replica.PodLocality;
+import dev.holdfast.replica.VolumeInUse;
+import dev.holdfast.view.ClaimState;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.ListedFact;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.PolicyMembers;
+import dev.holdfast.view.Schedulers;
+import dev.holdfast.view.StorageClassState;
+import dev.holdfast.whatif.WhatIf;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** What speaks against the volumes that planned pods count on. */
+record PlannedVolumes(ClusterView view, PlanObjections objections) {
+    /** For a pod that has got a node. */
+    void doubt(PodState pod) {
+        DataVolume.assumptions(view, List.of(pod)).forEach(objections::assume);
+        for (DataVolume volume : DataVolume.allOf(view, pod)) {
+            if (volume.claim() == null) {
+                objections.notModelled(
+                        "claim %s, which is neither in the manifest nor in the state"
+                                .formatted(volume.mount().claim()));
+            } else if (volume.unbound()) {
+                doubt(pod, volume);
+            } else if (volume.volume() == null && view.policiesOf(pod).isEmpty()) {
+                objections.notModelled(
+                        "the volume of claim %s, which is not in the state"
+                                .formatted(volume.mount().claim()));
+            }
+        }
+        NodeFit.assumed(view, pod).forEach(objections::assume);
+    }
+
+    /**
+     * Whether the pod and its goals are the same wherever a StorageClass puts the copies of a new
+     * volume.
+     */
+    private boolean anyPlaceServes(PodState pod, StorageClassState made) {
+        List<Role> roles =
+                view.policiesOf(pod).stream()
+                        .flatMap(policy ->
+                                policy.rolesOf(pod).stream()
+                                        .map(role -> policy.roles().get(role).role()))
+                        .toList();
+        if (made.copies() >= view.nodeCount() && view.allReady()) {
+            return true;
+        }
+        if (made.copies() == 0
+                || PodLocality.isRequired(view, pod)
+                || roles.stream()
+                        .anyMatch(
+                                role -> role.dataLocality().mode() == DataLocality.Mode.Required)) {
+            return roles.isEmpty()
+                    && made.affinity().isEmpty()
+                    && VolumeInUse.isSharedFileSystem(made.provisioner());
+        }
+        return roles.stream()
+                .flatMap(role -> role.survive().stream())
+                .flatMap(goal -> goal.lose().entrySet().stream())
+                .allMatch(loss ->
+                        loss.getKey().equals(Domain.NODE_NAME)
+                                ? 2 * loss.getValue() <= made.copies()
+                                : WhatIf.valuesOf(view, loss.getKey()).isEmpty());
+    }
+
+    private void doubt(PodState pod, DataVolume volume) {
+        @Nullable String chooses = volume.placedFirstBy(view);
+        Optional<String> named =
+                volume.claim() == null ? Optional.empty() : volume.claim().storageClass();
+        if (chooses != null && !anyPlaceServes(pod, requireNonNull(view.storageClass(chooses)))) {
+            objections.notModelled(
+                    "where StorageClass "
+                            + chooses
+                            + " makes volumes: it does not wait for the pod");
+        } else if (named.map(view::storageClass).isEmpty()) {
+            objections.notModelled(
+                    "where volumes can be made: "
+                            + named.map(name -> "StorageClass " + name + " is not in the state")
+                                    .orElse("there is not one default StorageClass"));
+        }
+    }
+
+    /** kube-scheduler alone does not send a pod to the node where its volume is in use. */
+    void doubtSharing(PodState pod, NodeFit room) {
+        for (VolumeInUse used : VolumeInUse.of(view, pod)) {
+            if (!isSteered(pod)
+                    && !getsLocalVolume(requireNonNull(view.claim(pod.namespace(), used.claim())))
+                    && view.nodes().stream()
+                            .anyMatch(node -> !node.equals(used.node()) && room.fits(pod, node))) {
+                objections.add(
+                        false,
+                        "%s starts only beside %s, which uses claim %s, and kube-scheduler may choose another node"
+                                .formatted(pod.key(), used.user().name(), used.claim()),
+                        Optional.of(
+                                ToDo.of(
+                                        "install Holdfast and label the namespace %s=%s; or run one pod at a time, as with strategy: Recreate"
+                                                .formatted(
+                                                        WellKnown.LOCALITY, WellKnown.PREFERRED))));
+            }
+        }
+    }
+
+    private boolean isSteered(PodState pod) {
+        return Schedulers.usualIn(view).willAskAbout(pod)
+                && (PodLocality.of(view, pod) != DataLocality.Mode.Off
+                        || view.policiesOf(pod).stream()
+                                .map(PolicyMembers::policy)
+                                .anyMatch(policy ->
+                                        !policy.generated() || policy.kept().isPresent()));
+    }
+
+    private boolean getsLocalVolume(ClaimState claim) {
+        return claim.volume().isEmpty()
+                && claim.storageClass()
+                        .map(view::storageClass)
+                        .filter(Provisioning::isLocal)
+                        .isPresent();
+    }
+
+    /**
+     * For an applied claim that names its volume (persistentvolume controller, syncUnboundClaim).
+     *
+     * @param before the cluster without the manifest
+     */
+    void doubtBinding(ClaimState claim, ClusterView before) {
+        String volume = claim.volume().orElse("");
+        @Nullable String owner = before.claimOf(volume);
+        if (view.volume(volume) == null || claim.key().equals(owner)) {
+            return;
+        }
+        if (owner != null) {
+            objections.add(
+                    true,
+                    "claim %s names the volume %s, which another claim has"
+                            .formatted(claim.key(), volume),
+                    Optional.of(ToDo.of("name a free volume, or leave out volumeName")));
+        } else if (view.listed()
+                .all(ListedFact.FreeVolume.class)
+                .noneMatch(free -> free.name().equals(volume) && binds(free, claim))) {
+            objections.add(
+                    false,
+                    "claim %s may not get the volume %s".formatted(claim.key(), volume),
+                    Optional.of(
+                            ToDo.of(
+                                    "check that the volume is Available, and has the claim's StorageClass, size and modes")));
+        }
+    }
+
+    private boolean binds(ListedFact.FreeVolume free, ClaimState claim) {
+        String ofClaim =
+                claim.storageClass()
+                        .or(() ->
+                                view.defaultStorageClasses().stream()
+                                        .findFirst()
+                                        .map(StorageClassState::name)
+                                        .filter(_ -> !claim.request().chooses()))
+                        .orElse("");
+        return free.reservedFor().isEmpty()
+                ? free.storageClass().equals(ofClaim) && free.satisfies(claim)
+                : free.reservedFor().equals(claim.key());
+    }
+}

@@ -1,0 +1,80 @@
+package dev.holdfast.fit;
+
+import dev.holdfast.replica.DataVolume;
+import dev.holdfast.replica.VolumeInUse;
+import dev.holdfast.view.AccessModes;
+import dev.holdfast.view.ClaimState;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.ListedFact;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.StorageClassState;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Signs that a StorageClass will make no volume for a claim. kube-scheduler checks none of them,
+ * and the pod then waits.
+ */
+public final class Provisioning {
+    private static final Pattern OF_A_NODE =
+            Pattern.compile("local|lvm|hostpath|directpv|zfs\\.csi\\.openebs|no-provisioner");
+    private static final Pattern DISKS =
+            Pattern.compile("\\b(ebs|pd|disk|cinder|dobs|hetzner|rbd|mayastor)\\b");
+
+    /** By default it makes a volume with fewer copies than it wants. */
+    private static final String LONGHORN = "driver.longhorn.io";
+
+    private Provisioning() {}
+
+    /** Whether the name of its provisioner says that a class ties each volume to one node. */
+    public static boolean isLocal(StorageClassState made) {
+        return OF_A_NODE.matcher(made.provisioner()).find()
+                && !VolumeInUse.isSharedFileSystem(made.provisioner());
+    }
+
+    /** Words that follow "not checked", for the unbound claims of a pod. */
+    static Stream<String> doubts(ClusterView view, PodState pod) {
+        return DataVolume.allOf(view, pod).stream()
+                .filter(DataVolume::unbound)
+                .map(data -> Objects.requireNonNull(data.claim()))
+                .flatMap(claim ->
+                        claim
+                                .storageClass()
+                                .map(view::storageClass)
+                                .flatMap(made -> doubt(view, claim, made))
+                                .stream());
+    }
+
+    private static Optional<String> doubt(
+            ClusterView view, ClaimState claim, StorageClassState made) {
+        String driver = made.provisioner();
+        String whether = "whether StorageClass " + made.name() + " can make ";
+        if (claim.access() == AccessModes.MANY_NODES
+                && !claim.request().block()
+                && !driver.equals(StorageClassState.NO_PROVISIONER)
+                && (isLocal(made) || DISKS.matcher(driver).find())) {
+            return Optional.of(
+                    whether + "a volume for several nodes, as claim " + claim.name() + " asks");
+        }
+        if (made.copies() > view.nodeCount() && !driver.equals(LONGHORN)) {
+            return Optional.of(
+                    whether
+                            + "%d copies, which is more than there are nodes"
+                                    .formatted(made.copies()));
+        }
+        return driver.contains("csi") && isOnNoNode(view, driver)
+                ? Optional.of(whether + "a volume: no node has its driver " + driver)
+                : Optional.empty();
+    }
+
+    private static boolean isOnNoNode(ClusterView view, String driver) {
+        return view.listed().has(ListedFact.VolumeLimits.class)
+                && view.nodes().stream()
+                        .allMatch(node ->
+                                view.listed()
+                                        .about(ListedFact.VolumeLimits.class, node.name())
+                                        .anyMatch(its -> !its.drivers().contains(driver)));
+    }
+}
