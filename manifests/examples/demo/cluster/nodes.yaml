@@ -106,3 +106,8 @@ items:
   metadata: {name: longhorn}
   provisioner: driver.longhorn.io
   volumeBindingMode: WaitForFirstConsumer
+- apiVersion: storage.k8s.io/v1
+  kind: StorageClass
+  metadata: {name: local}
+  provisioner: rancher.io/local-path
+  volumeBindingMode: WaitForFirstConsumer
