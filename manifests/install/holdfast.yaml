@@ -273,7 +273,7 @@ rules:
 - apiGroups: [admissionregistration.k8s.io]
   resources: [mutatingwebhookconfigurations, validatingwebhookconfigurations]
   resourceNames: [zz-holdfast-pods, zz-holdfast-policies]
-  verbs: [get, patch]
+  verbs: [get, list, watch, patch]
 - apiGroups: [admissionregistration.k8s.io]
   resources: [mutatingwebhookconfigurations]
   resourceNames: [zz-holdfast-pods-2, zz-holdfast-pods-3, zz-holdfast-pods-4, zz-holdfast-pods-5]

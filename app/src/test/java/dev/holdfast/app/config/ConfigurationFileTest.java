@@ -381,4 +381,11 @@ final class ConfigurationFileTest {
                 .isInstanceOf(InvalidConfiguration.class)
                 .hasMessageContaining("absent.yaml");
     }
+
+    @ParameterizedTest
+    @CsvSource({"300, 3, 30", "300, 100, 100", "300, 5000, 300", "0, 100, 0"})
+    void aSmallClusterGetsAShorterWarmUp(int most, int nodes, int requests) {
+        assertThat(new WarmUpConfig(most, Duration.ofSeconds(5)).requestsFor(nodes))
+                .isEqualTo(requests);
+    }
 }

@@ -88,12 +88,12 @@ public final class TreeWatch implements AutoCloseable {
     }
 
     /** Whether it is listed, and hears of changes now. */
-    boolean isWatching() {
+    public boolean isWatching() {
         return watch.isCurrent();
     }
 
     /** Whether its last attempt failed for the lack of a permission. */
-    boolean isForbidden() {
+    public boolean isForbidden() {
         return watch.isForbidden() && watch.problem() != null;
     }
 

@@ -24,12 +24,15 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the webhook configurations as the policies want them: the API server calls Holdfast for
- * pods of policies and for no others. They are read every {@link #READ}, and written only where
- * they differ.
+ * pods of policies and for no others. They are read when they may have changed, and written only
+ * where they differ.
  */
 public final class WebhookConfigurations implements LeaderTask {
     /** Between two reconciles of what stands in the cluster. */
     static final Duration READ = Duration.ofSeconds(8);
+
+    /** The same while their watch tells no change. It misses some, as after etcd was restored. */
+    static final Duration QUIET_READ = Duration.ofMinutes(1);
 
     /** The API server has noticed a new entry by then. */
     static final Duration NOTICED = Duration.ofSeconds(1);
@@ -43,9 +46,6 @@ public final class WebhookConfigurations implements LeaderTask {
      */
     private static final int REST = 4;
 
-    /** Without a change, only a former leader leaves a spare object. One round in so many looks. */
-    private static final int SPARE_EVERY = 4;
-
     private static final Duration LONGEST_REST = Duration.ofSeconds(5);
 
     /**
@@ -58,6 +58,7 @@ public final class WebhookConfigurations implements LeaderTask {
 
     private final ConfigurationObjects objects;
     private final ValidatingEntries validating;
+    private final Optional<ConfigurationWatch> watch;
     private final WebhookSettings settings;
     private final Supplier<Optional<WebhookAccess>> access;
     private final LongSupplier nanos;
@@ -82,7 +83,7 @@ public final class WebhookConfigurations implements LeaderTask {
     private String user = "";
     private long notBefore;
     private long readAt;
-    private long quietRounds;
+    private long quietAt;
     private String problem = "";
 
     /**
@@ -96,10 +97,12 @@ public final class WebhookConfigurations implements LeaderTask {
 
     WebhookConfigurations(
             ConfigurationObjects objects,
+            Optional<ConfigurationWatch> watch,
             WebhookSettings settings,
             Supplier<Optional<WebhookAccess>> access,
             LongSupplier nanos) {
         this.objects = objects;
+        this.watch = watch;
         this.validating = new ValidatingEntries(objects, nanos);
         this.settings = settings;
         this.access = access;
@@ -119,6 +122,7 @@ public final class WebhookConfigurations implements LeaderTask {
             Supplier<Optional<WebhookAccess>> access) {
         return new WebhookConfigurations(
                 new ConfigurationObjects(client, System::nanoTime),
+                Optional.of(new ConfigurationWatch(client)),
                 settings,
                 access,
                 System::nanoTime);
@@ -222,6 +226,7 @@ public final class WebhookConfigurations implements LeaderTask {
     @Override
     public void follow(ClusterView view) {
         validating.forget();
+        watch.ifPresent(ConfigurationWatch::stop);
         decided = false;
         followedAt = nanos.getAsLong();
         last = Optional.empty();
@@ -242,7 +247,8 @@ public final class WebhookConfigurations implements LeaderTask {
             boolean looked = last.isPresent() && since >= NOTICED.toNanos();
             decided = looked || nanos.getAsLong() - followedAt >= FIRST_LOOK.toNanos();
         }
-        boolean known = last.isPresent() && last.equals(now) && since < READ.toNanos();
+        boolean known =
+                last.isPresent() && last.equals(now) && since < QUIET_READ.toNanos() && isQuiet();
         if (known || now.isEmpty() || nanos.getAsLong() - notBefore < 0) {
             return;
         }
@@ -250,6 +256,7 @@ public final class WebhookConfigurations implements LeaderTask {
         Round round = new Round(now.get());
         round.keep(readable(view));
         readAt = nanos.getAsLong();
+        quietAt = readAt;
         notBefore = readAt + Math.min(REST * (readAt - begun), LONGEST_REST.toNanos());
         written = Set.copyOf(round.policies);
         readBack =
@@ -264,6 +271,19 @@ public final class WebhookConfigurations implements LeaderTask {
             }
         }
         problem = round.problem;
+    }
+
+    /**
+     * Asks the watch every {@link #READ}. It does not cover the further objects of many policies.
+     */
+    private boolean isQuiet() {
+        if (nanos.getAsLong() - quietAt < READ.toNanos()) {
+            return true;
+        }
+        quietAt = nanos.getAsLong();
+        return made != null
+                && made.parts.size() == 1
+                && watch.filter(ConfigurationWatch::isQuiet).isPresent();
     }
 
     /** The newest version of each policy that can be read, in the order of their keys. */
@@ -323,8 +343,7 @@ public final class WebhookConfigurations implements LeaderTask {
                 }
             }
             // What stood in the spare ones may have its place in one that was not written.
-            if (problem.isEmpty()
-                    && (!last.equals(Optional.of(access)) || ++quietRounds % SPARE_EVERY == 0)) {
+            if (problem.isEmpty()) {
                 attempt("the entries for pods", () -> deleteFrom(parts.size()));
             }
         }

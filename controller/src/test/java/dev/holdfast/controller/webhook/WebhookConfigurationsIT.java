@@ -65,6 +65,7 @@ final class WebhookConfigurationsIT {
         configurations =
                 new WebhookConfigurations(
                         new ConfigurationObjects(client, System::nanoTime),
+                        Optional.empty(),
                         new WebhookSettings(
                                 "holdfast",
                                 new Address.OfService("holdfast", 443),

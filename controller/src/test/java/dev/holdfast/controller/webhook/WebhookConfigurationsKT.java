@@ -3,15 +3,19 @@ package dev.holdfast.controller.webhook;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.harness.Cluster;
+import dev.holdfast.kube.ClusterClient;
 import dev.holdfast.policy.DataPlacementPolicy;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.MatchConditionBuilder;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.MutatingWebhook;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.MutatingWebhookConfiguration;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhookConfiguration;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -118,6 +122,7 @@ final class WebhookConfigurationsKT extends RunningLeader {
         assertThat(configuration(second).getMetadata().getOwnerReferences())
                 .singleElement()
                 .satisfies(owner -> assertThat(owner.getName()).isEqualTo(PODS));
+        apply(policy(cluster.namespace(), "db", "Warn"));
         cluster.await(() -> configuration(second) == null, "no second object");
     }
 
@@ -162,5 +167,41 @@ final class WebhookConfigurationsKT extends RunningLeader {
         objects.keepMutating(name, parts.get(1).entries());
         assertThat(configuration(name).getWebhooks()).hasSameSizeAs(parts.get(1).entries());
         objects.deleteMutating(name);
+    }
+
+    @Test
+    void theWatchTellsAChangeWithThePermissionsOfTheInstallation() {
+        ConfigurationWatch watch = new ConfigurationWatch(client);
+        try {
+            for (String object :
+                    List.of(
+                            "mutatingwebhookconfiguration/" + PODS,
+                            "validatingwebhookconfiguration/" + ValidatingEntries.NAME)) {
+                cluster.await(watch::isQuiet, "both are watched");
+                cluster.kubectl(
+                                "annotate",
+                                "--overwrite",
+                                object,
+                                "example.org/edit=" + UUID.randomUUID())
+                        .orThrow();
+                cluster.await(() -> !watch.isQuiet(), "the change of " + object);
+            }
+        } finally {
+            watch.stop();
+        }
+    }
+
+    @Test
+    void withoutThePermissionToWatchNothingCountsAsQuiet() throws InterruptedException {
+        try (KubernetesClient stranger =
+                ClusterClient.of(
+                        Config.fromKubeconfig(cluster.kubeconfigFor("stranger").toFile()))) {
+            ConfigurationWatch watch = new ConfigurationWatch(stranger);
+            for (int i = 0; i < 20; i++) {
+                assertThat(watch.isQuiet()).isFalse();
+                Thread.sleep(100);
+            }
+            watch.stop();
+        }
     }
 }
