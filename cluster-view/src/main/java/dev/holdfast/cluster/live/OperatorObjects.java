@@ -21,7 +21,7 @@ import java.util.function.LongSupplier;
  */
 public final class OperatorObjects {
     /** A watch begins far more slowly than a list answers. That adds up over many namespaces. */
-    private static final int MOST_AWAITED = 50;
+    static final int MOST_AWAITED = 50;
 
     private final OperatorWatch.Shared shared;
     private final Consumer<String> changed;

@@ -9,7 +9,9 @@ import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.ControlPlane;
 import dev.holdfast.harness.CuttableProxy;
 import dev.holdfast.harness.Scheduler;
+import dev.holdfast.kube.ApiResource;
 import dev.holdfast.kube.ClusterClient;
+import dev.holdfast.kube.ResourceList;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.VolumeState;
@@ -134,5 +136,22 @@ final class CommandViewKT {
         return ((VolumeState.Copies.Listed) Objects.requireNonNull(view.volume(volume)).copies())
                 .copies()
                 .size();
+    }
+
+    @Test
+    void theObjectsOfANamespaceAreFoundHoweverManyWatchesHaveYetToBegin() {
+        cluster.in(namespace).kubectl("create", "configmap", "settings").orThrow();
+        ApiResource maps = new ApiResource("", "v1", "configmaps", "ConfigMap", true);
+
+        try (CommandView view = view(cluster.client().getConfiguration())) {
+            for (int i = 0; i < OperatorObjects.MOST_AWAITED; i++) {
+                assertThat(view.objects(maps, namespace + "-" + i))
+                        .isEqualTo(new ResourceList.Found(List.of()));
+            }
+            assertThat(view.objects(maps, namespace))
+                    .isInstanceOf(ResourceList.Found.class)
+                    .asString()
+                    .contains("settings");
+        }
     }
 }
