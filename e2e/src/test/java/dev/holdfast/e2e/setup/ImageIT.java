@@ -116,6 +116,18 @@ final class ImageIT {
     }
 
     @Test
+    void noJarHasASignatureThatKeepsItsClassesOutOfTheCache() throws IOException {
+        for (String name : Files.readAllLines(image.resolve("lib/order"))) {
+            try (ZipFile jar = new ZipFile(image.resolve("lib").resolve(name).toFile())) {
+                assertThat(jar.stream().map(ZipEntry::getName))
+                        .as(name)
+                        .isNotEmpty()
+                        .noneMatch(entry -> entry.endsWith(".SF"));
+            }
+        }
+    }
+
+    @Test
     void knowsItsVersion() {
         assertThat(terminal.succeed(image.resolve("bin/holdfast"), "--version"))
                 .matches("holdfast \\d+\\.\\d+\\.\\d+.*\n");
