@@ -7,7 +7,9 @@ import dev.holdfast.policy.Schema;
 import dev.holdfast.report.ReportDocument;
 import dev.holdfast.report.ReportSpec;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** The policy's reference page in Markdown, made from the same shapes as the schema. */
 public final class ReferencePage {
@@ -39,8 +41,8 @@ public final class ReferencePage {
                         ```
                         """
                                 .formatted(DataPlacementPolicy.GROUP, DataPlacementPolicy.VERSION));
-        section("spec", ValueShapes.of(PolicySpec.class), page);
-        section("status", ValueShapes.of(PolicyStatus.class), page);
+        section("spec", ValueShapes.of(PolicySpec.class), page, new HashMap<>());
+        section("status", ValueShapes.of(PolicyStatus.class), page, new HashMap<>());
         return page.toString();
     }
 
@@ -56,14 +58,27 @@ public final class ReferencePage {
                         `%s`, namespaced. An unknown field is refused. [Write a report](../how-to/write-a-report.md) has the rules and examples.
                         """
                                 .formatted(ReportDocument.API_VERSION));
-        section("spec", ValueShapes.of(ReportSpec.class), page);
+        section("spec", ValueShapes.of(ReportSpec.class), page, new HashMap<>());
         return page.toString();
     }
 
     private record Section(String path, ValueShape.Structure shape) {}
 
-    private static void section(String path, ValueShape.Structure shape, StringBuilder page) {
-        page.append("\n## `").append(path).append("`\n\n").append(Docs.of(shape)).append("\n\n");
+    /**
+     * @param shown the paths of the sections so far, by their descriptions
+     */
+    private static void section(
+            String path,
+            ValueShape.Structure shape,
+            StringBuilder page,
+            Map<String, String> shown) {
+        page.append("\n## `").append(path).append("`\n\n");
+        String first = shown.computeIfAbsent(Docs.of(shape), _ -> path);
+        if (!first.equals(path)) {
+            page.append("It has the fields of `").append(first).append("`.\n");
+            return;
+        }
+        page.append(Docs.of(shape)).append("\n\n");
         page.append("| field | type | default | bounds | |\n|---|---|---|---|---|\n");
         List<Section> inner = new ArrayList<>();
         for (ValueShape.Field field : shape.fields()) {
@@ -73,7 +88,7 @@ public final class ReferencePage {
         for (Schema.Rule rule : Docs.rules(shape)) {
             page.append("\nPossible error: ").append(rule.message()).append(".\n");
         }
-        inner.forEach(next -> section(next.path(), next.shape(), page));
+        inner.forEach(next -> section(next.path(), next.shape(), page, shown));
     }
 
     private static void inner(String path, ValueShape shape, List<Section> found) {
