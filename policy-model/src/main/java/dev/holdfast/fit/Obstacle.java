@@ -34,6 +34,8 @@ public record Obstacle(
         VolumeLimit,
         /** A new volume finds no room there, and none is free. */
         StorageFull,
+        /** Its StorageClass makes no volumes, and no free one fits there. */
+        NoFreeVolume,
         /** A topologySpreadConstraint of the pod with DoNotSchedule. */
         TopologySpread,
         /** The node has less than the pod asks for. */
@@ -71,6 +73,8 @@ public record Obstacle(
             case PodAffinity -> "no pod that its required podAffinity asks for is near";
             case HostPort -> "another pod has one of its host ports";
             case VolumeLimit -> "the node can attach no more volumes of " + subject;
+            case NoFreeVolume ->
+                    "no free PersistentVolume of StorageClass " + subject + " fits there";
             case StorageFull -> "StorageClass " + subject + " has no room for its volume there";
             case VolumeUnavailable -> "the volume of claim " + subject + " cannot be mounted now";
             case TooSmall -> "the node has too little " + subject;
@@ -104,6 +108,8 @@ public record Obstacle(
             case HostPort -> "free its host ports on " + node + ", or add a node like it";
             case VolumeLimit ->
                     "move a pod with a volume away from " + node + ", or add a node like it";
+            case NoFreeVolume ->
+                    "add a PersistentVolume of StorageClass " + subject + " on " + node;
             case StorageFull ->
                     "add storage of StorageClass "
                             + subject

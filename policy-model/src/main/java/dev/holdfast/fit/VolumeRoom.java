@@ -154,7 +154,12 @@ final class VolumeRoom {
             if (isKnown(claim)
                     && !free(claim, node, own).map(own::add).orElse(false)
                     && capacity(claim, node).isEmpty()) {
-                return Optional.of(Obstacle.of(Obstacle.Kind.StorageFull, claim.made.name()));
+                return Optional.of(
+                        Obstacle.of(
+                                claim.needsFreeVolume()
+                                        ? Obstacle.Kind.NoFreeVolume
+                                        : Obstacle.Kind.StorageFull,
+                                claim.made.name()));
             }
         }
         return facts.about(ListedFact.VolumeLimits.class, node.name())

@@ -269,6 +269,16 @@ final class VolumeTroubleTest {
     }
 
     @Test
+    void aClassWithoutAProvisionerNeedsAFreeVolumeOfTheClaimsMode() throws IOException {
+        addClass("kubernetes.io/no-provisioner", "");
+        addVolume("storageClassName: disk, volumeMode: Block", "Available");
+
+        assertThat(plan(deployment("") + newClaim()))
+                .startsWith("No:")
+                .contains("add a PersistentVolume");
+    }
+
+    @Test
     void aNewClaimDoesNotGetTheVolumeOfAnother() throws IOException {
         addBound("other", EBS);
 
