@@ -104,7 +104,7 @@ final class MistakesTest {
                     survive ./none                        | 65 | none: has no .yaml, .yml or .json file
                     survive ./empty.yaml                  | 65 | warning: empty.yaml: is empty
                     survive ./table.txt                   | 65 | table.txt:1: is text, not a Kubernetes object; kubectl get needs -o yaml
-                    survive ./appended.yaml               | 65 | appended.yaml:110: has apiVersion twice: write --- between objects
+                    survive ./appended.yaml               | 65 | appended.yaml:115: has apiVersion twice: write --- between objects
                     survive ./half.yaml                   | 65 | half.yaml:5: the list ends without its kind: the file may be truncated
                     survive ./tab.yaml                    | 65 | tab.yaml:3: found character '\\t(TAB)' that cannot start any token
                     survive ./anchor.yaml                 | 65 | anchor.yaml:2: anchors (&m) are not read here: write the values out
