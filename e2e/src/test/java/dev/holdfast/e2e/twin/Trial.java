@@ -90,11 +90,13 @@ final class Trial implements AutoCloseable {
         awaitReady(workload.name, workload.replicas);
     }
 
-    /** Creates a workload, and waits until its scheduler has found no node for some pod of it. */
+    /** Creates a workload, and waits until its scheduler has found no node for each pod of it. */
     void queue(Workload workload) {
         create(workload);
         await(
-                () -> podsOf(workload.name).anyMatch(pod -> has(pod, "Unschedulable")),
+                () ->
+                        podsOf(workload.name).filter(pod -> has(pod, "Unschedulable")).count()
+                                == workload.replicas,
                 workload.name + " waits");
     }
 

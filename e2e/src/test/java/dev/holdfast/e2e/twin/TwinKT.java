@@ -17,6 +17,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -65,6 +66,24 @@ final class TwinKT {
     @MethodSource("mixes")
     void soItDoesInRandomMixes(Scenario scenario) {
         twins.compare(scenario);
+    }
+
+    /** Only some rounds meet the race. SharedNodesTest forces its orders. */
+    @Tag("full")
+    @RepeatedTest(20)
+    void newPodsGiveWayToThoseThatWaitedForAnUncordon() {
+        try (Trial trial = twins.trial(Locality)) {
+            trial.cordon("a", "b", "c");
+            trial.queue(deployment("web", 3).cores(8));
+
+            trial.create(database("db", 3).cores(8));
+            trial.uncordon("a", "b", "c");
+
+            trial.awaitReady("web", 3);
+            trial.awaitReady("db", 3);
+            // Two instances do not know each other's bindings under way.
+            assertThat(trial.victims()).hasSizeLessThanOrEqualTo(1);
+        }
     }
 
     @Test

@@ -27,6 +27,12 @@ public final class UnboundPods {
      */
     private long departures;
 
+    /** How many of {@link #others} have found no node. They all move when room comes free. */
+    private int queued;
+
+    /** {@link #departures} when the last of those left. */
+    private long lastReleased;
+
     /**
      * @param departures the count when it began to wait
      * @param refused whether its last binding was refused for a lack of room
@@ -63,9 +69,18 @@ public final class UnboundPods {
                                             old.departures,
                                             old.refused && !isUnschedulableAgain(old.pod, now)));
         } else {
-            others.put(key, now);
+            if (isQueued(others.put(key, now))) {
+                queued--;
+            }
+            if (isQueued(now)) {
+                queued++;
+            }
         }
         cleared.changed(before, now, isOurs(now));
+    }
+
+    private static boolean isQueued(@Nullable Occupant pod) {
+        return pod != null && pod.attempt() == Occupant.Attempt.UNSCHEDULABLE;
     }
 
     private static boolean isUnschedulableAgain(Occupant before, Occupant now) {
@@ -76,8 +91,13 @@ public final class UnboundPods {
     public synchronized void remove(String key) {
         find(key, "").ifPresent(cleared::left);
         ours.remove(key);
-        if (others.remove(key) != null) {
+        @Nullable Occupant other = others.remove(key);
+        if (other != null) {
             departures++;
+        }
+        if (isQueued(other)) {
+            queued--;
+            lastReleased = departures;
         }
     }
 
@@ -94,16 +114,21 @@ public final class UnboundPods {
     }
 
     /**
-     * Whether a pod of ours has waited, for room or for its volume, while pods of others did. It is
-     * not refused twice in a row: by then its kube-scheduler knows the node, and may count better.
+     * Whether a pod of ours and one of others were unbound at the same time, and one of the two has
+     * waited. New pods on both sides are too common to cost a list each. A pod is not refused twice
+     * in a row: by then its kube-scheduler knows the node, and may count better.
      */
     synchronized boolean isContested(String key) {
         @Nullable Own own = ours.get(key);
-        return own != null
-                && !own.refused
-                && (own.pod.attempt() != Occupant.Attempt.NONE
-                        || own.pod.pod().reservedNode().isPresent())
-                && (!others.isEmpty() || own.departures != departures);
+        if (own == null || own.refused) {
+            return false;
+        }
+        boolean waited =
+                own.pod.attempt() != Occupant.Attempt.NONE
+                        || own.pod.pod().reservedNode().isPresent();
+        return waited
+                ? !others.isEmpty() || departures > own.departures
+                : queued > 0 || lastReleased > own.departures;
     }
 
     synchronized void refused(String key) {

@@ -102,9 +102,13 @@ final class SharedNodesTest implements SharedNodes.Pods {
         return pod;
     }
 
-    private Occupant preempting(Occupant pod) {
+    private Occupant created(Occupant pod) {
         unbound.put(pod);
-        return unschedulable(pod, "n");
+        return pod;
+    }
+
+    private Occupant preempting(Occupant pod) {
+        return unschedulable(created(pod), "n");
     }
 
     private void bind(Occupant pod) {
@@ -255,6 +259,26 @@ final class SharedNodesTest implements SharedNodes.Pods {
         assertThat(slept).isZero();
     }
 
+    @Test
+    void aNewPodOfOursGivesWayToOneThatHasWaited() {
+        Occupant web = unschedulable(pod("web", 10, 0));
+        Occupant db = created(pod("db", 10, 0));
+        meanwhile = () -> bind(web);
+
+        assertThat(ask(db)).contains(ReasonCode.ROOM_TAKEN);
+        assertThat(ask(db)).isEmpty();
+    }
+
+    @Test
+    void aNewPodOfOursIsNotBoundToRoomThatAWaitingOneHasJustGot() {
+        Occupant web = unschedulable(pod("web", 10, 0));
+        Occupant db = created(pod("db", 10, 0));
+        bind(web);
+
+        assertThat(ask(db)).contains(ReasonCode.ROOM_TAKEN);
+        assertThat(slept).isZero();
+    }
+
     @ParameterizedTest
     @CsvSource({"6, 0", "7, 1", "17, 0"})
     void oursWaitsASecondAndOnlyForAPodThatWantsItsRoom(long cores, long seconds) {
@@ -267,9 +291,13 @@ final class SharedNodesTest implements SharedNodes.Pods {
     @Test
     void otherBindingsCostNoRequest() {
         assertThat(ask(unschedulable(pod("db-alone", 10, 0)))).isEmpty();
-        assertThat(ask(unschedulable(pod("web", 10, 0)))).isEmpty();
-        unbound.put(pod("db-new", 10, 0));
-        assertThat(ask(pod("db-new", 10, 0))).isEmpty();
+        Occupant web = unschedulable(unschedulable(created(pod("web", 1, 0))));
+        assertThat(ask(web)).isEmpty();
+        bind(web);
+        Occupant db = created(pod("db-new", 10, 0));
+        bind(created(pod("web-bound", 1, 0)));
+        created(pod("web-new", 1, 0));
+        assertThat(ask(db)).isEmpty();
 
         assertThat(lists).isZero();
     }
