@@ -18,10 +18,19 @@ import java.util.stream.Stream;
  * and the pod then waits.
  */
 public final class Provisioning {
+    /** Charts put {@code cluster.local/} before the name of any provisioner. */
     private static final Pattern OF_A_NODE =
-            Pattern.compile("local|lvm|hostpath|directpv|zfs\\.csi\\.openebs|no-provisioner");
+            Pattern.compile(
+                    "(?<!^cluster\\.)local|lvm|hostpath|directpv|zfs\\.csi\\.openebs|no-provisioner");
+
+    /**
+     * Words in the names of drivers that make only block devices (kubernetes-csi/docs, Drivers).
+     */
     private static final Pattern DISKS =
-            Pattern.compile("\\b(ebs|pd|disk|cinder|dobs|hetzner|rbd|mayastor)\\b");
+            Pattern.compile(
+                    "\\b(block|blockvolume|cbs|cinder|cloudscale|cstor|disk|diskplugin|dobs|ebs"
+                            + "|exoscale|hetzner|iscsi|linodebs|mayastor|ovirt|pd|proxmox|rbd)\\b"
+                            + "|^csi\\.scaleway");
 
     /** By default it makes a volume with fewer copies than it wants. */
     private static final String LONGHORN = "driver.longhorn.io";
