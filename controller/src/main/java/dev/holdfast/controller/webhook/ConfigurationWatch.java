@@ -43,6 +43,11 @@ final class ConfigurationWatch {
                 && watches.stream().allMatch(TreeWatch::isWatching);
     }
 
+    /** Whether it has given up for the lack of a permission. */
+    boolean isForbidden() {
+        return forbidden;
+    }
+
     private TreeWatch watch(String kind, String name) {
         ApiResource resource =
                 new ApiResource(

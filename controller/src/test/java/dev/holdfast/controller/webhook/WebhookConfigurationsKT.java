@@ -192,16 +192,22 @@ final class WebhookConfigurationsKT extends RunningLeader {
     }
 
     @Test
-    void withoutThePermissionToWatchNothingCountsAsQuiet() throws InterruptedException {
+    void withoutThePermissionToWatchNothingCountsAsQuiet() {
         try (KubernetesClient stranger =
                 ClusterClient.of(
                         Config.fromKubeconfig(cluster.kubeconfigFor("stranger").toFile()))) {
             ConfigurationWatch watch = new ConfigurationWatch(stranger);
-            for (int i = 0; i < 20; i++) {
+            try {
+                cluster.await(
+                        () -> {
+                            assertThat(watch.isQuiet()).isFalse();
+                            return watch.isForbidden();
+                        },
+                        "the refusal");
                 assertThat(watch.isQuiet()).isFalse();
-                Thread.sleep(100);
+            } finally {
+                watch.stop();
             }
-            watch.stop();
         }
     }
 }
