@@ -235,6 +235,10 @@ final class Trial implements AutoCloseable {
                 .collect(Collectors.groupingBy(Trial::workload, Collectors.counting()));
     }
 
+    /**
+     * Only pods that had a node. The other scheduler may also preempt any number of those whose
+     * bindings are being refused, which admission.md lists as a limit.
+     */
     List<String> victims() {
         return List.copyOf(victims.values());
     }
@@ -307,7 +311,7 @@ final class Trial implements AutoCloseable {
         @Override
         public void onAdd(Pod pod) {
             schedulers.add(pod.getSpec().getSchedulerName());
-            if (has(pod, "PreemptionByScheduler")) {
+            if (has(pod, "PreemptionByScheduler") && pod.getSpec().getNodeName() != null) {
                 victims.put(pod.getMetadata().getUid(), workload(pod) + " preempted");
             } else if ("Failed".equals(pod.getStatus().getPhase())) {
                 victims.put(
