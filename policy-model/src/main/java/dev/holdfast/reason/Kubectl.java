@@ -4,6 +4,9 @@ import dev.holdfast.policy.WellKnown;
 
 /** The commands that refusals and advice name, ready for a shell. */
 public final class Kubectl {
+    /** kubectl 1.33 waits forever if a successor has the name by the time its watch begins. */
+    private static final String NO_WAIT = " --wait=false";
+
     private Kubectl() {}
 
     /** A verb on one object of a namespace. */
@@ -23,7 +26,12 @@ public final class Kubectl {
 
     /** Deletes a pod, so that its owner makes a new one. No guard is asked. */
     public static String delete(String namespace, String pod) {
-        return of(namespace, "delete", "pod", pod);
+        return of(namespace, "delete", "pod", pod) + NO_WAIT;
+    }
+
+    /** Deletes a pod and its claim, so that its owner makes both again, without the data. */
+    public static String deleteWithClaim(String namespace, String pod, String claim) {
+        return of(namespace, "delete", "pvc/" + claim, "pod/" + pod) + NO_WAIT;
     }
 
     /** Gives a StatefulSet so many replicas. */

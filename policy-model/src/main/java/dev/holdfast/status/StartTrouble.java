@@ -193,7 +193,7 @@ public record StartTrouble(Kind kind, PodState pod, String claim, String subject
             case OLD_TEMPLATE ->
                     ToDo.of(
                             "delete the pod, so that it is recreated from the new template",
-                            Kubectl.of(pod.namespace(), "delete", "pod", pod.name()));
+                            Kubectl.delete(pod.namespace(), pod.name()));
             case IN_USE -> ToDo.of(Obstacle.of(Obstacle.Kind.VolumeInUse, subject).fix(""));
             case NO_STORAGE -> ToDo.of("bring the storage system back on " + subject);
             case ATTACHED_ELSEWHERE, NOT_ATTACHED, UNREADY ->

@@ -131,7 +131,7 @@ public final class Playground {
                                 .strip()
                                 .split(" ", -1));
         copies.forEach(node -> cluster.kubectl("cordon", node).orThrow());
-        cluster.kubectl("delete", "pod", "-n=wiki", "wiki-0").orThrow();
+        cluster.in("wiki").deletePod("wiki-0");
         awaitWiki(cluster);
         copies.forEach(node -> cluster.kubectl("uncordon", node).orThrow());
     }

@@ -315,7 +315,10 @@ final class WhyTest {
                                 ? "db/db-2 waits for its scheduler holdfast-scheduler"
                                 : "db/db-2 may run on");
         assertThat(WhyJson.of(why).commands())
-                .isEqualTo(missing ? List.of("kubectl delete pod db-2 -n db") : List.of());
+                .isEqualTo(
+                        missing
+                                ? List.of("kubectl delete pod db-2 -n db --wait=false")
+                                : List.of());
     }
 
     @Test

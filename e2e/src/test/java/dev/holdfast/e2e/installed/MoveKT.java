@@ -145,7 +145,7 @@ final class MoveKT {
                         .getKey();
         cluster.in(namespace).awaitServing(3);
         cluster.kubectl("delete", "node", doomed).orThrow();
-        cluster.in(namespace).kubectl("delete", "pod", name, "--force").orThrow();
+        cluster.in(namespace).deletePod(name, "--force");
         holdfast.awaitStatus(namespace, "holdfast move " + namespace + "/" + name);
 
         assertThat(run("move", namespace + "/" + name, TRUST, "--yes").err())

@@ -99,8 +99,7 @@ class LateViewKT {
         double before = refusals();
         proxy.stall(line -> line.contains("/namespaces/" + namespace + "/pods"));
 
-        cluster.kubectl("delete", "pod", "db-0", "-n", namespace, "--grace-period=0", "--force")
-                .orThrow();
+        cluster.in(namespace).deletePod("db-0", "--force");
         cluster.await(() -> refusals() > before, "asked again before we know");
         proxy.letGo();
 

@@ -136,7 +136,7 @@ class OutageKT {
 
         cluster.failNode(rebooting);
         try {
-            cluster.kubectl("delete", "pod", member, "-n", namespace, "--force").orThrow();
+            cluster.in(namespace).deletePod(member, "--force");
             cluster.in(namespace).awaitMessage(member, "4 HF1007: ");
             assertThat(cluster.placement(set)).doesNotContainKey(member);
         } finally {

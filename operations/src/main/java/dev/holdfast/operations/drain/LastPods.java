@@ -58,9 +58,6 @@ record LastPods(DrainCluster cluster, StatelessWorkloads workloads) {
     /** Why a pod stays, and how that ends. */
     static String why(PodState pod) {
         return "%s is the last Ready pod of %s, and goes once another is Ready. To accept an outage instead: %s"
-                .formatted(
-                        pod.key(),
-                        workload(pod),
-                        Kubectl.of(pod.namespace(), "delete", "pod", pod.name()));
+                .formatted(pod.key(), workload(pod), Kubectl.delete(pod.namespace(), pod.name()));
     }
 }

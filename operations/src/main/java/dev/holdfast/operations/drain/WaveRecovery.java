@@ -235,11 +235,10 @@ final class WaveRecovery {
                                             .filter(data -> data.hasLostItsNode(view))
                                             .map(data ->
                                                     " To start it empty, run: "
-                                                            + Kubectl.of(
+                                                            + Kubectl.deleteWithClaim(
                                                                     pod.namespace(),
-                                                                    "delete",
-                                                                    "pvc/" + data.mount().claim(),
-                                                                    "pod/" + pod.name()))
+                                                                    pod.name(),
+                                                                    data.mount().claim()))
                                             .findFirst()
                                             .orElse(""));
         }

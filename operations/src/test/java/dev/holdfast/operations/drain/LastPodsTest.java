@@ -89,7 +89,7 @@ final class LastPodsTest extends Drains {
         assertThat(stopped(List.of("a1")))
                 .contains(
                         "ns/web-0 is the last Ready pod of ns/web",
-                        "kubectl delete pod web-0 -n ns");
+                        "kubectl delete pod web-0 -n ns --wait=false");
         assertThat(out.toString())
                 .containsSubsequence("only one pod of ns/web is Ready", "Cordoned");
         assertThat(cluster.evictions).isEmpty();
