@@ -50,6 +50,22 @@ final class ReleasedDrainTest {
                 });
     }
 
+    @Test
+    void theWipedCopiesOfAReleaseAreReadWhole() {
+        assertThat(Release.stored("drain.yaml"))
+                .filteredOn(stored -> stored.at("/metadata/annotations").has(WellKnown.WIPED))
+                .isNotEmpty()
+                .allSatisfy(lease -> {
+                    var read =
+                            DrainLease.wiped(Field.root(JSON.treeToValue(lease, Map.class)))
+                                    .orElseThrow();
+                    String stored =
+                            lease.at("/metadata/annotations").get(WellKnown.WIPED).asString();
+                    assertThat(read).isNotEmpty();
+                    assertThat(unzipped(DrainLease.encode(read))).isEqualTo(unzipped(stored));
+                });
+    }
+
     private static JsonNode unzipped(String text) throws IOException {
         return JSON.readTree(
                 new GZIPInputStream(new ByteArrayInputStream(Base64.getDecoder().decode(text))));
