@@ -426,6 +426,44 @@
     service:
       name: "holdfast"
       namespace: "holdfast"
+      path: "/key/admission/room-pending"
+      port: 443
+  failurePolicy: "Ignore"
+  matchConditions:
+  - expression: "request.userInfo.username != 'system:serviceaccount:holdfast:holdfast'"
+    name: "by-others"
+  - expression: "!has(object.spec.nodeName)"
+    name: "without-a-node"
+  - expression: "!has(object.metadata.ownerReferences) || !object.metadata.ownerReferences.exists(o,\
+      \ has(o.controller) && o.controller)"
+    name: "without-a-controller"
+  - expression: "has(object.status.conditions) && object.status.conditions.exists(c,\
+      \ has(c.reason) && c.reason == 'PreemptionByScheduler') && !(has(oldObject.status.conditions)\
+      \ && oldObject.status.conditions.exists(c, has(c.reason) && c.reason == 'PreemptionByScheduler'))"
+    name: "newly-preempted"
+  matchPolicy: "Equivalent"
+  name: "room-pending.holdfast.dev"
+  namespaceSelector: {}
+  objectSelector: {}
+  rules:
+  - apiGroups:
+    - ""
+    apiVersions:
+    - "v1"
+    operations:
+    - "UPDATE"
+    resources:
+    - "pods/status"
+    scope: "*"
+  sideEffects: "None"
+  timeoutSeconds: 2
+- admissionReviewVersions:
+  - "v1"
+  clientConfig:
+    caBundle: "UEVN"
+    service:
+      name: "holdfast"
+      namespace: "holdfast"
       path: "/key/admission/bindings"
       port: 443
   failurePolicy: "Fail"

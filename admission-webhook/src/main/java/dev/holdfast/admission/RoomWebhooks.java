@@ -24,7 +24,13 @@ public final class RoomWebhooks {
     /** The leader needs a moment to have the API server ask about the victim's node. */
     private static final Duration VICTIM_WAITS = Duration.ofSeconds(1);
 
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    private static final Duration PATIENCE = Duration.ofMillis(4500);
+
+    /** kube-scheduler repeats a failed preemption without a pause of its own. */
+    private static final Duration PREEMPTOR_WAITS = Duration.ofMillis(250);
+
+    private static final AdmissionReview.Rule STATUS =
+            new AdmissionReview.Rule("Pod", "status", Set.of("UPDATE"));
 
     private final Supplier<ViewState> views;
     private final SharedNodes nodes;
@@ -56,11 +62,36 @@ public final class RoomWebhooks {
      * replacement of a pod that stops at once would be bound before anybody is asked.
      */
     public static CompletableFuture<WebhookAnswer> victim(byte[] body) {
+        return delayed(body, DELETION, VICTIM_WAITS, WebhookAnswer::untouched);
+    }
+
+    /**
+     * Refuses the status update by which another scheduler begins to preempt a pod that has neither
+     * a node nor a controller. That scheduler counts the pod as running while Holdfast refuses its
+     * binding, and would delete it for good. The entry's match conditions select these calls.
+     */
+    public static CompletableFuture<WebhookAnswer> pendingVictim(byte[] body) {
+        return delayed(
+                body,
+                STATUS,
+                PREEMPTOR_WAITS,
+                review ->
+                        WebhookAnswer.denied(
+                                review,
+                                ReasonCode.ROOM_CLEARED.code()
+                                        + ": this pod has no node yet, and nothing would recreate it; the scheduler tries again"));
+    }
+
+    private static CompletableFuture<WebhookAnswer> delayed(
+            byte[] body,
+            AdmissionReview.Rule rule,
+            Duration delay,
+            Function<AdmissionReview, WebhookAnswer> answer) {
         try {
             return new CompletableFuture<WebhookAnswer>()
                     .completeOnTimeout(
-                            WebhookAnswer.untouched(AdmissionReview.read(body, DELETION)),
-                            VICTIM_WAITS.toMillis(),
+                            answer.apply(AdmissionReview.read(body, rule)),
+                            delay.toMillis(),
                             TimeUnit.MILLISECONDS);
         } catch (BadReview e) {
             return CompletableFuture.completedFuture(WebhookAnswer.badRequest(e));

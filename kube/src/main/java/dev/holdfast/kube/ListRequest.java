@@ -37,6 +37,7 @@ import tools.jackson.core.json.JsonFactory;
  * @param fields a selector of fields
  * @param unread is skipped, and costs no memory
  * @param limit how many objects a page has
+ * @param cached whether the API server may answer from its watch cache, however old that is
  */
 public record ListRequest(
         ApiResource resource,
@@ -44,7 +45,8 @@ public record ListRequest(
         Optional<String> selector,
         Optional<String> fields,
         UnreadFields unread,
-        long limit) {
+        long limit,
+        boolean cached) {
     /**
      * For each page the API server walks all objects behind it. With kubectl's 500, that doubles
      * its work for 150,000 pods.
@@ -72,27 +74,34 @@ public record ListRequest(
                 Optional.empty(),
                 Optional.empty(),
                 UnreadFields.NOTHING,
-                PAGE);
+                PAGE,
+                false);
     }
 
     /** The same list without some fields. */
     public ListRequest without(UnreadFields skipped) {
-        return new ListRequest(resource, namespace, selector, fields, skipped, limit);
+        return new ListRequest(resource, namespace, selector, fields, skipped, limit, cached);
     }
 
     /** The same list with a selector of labels, or without one. */
     public ListRequest labelled(Optional<String> labels) {
-        return new ListRequest(resource, namespace, labels, fields, unread, limit);
+        return new ListRequest(resource, namespace, labels, fields, unread, limit, cached);
+    }
+
+    /** Returns this list with or without {@code resourceVersion=0}, which spares etcd. */
+    public ListRequest fromCache(boolean allowed) {
+        return new ListRequest(resource, namespace, selector, fields, unread, limit, allowed);
     }
 
     /** The same list with a selector of fields. */
     public ListRequest where(String field) {
-        return new ListRequest(resource, namespace, selector, Optional.of(field), unread, limit);
+        return new ListRequest(
+                resource, namespace, selector, Optional.of(field), unread, limit, cached);
     }
 
     /** The same list in pages of another size. */
     public ListRequest inPagesOf(long objects) {
-        return new ListRequest(resource, namespace, selector, fields, unread, objects);
+        return new ListRequest(resource, namespace, selector, fields, unread, objects, cached);
     }
 
     /**
@@ -231,6 +240,7 @@ public record ListRequest(
                         .orElse("")
                 + fields.map(field -> "fieldSelector=" + URLEncoder.encode(field, UTF_8) + "&")
                         .orElse("")
+                + (cached && next.isEmpty() ? "resourceVersion=0&" : "")
                 + "limit="
                 + limit;
     }

@@ -75,7 +75,7 @@ public enum ReasonCode {
     /** The node for a volume cannot be chosen now. */
     CHOICE_WAITS("HF3002", "the node for the volume cannot be chosen now"),
     /** Another scheduler has preempted pods there. */
-    ROOM_CLEARED("HF3003", "the node's room was cleared for a pod of another scheduler"),
+    ROOM_CLEARED("HF3003", "the node's room is reserved for a pod of another scheduler"),
     /** Two schedulers have given away the same room. */
     ROOM_TAKEN("HF3004", "another scheduler has just given the node's room away"),
     /** An eviction would lose reads or writes. */

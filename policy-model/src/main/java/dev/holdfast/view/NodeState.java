@@ -274,7 +274,7 @@ public record NodeState(
         }
 
         /** Whether it keeps pods away for good, and not only while the node starts or drains. */
-        boolean lasts() {
+        public boolean lasts() {
             return (effect.equals("NoSchedule") || effect.equals("NoExecute"))
                     && PASSING.stream().noneMatch(key::startsWith)
                     && PASSING_ENDS.stream().noneMatch(key::endsWith);

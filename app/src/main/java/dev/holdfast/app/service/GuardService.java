@@ -124,6 +124,7 @@ final class GuardService implements AutoCloseable {
             all.put("room", request -> shared.ours(request.body()));
             all.put("room-cleared", request -> shared.others(request.body()));
             all.put("room-victims", request -> RoomWebhooks.victim(request.body()));
+            all.put("room-pending", request -> RoomWebhooks.pendingVictim(request.body()));
         });
         return all;
     }

@@ -3,9 +3,22 @@ package dev.holdfast.cluster.object;
 import dev.holdfast.fit.Occupant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Reads of a core/v1 Pod what two schedulers need to share a node. */
 public final class OccupantReader {
+    /**
+     * kube-scheduler counts nodes for each reason, unless a PreFilter plug-in has rejected the pod:
+     * <a
+     * href="https://github.com/kubernetes/kubernetes/blob/v1.37.2/pkg/scheduler/framework/types.go">FitError</a>.
+     */
+    private static final Pattern COUNTS_NODES =
+            Pattern.compile("0/[0-9]+ nodes are available: [0-9]");
+
+    private static final Pattern LACKS_ROOM =
+            Pattern.compile(
+                    "Insufficient|Too many pods|were unschedulable|free ports|anti-affinity|max volume count");
+
     private OccupantReader() {}
 
     /** Empty if the pod cannot be read: it then counts for nothing, and is refused nothing. */
@@ -22,6 +35,7 @@ public final class OccupantReader {
                                             .text()
                                             .equals("PreemptionByScheduler"),
                             Metadata.seconds(pod.at("metadata").at("deletionTimestamp")),
+                            boundAt(pod),
                             attempt(pod)));
         } catch (MalformedObjectException _) {
             return Optional.empty();
@@ -32,10 +46,32 @@ public final class OccupantReader {
         if (!pod.at("spec").at("schedulingGates").items().isEmpty()) {
             return Occupant.Attempt.GATED;
         }
-        return switch (Metadata.condition(pod, "PodScheduled").at("reason").text()) {
-            case "Unschedulable" -> Occupant.Attempt.UNSCHEDULABLE;
+        Field scheduled = Metadata.condition(pod, "PodScheduled");
+        return switch (scheduled.at("reason").text()) {
+            case "Unschedulable" ->
+                    unschedulable(PodReader.schedulersSummary(scheduled.at("message").text()));
             case "SchedulerError" -> Occupant.Attempt.FAILED;
             default -> Occupant.Attempt.NONE;
         };
+    }
+
+    /** Only the message tells why. A pod whose message has an unknown form may want any room. */
+    private static Occupant.Attempt unschedulable(String summary) {
+        if (summary.isEmpty() || LACKS_ROOM.matcher(summary).find()) {
+            return Occupant.Attempt.NO_ROOM;
+        }
+        return COUNTS_NODES.matcher(summary).lookingAt()
+                ? Occupant.Attempt.NO_NODE
+                : Occupant.Attempt.REJECTED;
+    }
+
+    /** A pod that is created with a nodeName lacks the condition at first. */
+    private static long boundAt(Field pod) {
+        if (pod.at("spec").at("nodeName").text().isEmpty()) {
+            return 0;
+        }
+        return Math.max(
+                Metadata.seconds(pod.at("metadata").at("creationTimestamp")),
+                Metadata.seconds(Metadata.condition(pod, "PodScheduled").at("lastTransitionTime")));
     }
 }

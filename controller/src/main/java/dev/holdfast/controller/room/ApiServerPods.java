@@ -1,6 +1,7 @@
 package dev.holdfast.controller.room;
 
 import dev.holdfast.cluster.live.Kinds;
+import dev.holdfast.cluster.object.ObjectReader;
 import dev.holdfast.cluster.object.OccupantReader;
 import dev.holdfast.fit.Occupant;
 import dev.holdfast.guard.room.SharedNodes;
@@ -31,20 +32,26 @@ final class ApiServerPods implements SharedNodes.Pods {
 
     @Override
     public Optional<Occupant> named(String namespace, String name) throws IOException {
-        return list(namespace, "metadata.name=" + name).stream().findFirst();
+        return list(namespace, "metadata.name=" + name, false).stream().findFirst();
     }
 
     @Override
-    public List<Occupant> on(String node) throws IOException {
-        return list("", "spec.nodeName=" + node + ",status.phase!=Succeeded,status.phase!=Failed");
+    public List<Occupant> on(String node, boolean cached) throws IOException {
+        return list(
+                "",
+                "spec.nodeName=" + node + ",status.phase!=Succeeded,status.phase!=Failed",
+                cached);
     }
 
-    private List<Occupant> list(String namespace, String fields) throws IOException {
+    private List<Occupant> list(String namespace, String fields, boolean cached)
+            throws IOException {
         awaitTurn();
         try {
             List<Occupant> pods = new ArrayList<>();
             ListRequest.of(Kinds.POD, namespace)
                     .where(fields)
+                    .without(ObjectReader.UNREAD)
+                    .fromCache(cached)
                     .all(client, tree -> OccupantReader.read(tree).ifPresent(pods::add));
             return pods;
         } catch (KubernetesClientException e) {

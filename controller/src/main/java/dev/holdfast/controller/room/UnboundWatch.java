@@ -50,7 +50,7 @@ public final class UnboundWatch implements AutoCloseable {
         this.restores = restores;
         this.cleared = new ClearedRoom(InstantSource.system(), () -> listener.run());
         this.pods = new ApiServerPods(client);
-        UnboundPods unbound = new UnboundPods(schedulers, cleared);
+        UnboundPods unbound = new UnboundPods(schedulers, cleared, InstantSource.system());
         this.nodes =
                 new SharedNodes(
                         unbound,
@@ -89,7 +89,7 @@ public final class UnboundWatch implements AutoCloseable {
         cleared.nextToRead()
                 .ifPresent(node -> {
                     try {
-                        cleared.saw(node, pods.on(node));
+                        cleared.saw(node, pods.on(node, true));
                     } catch (IOException | RuntimeException e) {
                         LOG.atWarn()
                                 .addKeyValue("node", node)

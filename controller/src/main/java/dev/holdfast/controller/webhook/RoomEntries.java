@@ -28,12 +28,12 @@ record RoomEntries(WebhookEntries entries, String scheduler) {
                     bindings("room-cleared")
                             .withTimeoutSeconds(SHORT_SECONDS)
                             .withMatchConditions(
-                                    Cel.condition(
-                                            "by-others", Cel.USER + " != " + Cel.text(scheduler)),
+                                    byOthers(),
                                     Cel.condition(
                                             "to-a-cleared-node",
                                             "object.target.name in " + Cel.list(cleared)))
                             .build());
+            all.add(forPendingVictims());
         }
         return all;
     }
@@ -61,9 +61,34 @@ record RoomEntries(WebhookEntries entries, String scheduler) {
                         byHoldfast(),
                         Cel.condition(
                                 "preempted",
-                                "!has(oldObject.metadata.deletionTimestamp) && has(oldObject.status.conditions)"
-                                        + " && oldObject.status.conditions.exists(c, has(c.reason) && c.reason == 'PreemptionByScheduler')"))
+                                "!has(oldObject.metadata.deletionTimestamp) && "
+                                        + isPreempted("oldObject")))
                 .build();
+    }
+
+    private ValidatingWebhook forPendingVictims() {
+        return entries.validating(
+                        "room-pending",
+                        "room-pending",
+                        WebhookEntries.rule("", "v1", "pods/status", "UPDATE"))
+                .withTimeoutSeconds(SHORT_SECONDS)
+                .withMatchConditions(
+                        byOthers(),
+                        Cel.condition("without-a-node", "!has(object.spec.nodeName)"),
+                        Cel.condition(
+                                "without-a-controller",
+                                "!has(object.metadata.ownerReferences) || !object.metadata.ownerReferences.exists(o, has(o.controller) && o.controller)"),
+                        Cel.condition(
+                                "newly-preempted",
+                                "%s && !(%s)"
+                                        .formatted(
+                                                isPreempted("object"), isPreempted("oldObject"))))
+                .build();
+    }
+
+    private static String isPreempted(String pod) {
+        return "has(%1$s.status.conditions) && %1$s.status.conditions.exists(c, has(c.reason) && c.reason == 'PreemptionByScheduler')"
+                .formatted(pod);
     }
 
     private ValidatingWebhookBuilder bindings(String name) {
@@ -73,5 +98,9 @@ record RoomEntries(WebhookEntries entries, String scheduler) {
 
     private MatchCondition byHoldfast() {
         return Cel.condition("by-holdfast", Cel.USER + " == " + Cel.text(scheduler));
+    }
+
+    private MatchCondition byOthers() {
+        return Cel.condition("by-others", Cel.USER + " != " + Cel.text(scheduler));
     }
 }

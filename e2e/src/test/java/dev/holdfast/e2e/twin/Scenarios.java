@@ -16,20 +16,26 @@ final class Scenarios {
     private Scenarios() {}
 
     static Stream<Scenario> all() {
-        return Stream.of(priorities(), volumesInUse(), fullNodes()).flatMap(List::stream);
+        return Stream.of(priorities(), volumesInUse(), fullNodes(), races()).flatMap(List::stream);
     }
 
     private static List<Scenario> priorities() {
         return List.of(
                 Scenario.of(
-                        "a new database preempts a Deployment",
-                        trial -> {
-                            trial.start(deployment("web", 1).cores(10).in("a").stoppingIn(2));
-                            trial.start(
-                                    database("db", 1).cores(10).in("a").priority(5).onZonalDisks());
-                        },
-                        Warn,
-                        Enforce),
+                                "a new database preempts a Deployment",
+                                trial -> {
+                                    trial.start(
+                                            deployment("web", 1).cores(10).in("a").stoppingIn(2));
+                                    trial.start(
+                                            database("db", 1)
+                                                    .cores(10)
+                                                    .in("a")
+                                                    .priority(5)
+                                                    .onZonalDisks());
+                                },
+                                Warn,
+                                Enforce)
+                        .onlyWithPolicies(),
                 Scenario.of(
                         "a database preempts several pods that stop at once",
                         trial -> {
@@ -169,15 +175,68 @@ final class Scenarios {
                                 Locality)
                         .waiting("db", "HF1007"),
                 Scenario.of(
-                        "a node of a full cluster is drained and comes back",
+                                "a node of a full cluster is drained and comes back",
+                                trial -> {
+                                    trial.start(
+                                            database("db", 3)
+                                                    .cores(8)
+                                                    .apartFrom("db")
+                                                    .onZonalDisks());
+                                    trial.start(deployment("web", 3).cores(8));
+                                    trial.drain("a");
+                                    trial.uncordon("a");
+                                    trial.awaitReady("web", 3);
+                                    trial.awaitReady("db", 3);
+                                },
+                                Enforce)
+                        .onlyWithPolicies());
+    }
+
+    private static List<Scenario> races() {
+        return List.of(
+                Scenario.of(
+                        "a drain leaves five replacements room for four",
                         trial -> {
-                            trial.start(database("db", 3).cores(8).apartFrom("db").onZonalDisks());
-                            trial.start(deployment("web", 3).cores(8));
-                            trial.drain("a");
-                            trial.uncordon("a");
-                            trial.awaitReady("web", 3);
-                            trial.awaitReady("db", 3);
+                            trial.start(deployment("left", 1).cores(10).in("a"));
+                            trial.start(deployment("right", 1).cores(10).in("b"));
+                            trial.cordon("a", "b");
+                            trial.create(deployment("web", 2).cores(3));
+                            for (String name : List.of("shop", "blog", "wiki")) {
+                                trial.create(deployment(name, 1).mounting(name).cores(3));
+                            }
+                            trial.awaitReadyInTotal(7);
+                            trial.uncordon("a", "b");
+
+                            // Two schedulers find room for all five.
+                            trial.bindTogether(trial.hasHoldfast() ? 5 : 4, () -> trial.drain("c"));
+
+                            trial.awaitReadyInTotal(6);
+                            trial.uncordon("c");
+                            trial.awaitReadyInTotal(7);
                         },
-                        Enforce));
+                        Locality,
+                        Warn,
+                        Enforce),
+                Scenario.of(
+                        "new pods arrive during an uncordon",
+                        trial -> {
+                            trial.cordon("a", "b", "c");
+                            trial.queue(deployment("web", 2).cores(8));
+
+                            trial.bindTogether(
+                                    trial.hasHoldfast() ? 4 : 2,
+                                    () -> {
+                                        trial.uncordon("a");
+                                        trial.create(
+                                                deployment("shop", 1).mounting("shop").cores(8));
+                                        trial.create(
+                                                deployment("blog", 1).mounting("blog").cores(8));
+                                    });
+
+                            trial.awaitReadyInTotal(2);
+                            trial.uncordon("b", "c");
+                            trial.awaitReadyInTotal(4);
+                        },
+                        Locality));
     }
 }

@@ -40,8 +40,11 @@ final class Trial implements AutoCloseable {
     private final Set<String> claims = new HashSet<>();
     private final Set<String> schedulers = ConcurrentHashMap.newKeySet();
 
-    /** What became of the pods that were preempted, or failed by their node; by uid. */
+    /** The names of the pods that were preempted on a node, by uid. */
     private final Map<String, String> victims = new ConcurrentHashMap<>();
+
+    private final Set<String> failedPods = ConcurrentHashMap.newKeySet();
+    private final Set<String> lostPods = ConcurrentHashMap.newKeySet();
 
     /**
      * @param promisedWaits by workload, what an event says of a pod of it that may stay unready
@@ -211,6 +214,24 @@ final class Trial implements AutoCloseable {
                 count + " of " + workload + " are Ready");
     }
 
+    /** Waits until at least so many pods of all workloads together are Ready. */
+    void awaitReadyInTotal(long count) {
+        await(
+                () -> ready().values().stream().mapToLong(Long::longValue).sum() >= count,
+                count + " pods are Ready");
+    }
+
+    /**
+     * Runs steps while no pod can be bound, until the schedulers have chosen nodes for so many
+     * pods.
+     */
+    void bindTogether(int count, Runnable steps) {
+        try (BindingBarrier barrier = new BindingBarrier(cluster, namespace)) {
+            steps.run();
+            await(() -> barrier.delayedPods() >= count, count + " bindings have arrived");
+        }
+    }
+
     void awaitEvent(String workload, String text) {
         await(() -> hasEvent(workload, text), "an event of " + workload + " says " + text);
     }
@@ -235,16 +256,23 @@ final class Trial implements AutoCloseable {
                 .collect(Collectors.groupingBy(Trial::workload, Collectors.counting()));
     }
 
-    /**
-     * Only pods that had a node. The other scheduler may also preempt any number of those whose
-     * bindings are being refused, which admission.md lists as a limit.
-     */
+    /** Returns the pods that were preempted on a node. */
     List<String> victims() {
         return List.copyOf(victims.values());
     }
 
-    boolean hasReplicatedVolumes() {
-        return !claims.isEmpty();
+    /** Returns the pods that their node has failed, each with the reason. */
+    Set<String> failedPods() {
+        return Set.copyOf(failedPods);
+    }
+
+    /** Returns the pods without a controller that were preempted, with or without a node. */
+    Set<String> lostPods() {
+        return Set.copyOf(lostPods);
+    }
+
+    boolean hasHoldfast() {
+        return mode != Mode.Off;
     }
 
     boolean usedHoldfastsScheduler() {
@@ -277,11 +305,13 @@ final class Trial implements AutoCloseable {
             cluster.await(condition, LIMIT, what);
         } catch (ControlPlaneException e) {
             throw new AssertionError(
-                    "%s: %s; victims: %s%n%s"
+                    "%s: %s; victims: %s; failed: %s; lost: %s%n%s"
                             .formatted(
                                     mode,
                                     e.getMessage(),
                                     victims(),
+                                    failedPods,
+                                    lostPods,
                                     cluster.in(namespace)
                                             .kubectl(
                                                     "get",
@@ -311,12 +341,16 @@ final class Trial implements AutoCloseable {
         @Override
         public void onAdd(Pod pod) {
             schedulers.add(pod.getSpec().getSchedulerName());
-            if (has(pod, "PreemptionByScheduler") && pod.getSpec().getNodeName() != null) {
-                victims.put(pod.getMetadata().getUid(), workload(pod) + " preempted");
+            String name = pod.getMetadata().getName();
+            if (has(pod, "PreemptionByScheduler")) {
+                if (pod.getSpec().getNodeName() != null) {
+                    victims.put(pod.getMetadata().getUid(), name);
+                }
+                if (pod.getMetadata().getOwnerReferences().isEmpty()) {
+                    lostPods.add(name);
+                }
             } else if ("Failed".equals(pod.getStatus().getPhase())) {
-                victims.put(
-                        pod.getMetadata().getUid(),
-                        workload(pod) + " " + pod.getStatus().getReason());
+                failedPods.add(name + " " + pod.getStatus().getReason());
             }
         }
 

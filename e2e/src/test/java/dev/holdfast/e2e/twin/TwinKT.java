@@ -8,6 +8,7 @@ import static dev.holdfast.e2e.twin.Workload.job;
 import static dev.holdfast.e2e.twin.Workload.pod;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.e2e.fixture.Holdfast;
 import dev.holdfast.harness.Cluster;
 import dev.holdfast.harness.ControlPlane;
 import dev.holdfast.harness.Namespaced;
@@ -68,7 +69,7 @@ final class TwinKT {
         twins.compare(scenario);
     }
 
-    /** Only some rounds meet the race. SharedNodesTest forces its orders. */
+    /** Only some rounds meet the race. The table forces its worst order. */
     @Tag("full")
     @RepeatedTest(20)
     void newPodsGiveWayToThoseThatWaitedForAnUncordon() {
@@ -81,8 +82,58 @@ final class TwinKT {
 
             trial.awaitReady("web", 3);
             trial.awaitReady("db", 3);
-            // Two instances do not know each other's bindings under way.
-            assertThat(trial.victims()).hasSizeLessThanOrEqualTo(1);
+            assertThat(trial.failedPods()).isEmpty();
+        }
+    }
+
+    /** Nothing forces an order here, so this measures how often users meet the race. */
+    @Tag("full")
+    @ParameterizedTest
+    @EnumSource(names = {"Locality", "Warn", "Enforce"})
+    void repeatedDrainsOfNearlyFullNodesFailNoPod(Mode mode) {
+        int drains = Integer.getInteger("holdfast.drains", 30);
+        try (Trial trial = twins.trial(mode)) {
+            for (int i = 0; i < 6; i++) {
+                trial.create(deployment("app" + i + "-plain", 1).cores(3));
+                trial.create(deployment("app" + i, 1).mounting("data" + i).cores(3));
+            }
+            trial.awaitReadyInTotal(12);
+
+            int harmful = 0;
+            for (int drain = 0; drain < drains; drain++) {
+                int failedBefore = trial.failedPods().size();
+                String zone = Holdfast.ZONES.get(drain % 3);
+                trial.drain(zone);
+                trial.awaitReadyInTotal(10);
+                trial.uncordon(zone);
+                trial.awaitReadyInTotal(12);
+                harmful += trial.failedPods().size() > failedBefore ? 1 : 0;
+            }
+
+            System.out.printf("%s: pods failed in %d of %d drains%n", mode, harmful, drains);
+            assertThat(trial.failedPods()).isEmpty();
+        }
+    }
+
+    /** The default scheduler takes the first pod for a running one while its binding is delayed. */
+    @Test
+    void aPendingPodWithoutAControllerIsNotPreemptedOnAReservedNode() {
+        try (Trial trial = twins.trial(Locality)) {
+            trial.start(pod("victim").cores(8).in("a").priority(4).stoppingIn(600));
+            trial.queue(database("db", 1).cores(12).in("a").priority(5));
+            cluster.await(
+                    () -> clearedRoomEntry().contains(twins.node("a")), "the node is reserved");
+            trial.create(pod("low").cores(6).in("a"));
+            trial.awaitEvent("low", "HF3003");
+
+            try (BindingBarrier barrier = new BindingBarrier(cluster, trial.namespace)) {
+                cluster.await(() -> barrier.delayedPods() == 1, "the scheduler tries again");
+                trial.create(pod("middle").cores(6).in("a").priority(2));
+                trial.awaitEvent("middle", "Insufficient cpu");
+            }
+
+            trial.awaitEvent("middle", "HF3003");
+            assertThat(trial.lostPods()).containsExactly("victim");
         }
     }
 
@@ -150,7 +201,7 @@ final class TwinKT {
             trial.uncordon("a");
             cluster.await(chosen::get, "the node is chosen");
 
-            // A nomination without victims holds nothing.
+            // The database has preempted no pod, so the node is not reserved for it.
             trial.start(pod("web").cores(10).in("a"));
             twins.disks().decide(_ -> ZonalDisks.Outcome.MADE);
 
@@ -158,6 +209,46 @@ final class TwinKT {
             cluster.in(trial.namespace).deletePod("web");
             trial.awaitReady("db", 1);
             assertThat(trial.victims()).isEmpty();
+            assertThat(trial.failedPods()).isEmpty();
+        } finally {
+            twins.disks().decide(_ -> ZonalDisks.Outcome.MADE);
+        }
+    }
+
+    @Test
+    void aNodeIsReservedWhileAPodOfTheOtherSchedulerWaitsForItsVolume() {
+        try (Trial trial = twins.trial(Locality)) {
+            AtomicBoolean chosen = new AtomicBoolean();
+            twins.disks()
+                    .decide(_ -> {
+                        chosen.set(true);
+                        return ZonalDisks.Outcome.LATER;
+                    });
+            trial.start(pod("filler").cores(10).in("b"));
+            trial.create(database("db", 1).cores(10).in("a").onZonalDisks());
+            cluster.await(chosen::get, "the node is chosen");
+            if (Integer.parseInt(cluster.client().getKubernetesVersion().getMinor()) < 35) {
+                // Only newer kube-schedulers nominate such a pod.
+                cluster.in(trial.namespace)
+                        .kubectl(
+                                "patch",
+                                "pod",
+                                "db-0",
+                                "--subresource=status",
+                                "--patch=status: {nominatedNodeName: %s}"
+                                        .formatted(twins.node("a")))
+                        .orThrow();
+            }
+
+            // Its copies are in the zones a and b.
+            trial.start(pod("shop").mounting("data").cores(10));
+            twins.disks().decide(_ -> ZonalDisks.Outcome.MADE);
+
+            assertThat(trial.podsOf("shop"))
+                    .extracting(pod -> pod.getSpec().getNodeName())
+                    .containsExactly(twins.node("c"));
+            trial.awaitReady("db", 1);
+            assertThat(trial.failedPods()).isEmpty();
         } finally {
             twins.disks().decide(_ -> ZonalDisks.Outcome.MADE);
         }

@@ -9,6 +9,7 @@ import dev.holdfast.harness.ZonalDisks;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -47,16 +48,19 @@ record Twins(Cluster cluster, Installed holdfast, List<String> nodes, ZonalDisks
 
     /**
      * Runs the steps without Holdfast, and then in each mode. All that became Ready without it must
-     * do so with it, with at most one more victim.
+     * do so with it, with at most one more victim. No node may fail a pod, and no further pod
+     * without a controller may be lost.
      */
     void compare(Scenario scenario) {
         Map<String, Long> ready;
         int victims;
+        Set<String> lost;
         try (Trial without = trial(Mode.Off)) {
             scenario.steps().accept(without);
             assertThat(without.usedHoldfastsScheduler()).isFalse();
             ready = without.ready();
             victims = without.victims().size();
+            lost = without.lostPods();
         }
         for (Mode mode : scenario.modes()) {
             try (Trial with =
@@ -70,7 +74,9 @@ record Twins(Cluster cluster, Installed holdfast, List<String> nodes, ZonalDisks
                 ready.forEach(with::awaitReady);
                 assertThat(with.usedHoldfastsScheduler())
                         .as("Holdfast takes part under %s", mode)
-                        .isEqualTo(mode != Mode.Locality || with.hasReplicatedVolumes());
+                        .isTrue();
+                assertThat(with.failedPods()).as("the failed pods under %s", mode).isEmpty();
+                assertThat(with.lostPods()).as("the lost pods under %s", mode).isSubsetOf(lost);
                 assertThat(with.victims())
                         .as("the victims under %s", mode)
                         .hasSizeLessThanOrEqualTo(victims + 1);

@@ -12,12 +12,16 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The nodes on which a scheduler has preempted pods, and for whom. A kube-scheduler knows only its
- * own nominations, so another one would give that room away. Safe for concurrent use.
+ * The room that is reserved for nominated pods: for each nominated pod of another scheduler, and
+ * for a pod of ours that has preempted others. A kube-scheduler knows only its own nominations, so
+ * another one would give that room away. Safe for concurrent use.
  */
 public final class ClearedRoom {
     /** A hold ends so long after its victims were last seen. */
     static final Duration AFTER_VICTIMS = Duration.ofMinutes(1);
+
+    /** How long kube-scheduler waits for the volumes of a nominated pod, by default. */
+    static final Duration BIND_TIMEOUT = Duration.ofSeconds(600);
 
     /** By then the other scheduler has seen a pod that was bound. */
     static final Duration SEEN = Duration.ofSeconds(5);
@@ -41,17 +45,21 @@ public final class ClearedRoom {
      * Room for one pod.
      *
      * @param waits false once the pod is bound or gone
+     * @param preempted whether pods were preempted for it
      * @param there the node's pods when they were last read
      */
-    record Hold(Occupant pod, String node, boolean waits, List<Occupant> there) {}
+    record Hold(
+            Occupant pod, String node, boolean waits, boolean preempted, List<Occupant> there) {}
 
     private static final class Nomination {
         private final boolean ours;
+        private final Instant since;
         private Hold hold;
         private Instant until = Instant.MIN;
         private Instant readAt;
 
-        Nomination(boolean ours, Hold hold, Instant readAt) {
+        Nomination(boolean ours, Hold hold, Instant since, Instant readAt) {
+            this.since = since;
             this.ours = ours;
             this.hold = hold;
             this.readAt = readAt;
@@ -73,20 +81,21 @@ public final class ClearedRoom {
             return;
         }
         nominations.remove(now.uid());
-        if (node.isEmpty()
-                || now.attempt() != Occupant.Attempt.UNSCHEDULABLE
-                || !now.pod().needs().priority().preempts()) {
+        boolean mayHavePreempted =
+                now.attempt().isUnschedulable() && now.pod().needs().priority().preempts();
+        if (node.isEmpty() || (ours && !mayHavePreempted)) {
             return;
         }
         // Victims may be gone before anybody can read them. But only a preemption writes the
         // nomination together with the reasons why the pod does not fit.
         boolean preempted =
-                before.filter(old ->
-                                !old.pod().reservedNode().equals(node)
-                                        && !old.pod()
-                                                .unschedulable()
-                                                .equals(now.pod().unschedulable()))
-                        .isPresent();
+                mayHavePreempted
+                        && before.filter(old ->
+                                        !old.pod().reservedNode().equals(node)
+                                                && !old.pod()
+                                                        .unschedulable()
+                                                        .equals(now.pod().unschedulable()))
+                                .isPresent();
         if (nominations.values().stream()
                         .filter(each -> each.ours == ours && (!preempted || isHeld(each)))
                         .count()
@@ -96,7 +105,8 @@ public final class ClearedRoom {
         Nomination made =
                 new Nomination(
                         ours,
-                        new Hold(now, node.get(), true, List.of()),
+                        new Hold(now, node.get(), true, preempted, List.of()),
+                        time.instant(),
                         preempted ? Instant.MIN : time.instant());
         nominations.put(now.uid(), made);
         if (preempted) {
@@ -115,10 +125,17 @@ public final class ClearedRoom {
         return time.instant().isBefore(nomination.until);
     }
 
+    /** Another scheduler binds such a pod without looking at its node again. */
+    private boolean mayAwaitVolumes(Nomination nomination) {
+        return !nomination.ours
+                && nomination.hold.waits
+                && time.instant().isBefore(nomination.since.plus(BIND_TIMEOUT));
+    }
+
     synchronized void left(Occupant pod) {
         @Nullable Nomination known = nominations.get(pod.uid());
         if (known != null && isHeld(known)) {
-            known.hold = new Hold(pod, known.hold.node, false, List.of());
+            known.hold = new Hold(pod, known.hold.node, false, true, List.of());
             known.until = time.instant().plus(SEEN);
         } else {
             nominations.remove(pod.uid());
@@ -143,7 +160,6 @@ public final class ClearedRoom {
         long stuck = time.instant().minus(STUCK).getEpochSecond();
         for (Nomination each : waitingFor(node)) {
             Occupant pod = each.hold.pod;
-            each.hold = new Hold(pod, node, true, each.ours ? List.of() : there);
             if (there.stream()
                     .anyMatch(other ->
                             other.preempted()
@@ -151,6 +167,7 @@ public final class ClearedRoom {
                                     && (other.deadline() == 0 || other.deadline() > stuck))) {
                 hold(each);
             }
+            each.hold = new Hold(pod, node, true, isHeld(each), each.ours ? List.of() : there);
         }
     }
 
@@ -163,7 +180,7 @@ public final class ClearedRoom {
     /** Those for pods of our scheduler, or of all others. */
     synchronized List<Hold> holds(boolean ours) {
         return nominations.values().stream()
-                .filter(each -> each.ours == ours && isHeld(each))
+                .filter(each -> each.ours == ours && (isHeld(each) || mayAwaitVolumes(each)))
                 .map(each -> each.hold)
                 .toList();
     }

@@ -1,5 +1,7 @@
 package dev.holdfast.guard.room;
 
+import static dev.holdfast.guard.room.NodeSnapshot.union;
+
 import dev.holdfast.fit.Occupant;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.view.ClusterView;
@@ -10,9 +12,11 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -25,10 +29,10 @@ import org.jspecify.annotations.Nullable;
  * nothing. Safe for concurrent use.
  */
 public final class SharedNodes {
-    /** For so long the other scheduler may go first. */
-    static final Duration YIELD = Duration.ofSeconds(1);
+    /** The pause between two looks at the watch while a binding waits. */
+    private static final Duration POLL = Duration.ofMillis(25);
 
-    private static final int LOOKS = 20;
+    private static final int MAX_REFUSALS = 10_000;
 
     /** By then a binding that was let through is stored, or has failed. */
     static final Duration IN_FLIGHT = Duration.ofSeconds(2);
@@ -42,6 +46,9 @@ public final class SharedNodes {
     /** Bindings that were let through, and that a list may not show yet; by the pod's uid. */
     private final Map<String, Passed> passed = new HashMap<>();
 
+    /** By the uid of a refused pod, a hash of the pods that had taken its room. */
+    private final SequencedMap<String, Integer> refusals = new LinkedHashMap<>();
+
     private record Passed(Occupant pod, String node, Instant until) {}
 
     /** The pods as the API server has them now. */
@@ -49,8 +56,13 @@ public final class SharedNodes {
         /** Empty if there is none of this name. */
         Optional<Occupant> named(String namespace, String name) throws IOException;
 
-        /** Those of a node that have not ended. */
-        List<Occupant> on(String node) throws IOException;
+        /**
+         * Lists the pods of a node that have not ended.
+         *
+         * @param cached whether the API server may answer from its watch cache, which costs less
+         *     and may be a moment behind
+         */
+        List<Occupant> on(String node, boolean cached) throws IOException;
     }
 
     /**
@@ -83,80 +95,87 @@ public final class SharedNodes {
 
     /** Whether {@link #refusal} may have anything to say. This reads nothing. */
     public boolean concerns(Binding binding) {
-        return !holdsOn(binding.node, !binding.ours).isEmpty()
-                || (binding.ours && unbound.isContested(binding.key()));
+        return binding.ours || !holdsOn(binding.node, true).isEmpty();
     }
 
-    /** Why the pod must not be bound now. It may block for {@link #YIELD} and three reads. */
+    /** Returns why the pod must not be bound now. It may block for 2.5 s, and for some reads. */
     public Optional<ReasonCode> refusal(Binding binding) {
         try {
-            Optional<Occupant> pod = unbound.find(binding.key(), binding.uid);
+            Optional<Occupant> pod =
+                    unbound.find(binding.key(), binding.uid).map(UnboundPods.Pending::pod);
             if (pod.isEmpty()) {
                 pod = current.named(binding.namespace, binding.name);
             }
-            return pod.isEmpty() || unbound.isOurs(pod.get()) != binding.ours
-                    ? Optional.empty()
-                    : refusal(binding, pod.get());
+            if (pod.isEmpty() || unbound.isOurs(pod.get()) != binding.ours) {
+                return Optional.empty();
+            }
+            return binding.ours
+                    ? decideOurs(pod.get(), awaitTurn(pod.get(), binding.node))
+                    : admit(pod.get(), snapshot(pod.get(), binding.node, false));
         } catch (IOException _) {
             return Optional.empty();
         }
     }
 
-    private Optional<ReasonCode> refusal(Binding binding, Occupant pod) throws IOException {
-        NodeState node = binding.node;
-        boolean contested = binding.ours && unbound.isContested(binding.key());
-        // Before the list, so that a pod that is bound meanwhile is in one of the two.
-        List<Occupant> rivals = contested ? unbound.rivals() : List.of();
-        List<ClearedRoom.Hold> holds = holdsOn(node, !binding.ours);
-        List<Occupant> there = current.on(node.name());
-        if (contested && yieldTo(rivals, pod, node, withPassed(pod, node, there))) {
-            holds = holdsOn(node, false);
-            there = current.on(node.name());
+    /** A node with plenty of room costs one list from the API server's cache, and no wait. */
+    private Competition awaitTurn(Occupant pod, NodeState node) throws IOException {
+        Instant start = time.instant();
+        Competition competition = new Competition(unbound, pod, snapshot(pod, node, true), start);
+        while (competition.needsAnotherSnapshot()) {
+            do {
+                sleep.accept(POLL);
+            } while (competition.mustWait(time.instant()));
+            competition = new Competition(unbound, pod, snapshot(pod, node, false), start);
         }
-        return decide(binding, pod, contested, holds, there);
+        return competition;
     }
 
-    /** Waits for the pods of others that want the same room; returns whether there were any. */
-    private boolean yieldTo(
-            List<Occupant> waiting, Occupant pod, NodeState node, List<Occupant> there) {
-        boolean held =
-                holdsOn(node, true).stream().anyMatch(hold -> hold.pod().uid().equals(pod.uid()));
-        List<Occupant> rivals =
-                waiting.stream()
-                        .filter(other ->
-                                !(held && other.priority() < pod.priority())
-                                        && other.mayUse(node)
-                                        && other.fits(node, there))
-                        .toList();
-        if (!pod.fits(node, there) || pod.fits(node, union(there, rivals.stream()))) {
+    private NodeSnapshot snapshot(Occupant pod, NodeState node, boolean cached) throws IOException {
+        return new NodeSnapshot(
+                node,
+                time.instant(),
+                unbound.all(),
+                Stream.concat(holdsOn(node, true).stream(), holdsOn(node, false).stream()).toList(),
+                withPassed(pod, node, current.on(node.name(), cached)));
+    }
+
+    /** Decides one binding at a time, because pods that each fit alone may not fit together. */
+    private synchronized Optional<ReasonCode> decideOurs(Occupant pod, Competition competition) {
+        NodeSnapshot snapshot = competition.snapshot();
+        boolean lacksRoom =
+                !pod.fits(snapshot.node(), withPassed(pod, snapshot.node(), snapshot.pods()));
+        boolean mayLackRoom = competition.isUndecided() && pod.attempt() != Occupant.Attempt.FAILED;
+        return (lacksRoom || mayLackRoom) && recordRefusal(pod, competition.newlyBoundPods())
+                ? Optional.of(ReasonCode.ROOM_TAKEN)
+                : admit(pod, snapshot);
+    }
+
+    /**
+     * Returns false if the scheduler knows these pods, as it does after a refusal because of them.
+     * Its count of the room then wins, so that a pod is never refused without end.
+     */
+    private boolean recordRefusal(Occupant pod, List<String> newlyBoundPods) {
+        if (newlyBoundPods.isEmpty()) {
             return false;
         }
-        for (int look = 0; look < LOOKS && rivals.stream().anyMatch(this::stillWaits); look++) {
-            sleep.accept(YIELD.dividedBy(LOOKS));
+        if (refusals.size() >= MAX_REFUSALS) {
+            refusals.pollFirstEntry();
         }
-        return true;
+        Integer cause = newlyBoundPods.hashCode();
+        return !cause.equals(refusals.putLast(pod.uid(), cause));
     }
 
-    private boolean stillWaits(Occupant pod) {
-        return unbound.find(pod.pod().key(), pod.uid()).isPresent();
-    }
-
-    /** One after the other: pods that each fit alone may not fit together. */
-    private synchronized Optional<ReasonCode> decide(
-            Binding binding,
-            Occupant pod,
-            boolean contested,
-            List<ClearedRoom.Hold> holds,
-            List<Occupant> listed) {
-        List<Occupant> there = withPassed(pod, binding.node, listed);
-        if (takesClearedRoom(pod, binding.node, holds, there)) {
+    /** Allows a binding unless the room is reserved for a pod of another scheduler. */
+    private synchronized Optional<ReasonCode> admit(Occupant pod, NodeSnapshot snapshot) {
+        NodeState node = snapshot.node();
+        List<ClearedRoom.Hold> holds =
+                snapshot.holds().stream()
+                        .filter(hold -> unbound.isOurs(hold.pod()) != unbound.isOurs(pod))
+                        .toList();
+        if (takesClearedRoom(pod, node, holds, withPassed(pod, node, snapshot.pods()))) {
             return Optional.of(ReasonCode.ROOM_CLEARED);
         }
-        if (contested && !pod.fits(binding.node, there)) {
-            unbound.refused(binding.key());
-            return Optional.of(ReasonCode.ROOM_TAKEN);
-        }
-        passed.put(pod.uid(), new Passed(pod, binding.node.name(), time.instant().plus(IN_FLIGHT)));
+        passed.put(pod.uid(), new Passed(pod, node.name(), time.instant().plus(IN_FLIGHT)));
         return Optional.empty();
     }
 
@@ -172,8 +191,8 @@ public final class SharedNodes {
     }
 
     /**
-     * The nodes whose room others have cleared, and on which a pod of ours would take it. This goes
-     * by the last read of each node, and does not block.
+     * The nodes on which a pod of ours would take the room of another scheduler's nominated pod.
+     * This goes by the last read of each node, and does not block.
      *
      * @param asked is called only while others hold room
      * @param victims the UIDs of the pods that it would preempt
@@ -220,7 +239,10 @@ public final class SharedNodes {
                                         || (other.priority() == pod.priority()
                                                 && unbound.isOurs(pod)))
                         .toList();
-        List<Occupant> then = union(before, there.stream().filter(each -> !each.leaves()));
+        // A pod that only waits for its volume may be bound before the terminating pods are gone.
+        boolean awaitsVictims = holds.stream().anyMatch(ClearedRoom.Hold::preempted);
+        List<Occupant> then =
+                union(before, there.stream().filter(each -> !(awaitsVictims && each.leaves())));
         return before.stream()
                 .anyMatch(other ->
                         pod.keepsOut(
@@ -235,10 +257,5 @@ public final class SharedNodes {
         return cleared.holds(ours).stream()
                 .filter(hold -> hold.node().equals(node.name()))
                 .toList();
-    }
-
-    private static List<Occupant> union(List<Occupant> some, Stream<Occupant> more) {
-        Set<String> seen = new HashSet<>();
-        return Stream.concat(some.stream(), more).filter(each -> seen.add(each.uid())).toList();
     }
 }

@@ -2,6 +2,11 @@ package dev.holdfast.guard.room;
 
 import dev.holdfast.fit.Occupant;
 import dev.holdfast.view.Schedulers;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,93 +16,113 @@ import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The pods of all schedulers that wait for a node, as a watch tells them. Safe for concurrent use.
+ * The pods of all schedulers that wait for a node, as a watch reports them. Their memory is
+ * bounded: beyond the limit, the namespace with the largest backlog loses its oldest pods. Safe for
+ * concurrent use.
  */
 public final class UnboundPods {
-    /** A binding looks at no more of the others' pods. */
-    private static final int MOST_RIVALS = 1000;
+    /** Limits the sum of all sizes, which is enough for about 2,000 usual pods. */
+    static final int MAX_TOTAL_SIZE = 3_000_000;
+
+    /** A larger pod is not kept. */
+    static final int MAX_POD_SIZE = 30_000;
+
+    private static final int MAX_ARRIVALS = 64;
 
     private final Schedulers schedulers;
     private final ClearedRoom cleared;
-    private final Map<String, Own> ours = new HashMap<>();
-    private final SequencedMap<String, Occupant> others = new LinkedHashMap<>();
+    private final InstantSource time;
+    private final SequencedMap<String, Pending> byKey = new LinkedHashMap<>();
+    private final Map<String, Integer> sizeByNamespace = new HashMap<>();
+    private final Deque<Pending> arrivals = new ArrayDeque<>();
+    private int totalSize;
 
     /**
-     * How many pods of other schedulers have stopped waiting. The watch does not tell their nodes.
+     * A pod that waits for a node.
+     *
+     * @param since when the pod appeared, or when its scheduler last reported another result
+     * @param size the characters of all its fields. Tenants choose how long labels and affinities
+     *     are, so a count of pods would bound nothing
      */
-    private long departures;
-
-    /** How many of {@link #others} have found no node. They all move when room comes free. */
-    private int queued;
-
-    /** {@link #departures} when the last of those left. */
-    private long lastReleased;
-
-    /**
-     * @param departures the count when it began to wait
-     * @param refused whether its last binding was refused for a lack of room
-     */
-    private record Own(Occupant pod, long departures, boolean refused) {}
+    record Pending(Occupant pod, Instant since, int size) {
+        String namespace() {
+            return pod.pod().namespace();
+        }
+    }
 
     /**
      * @param cleared is told of each change
      */
-    public UnboundPods(Schedulers schedulers, ClearedRoom cleared) {
+    public UnboundPods(Schedulers schedulers, ClearedRoom cleared, InstantSource time) {
         this.schedulers = schedulers;
         this.cleared = cleared;
+        this.time = time;
     }
 
     /** Takes note of a pod without a node that is new or has changed. */
-    public synchronized void put(Occupant now) {
-        String key = now.pod().key();
-        boolean waits = now.pod().isPending() && now.attempt() != Occupant.Attempt.GATED;
-        Optional<Occupant> before = find(key, now.uid());
-        if (before.isEmpty() || !waits) {
+    public synchronized void put(Occupant pod) {
+        String key = pod.pod().key();
+        int size = pod.toString().length();
+        if (!pod.pod().isPending()
+                || pod.attempt() == Occupant.Attempt.GATED
+                || size > MAX_POD_SIZE) {
             remove(key);
-        }
-        if (!waits) {
             return;
         }
-        if (isOurs(now)) {
-            ours.compute(
-                    key,
-                    (_, old) ->
-                            old == null
-                                    ? new Own(now, departures, false)
-                                    : new Own(
-                                            now,
-                                            old.departures,
-                                            old.refused && !isUnschedulableAgain(old.pod, now)));
-        } else {
-            if (isQueued(others.put(key, now))) {
-                queued--;
-            }
-            if (isQueued(now)) {
-                queued++;
+        Optional<Pending> before = find(key, pod.uid());
+        Instant since =
+                before.filter(old -> hasSameResult(old.pod, pod))
+                        .map(Pending::since)
+                        .orElseGet(time::instant);
+        Pending pending = new Pending(pod, since, size);
+        if (before.isEmpty()) {
+            remove(key);
+            noteArrival(pending);
+        }
+        byKey.putLast(key, pending);
+        addSize(pending.namespace(), size - before.map(Pending::size).orElse(0));
+        cleared.changed(before.map(Pending::pod), pod, isOurs(pod));
+        while (totalSize > MAX_TOTAL_SIZE) {
+            remove(oldestOfLargestBacklog());
+        }
+    }
+
+    private static boolean hasSameResult(Occupant before, Occupant now) {
+        return before.attempt() == now.attempt()
+                && before.pod().unschedulable().equals(now.pod().unschedulable());
+    }
+
+    private void noteArrival(Pending pending) {
+        if (!isOurs(pending.pod) && pending.pod.attempt() == Occupant.Attempt.NONE) {
+            arrivals.addLast(pending);
+            if (arrivals.size() > MAX_ARRIVALS) {
+                arrivals.removeFirst();
             }
         }
-        cleared.changed(before, now, isOurs(now));
     }
 
-    private static boolean isQueued(@Nullable Occupant pod) {
-        return pod != null && pod.attempt() == Occupant.Attempt.UNSCHEDULABLE;
+    private void addSize(String namespace, int size) {
+        totalSize += size;
+        sizeByNamespace.merge(namespace, size, Integer::sum);
+        sizeByNamespace.remove(namespace, 0);
     }
 
-    private static boolean isUnschedulableAgain(Occupant before, Occupant now) {
-        return now.attempt() == Occupant.Attempt.UNSCHEDULABLE && before.attempt() != now.attempt();
+    private String oldestOfLargestBacklog() {
+        String namespace =
+                Collections.max(sizeByNamespace.entrySet(), Map.Entry.comparingByValue()).getKey();
+        return byKey.entrySet().stream()
+                .filter(entry -> entry.getValue().namespace().equals(namespace))
+                .findFirst()
+                .orElseThrow()
+                .getKey();
     }
 
     /** Takes note that the pod {@code namespace/name} is bound or gone. */
     public synchronized void remove(String key) {
-        find(key, "").ifPresent(cleared::left);
-        ours.remove(key);
-        @Nullable Occupant other = others.remove(key);
-        if (other != null) {
-            departures++;
-        }
-        if (isQueued(other)) {
-            queued--;
-            lastReleased = departures;
+        @Nullable Pending removed = byKey.remove(key);
+        if (removed != null) {
+            addSize(removed.namespace(), -removed.size);
+            cleared.left(removed.pod);
         }
     }
 
@@ -106,37 +131,22 @@ public final class UnboundPods {
     }
 
     /** An empty uid stands for any. */
-    synchronized Optional<Occupant> find(String key, String uid) {
-        return Optional.ofNullable(ours.get(key))
-                .map(Own::pod)
-                .or(() -> Optional.ofNullable(others.get(key)))
-                .filter(pod -> uid.isEmpty() || pod.uid().equals(uid));
+    synchronized Optional<Pending> find(String key, String uid) {
+        return Optional.ofNullable(byKey.get(key))
+                .filter(pending -> uid.isEmpty() || pending.pod.uid().equals(uid));
+    }
+
+    synchronized List<Pending> all() {
+        return List.copyOf(byKey.values());
     }
 
     /**
-     * Whether a pod of ours and one of others were unbound at the same time, and one of the two has
-     * waited. New pods on both sides are too common to cost a list each. A pod is not refused twice
-     * in a row: by then its kube-scheduler knows the node, and may count better.
+     * Returns the newest pods of other schedulers that appeared after a time, bound since or not.
      */
-    synchronized boolean isContested(String key) {
-        @Nullable Own own = ours.get(key);
-        if (own == null || own.refused) {
-            return false;
-        }
-        boolean waited =
-                own.pod.attempt() != Occupant.Attempt.NONE
-                        || own.pod.pod().reservedNode().isPresent();
-        return waited
-                ? !others.isEmpty() || departures > own.departures
-                : queued > 0 || lastReleased > own.departures;
-    }
-
-    synchronized void refused(String key) {
-        ours.computeIfPresent(key, (_, own) -> new Own(own.pod, own.departures, true));
-    }
-
-    /** The newest pods of other schedulers. */
-    synchronized List<Occupant> rivals() {
-        return others.sequencedValues().reversed().stream().limit(MOST_RIVALS).toList();
+    synchronized List<Occupant> arrivedAfter(Instant start) {
+        return arrivals.stream()
+                .filter(each -> each.since.isAfter(start))
+                .map(Pending::pod)
+                .toList();
     }
 }

@@ -35,7 +35,7 @@ final class SharedNodesTest implements SharedNodes.Pods {
     private final List<Occupant> bound = new ArrayList<>();
     private final Map<String, Occupant> stored = new HashMap<>();
     private final ClearedRoom cleared = new ClearedRoom(() -> now, () -> {});
-    private final UnboundPods unbound = new UnboundPods(Schedulers.of("ours"), cleared);
+    private final UnboundPods unbound = new UnboundPods(Schedulers.of("ours"), cleared, () -> now);
     private final SharedNodes nodes =
             new SharedNodes(unbound, cleared, this, () -> now, this::sleep);
     private Runnable meanwhile = () -> {};
@@ -49,7 +49,7 @@ final class SharedNodesTest implements SharedNodes.Pods {
     }
 
     @Override
-    public List<Occupant> on(String node) throws IOException {
+    public List<Occupant> on(String node, boolean cached) throws IOException {
         lists++;
         if (away) {
             throw new IOException("connection refused");
@@ -59,14 +59,16 @@ final class SharedNodesTest implements SharedNodes.Pods {
 
     private void sleep(Duration time) {
         slept = slept.plus(time);
+        now = now.plus(time);
         meanwhile.run();
     }
 
-    private static Occupant pod(String name, long cores, int priority, String... ports) {
+    private Occupant pod(String name, long cores, int priority, String... ports) {
         PodState pod =
                 PodState.pending("ns", name)
                         .with(its -> {
                             its.uid = name;
+                            its.created = now.getEpochSecond();
                             its.scheduler = name.startsWith("db") ? "ours" : "theirs";
                             its.needs =
                                     new PodNeeds(
@@ -82,12 +84,12 @@ final class SharedNodesTest implements SharedNodes.Pods {
                                             List.of(),
                                             Set.of(ports));
                         });
-        return new Occupant(pod, false, 0, Occupant.Attempt.NONE);
+        return new Occupant(pod, false, 0, 0, Occupant.Attempt.NONE);
     }
 
     private Occupant victim() {
         return new Occupant(
-                pod("victim", 8, 0).pod(), true, now.getEpochSecond(), Occupant.Attempt.NONE);
+                pod("victim", 8, 0).pod(), true, now.getEpochSecond(), 0, Occupant.Attempt.NONE);
     }
 
     private Occupant unschedulable(Occupant pod, String... nominated) {
@@ -98,7 +100,8 @@ final class SharedNodesTest implements SharedNodes.Pods {
                                 .with(its -> its.unschedulable = "0/1 nodes are available"),
                         false,
                         0,
-                        Occupant.Attempt.UNSCHEDULABLE));
+                        0,
+                        Occupant.Attempt.NO_ROOM));
         return pod;
     }
 
@@ -112,7 +115,8 @@ final class SharedNodesTest implements SharedNodes.Pods {
     }
 
     private void bind(Occupant pod) {
-        bound.add(pod);
+        meanwhile = () -> {};
+        bound.add(new Occupant(pod.pod(), false, 0, now.getEpochSecond(), Occupant.Attempt.NONE));
         unbound.remove(pod.pod().key());
     }
 
@@ -246,7 +250,7 @@ final class SharedNodesTest implements SharedNodes.Pods {
         meanwhile = () -> bind(web);
 
         assertThat(ask(db)).contains(ReasonCode.ROOM_TAKEN);
-        assertThat(slept).isPositive().isLessThan(SharedNodes.YIELD);
+        assertThat(slept).isPositive().isLessThan(Competition.MAX_YIELD);
         assertThat(ask(db)).isEmpty();
     }
 
@@ -280,24 +284,192 @@ final class SharedNodesTest implements SharedNodes.Pods {
     }
 
     @ParameterizedTest
-    @CsvSource({"6, 0", "7, 1", "17, 0"})
-    void oursWaitsASecondAndOnlyForAPodThatWantsItsRoom(long cores, long seconds) {
+    @CsvSource({"8, 0", "15, 1500", "17, 0"})
+    void waitsOnlyForAPodThatNeedsTheSameRoom(long cores, long millis) {
         unschedulable(pod("web", cores, 0));
 
-        assertThat(ask(unschedulable(pod("db", 10, 0)))).isEmpty();
-        assertThat(slept).hasSeconds(seconds);
+        assertThat(ask(created(pod("db", 2, 0)))).isEmpty();
+        assertThat(slept).hasMillis(millis);
     }
 
     @Test
-    void otherBindingsCostNoRequest() {
-        assertThat(ask(unschedulable(pod("db-alone", 10, 0)))).isEmpty();
-        Occupant web = unschedulable(unschedulable(created(pod("web", 1, 0))));
-        assertThat(ask(web)).isEmpty();
-        bind(web);
-        Occupant db = created(pod("db-new", 10, 0));
-        bind(created(pod("web-bound", 1, 0)));
-        created(pod("web-new", 1, 0));
-        assertThat(ask(db)).isEmpty();
+    void refusesANewPodWhoseRoomAnotherNewPodHasTaken() {
+        Occupant web = created(pod("web", 10, 0));
+        meanwhile = () -> bind(web);
+
+        assertThat(ask(created(pod("db", 10, 0)))).contains(ReasonCode.ROOM_TAKEN);
+    }
+
+    @Test
+    void yieldsTheLastRoomToAPodThatIsCreatedAMomentLater() {
+        meanwhile =
+                () -> {
+                    if (slept.toMillis() >= 250) {
+                        bind(created(pod("web", 10, 0)));
+                    }
+                };
+
+        assertThat(ask(created(pod("db", 10, 0)))).contains(ReasonCode.ROOM_TAKEN);
+        assertThat(slept).isEqualTo(Competition.QUIET.plusMillis(250));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 0, 1", "10, 1500, 2"})
+    void aStreamOfNewPodsDelaysOnlyABindingThatLeavesLittleRoom(
+            long cores, long millis, int reads) {
+        meanwhile = () -> unbound.remove(created(pod("web", 1, 0)).pod().key());
+        meanwhile.run();
+
+        assertThat(ask(created(pod("db", cores, 0)))).isEmpty();
+        assertThat(slept).hasMillis(millis);
+        assertThat(lists).isEqualTo(reads);
+    }
+
+    private static Occupant after(Occupant.Attempt attempt, Occupant pod) {
+        return new Occupant(pod.pod(), false, 0, 0, attempt);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "NONE, 5, NONE, true",
+        "NONE, 70, NONE, false",
+        "GATED, 5, NONE, false",
+        "NO_ROOM, 9000, NONE, true",
+        "NO_NODE, 5, NONE, false",
+        "NO_NODE, 9000, NO_NODE, true",
+        "REJECTED, 5, NONE, false",
+        "REJECTED, 5, REJECTED, true",
+        "REJECTED, 70, NO_ROOM, false"
+    })
+    void waitsOnlyForAPodThatItsSchedulerMayBindNow(
+            Occupant.Attempt theirs, long age, Occupant.Attempt ours, boolean waits) {
+        created(after(theirs, pod("web", 15, 0)));
+        now = now.plusSeconds(age);
+
+        assertThat(ask(created(after(ours, pod("db", 2, 0))))).isEmpty();
+        assertThat(slept.isPositive()).isEqualTo(waits);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"dedicated, false", "node.kubernetes.io/unschedulable, true"})
+    void waitsForNoPodThatATaintKeepsAwayForGood(String taint, boolean waits) {
+        NodeState tainted =
+                new NodeState(
+                        "n",
+                        Map.of(),
+                        true,
+                        0,
+                        true,
+                        List.of(new NodeState.Taint(taint, "", "NoSchedule")),
+                        NODE.allocatable(),
+                        List.of());
+        unschedulable(pod("web", 15, 0));
+        created(pod("db", 2, 0));
+
+        assertThat(nodes.refusal(new SharedNodes.Binding("ns", "db", "", tainted, true))).isEmpty();
+        assertThat(slept.isPositive()).isEqualTo(waits);
+    }
+
+    @Test
+    void anOlderPodWhoseBindingIsAtAnotherInstanceGoesFirst() {
+        Occupant older = created(pod("db-0", 8, 0));
+        bind(pod("web", 8, 0));
+        meanwhile =
+                () -> {
+                    if (slept.toSeconds() >= 2) {
+                        bind(older);
+                    }
+                };
+
+        assertThat(ask(created(pod("db-1", 8, 0)))).contains(ReasonCode.ROOM_TAKEN);
+        assertThat(slept).hasSeconds(2);
+    }
+
+    @Test
+    void theOlderPodDoesNotWaitForTheYounger() {
+        created(pod("db-1", 8, 0));
+        bind(pod("web", 8, 0));
+
+        assertThat(ask(created(pod("db-0", 8, 0)))).isEmpty();
+        assertThat(slept).isEqualTo(Competition.QUIET);
+    }
+
+    @Test
+    void anOlderPodThatIsNeverBoundCostsOneRetry() {
+        unschedulable(pod("db-0", 8, 0));
+        Occupant younger = created(pod("db-1", 8, 0));
+        bind(pod("web-1", 1, 0));
+        assertThat(ask(younger)).contains(ReasonCode.ROOM_TAKEN);
+
+        bind(pod("web-2", 1, 0));
+        assertThat(ask(created(after(Occupant.Attempt.FAILED, younger)))).isEmpty();
+    }
+
+    @Test
+    void refusesAgainIfAFurtherPodHasTakenTheRoom() {
+        Occupant db = created(pod("db", 10, 0));
+        bind(pod("web-1", 10, 0));
+        assertThat(ask(db)).contains(ReasonCode.ROOM_TAKEN);
+
+        bound.clear();
+        bind(pod("web-2", 10, 0));
+        assertThat(ask(db)).contains(ReasonCode.ROOM_TAKEN);
+    }
+
+    @Test
+    void trustsTheSchedulersCountOfPodsThatWereBoundEarlier() {
+        bind(pod("web", 10, 0));
+        now = now.plusSeconds(5);
+
+        assertThat(ask(created(pod("db", 10, 0)))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "NONE, 5, 599, true",
+        "NONE, 5, 600, false",
+        "NONE, 6, 1, false",
+        "GATED, 5, 1, false"
+    })
+    void aNominatedPodOfAnotherSchedulerCountsOnItsNode(
+            Occupant.Attempt attempt, int priority, long seconds, boolean reserved) {
+        created(
+                new Occupant(
+                        pod("web", 10, 5).pod().reservedOn(Optional.of("n")),
+                        false,
+                        0,
+                        0,
+                        attempt));
+        pass(Duration.ofSeconds(seconds));
+        Occupant db = pod("db", 10, priority);
+
+        ClusterView view = ClusterView.EMPTY.apply(new Change.NodePut(NODE));
+        assertThat(nodes.closedTo(view, () -> Optional.of(db), Set.of()).contains("n"))
+                .isEqualTo(reserved);
+        assertThat(ask(db))
+                .isEqualTo(reserved ? Optional.of(ReasonCode.ROOM_CLEARED) : Optional.empty());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1", "20000", "40000"})
+    void aTenantsBacklogIsBoundedAndDisplacesNoPodOfAnotherNamespace(int length) {
+        created(pod("web", 1, 0));
+        Map<String, String> labels = Map.of("text", "x".repeat(length));
+
+        for (int i = 0; i < 5000; i++) {
+            PodState pod = PodState.pending("tenant", "p" + i).with(its -> its.labels = labels);
+            created(new Occupant(pod, false, 0, 0, Occupant.Attempt.NONE));
+        }
+
+        assertThat(unbound.all()).hasSizeLessThan(UnboundPods.MAX_TOTAL_SIZE / (length + 500));
+        assertThat(unbound.find("ns/web", "")).isPresent();
+        assertThat(unbound.find("tenant/p4999", "").isPresent())
+                .isEqualTo(length < UnboundPods.MAX_POD_SIZE);
+    }
+
+    @Test
+    void aBindingOfAnotherSchedulerToAnUnreservedNodeCostsNoRequest() {
+        assertThat(ask(created(pod("web", 1, 0)))).isEmpty();
 
         assertThat(lists).isZero();
     }
@@ -308,6 +480,7 @@ final class SharedNodesTest implements SharedNodes.Pods {
         away = true;
 
         assertThat(ask(pod("web", 10, 0))).isEmpty();
-        assertThat(lists).isOne();
+        assertThat(ask(pod("db", 10, 5))).isEmpty();
+        assertThat(lists).isEqualTo(2);
     }
 }

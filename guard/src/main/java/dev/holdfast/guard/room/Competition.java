@@ -1,0 +1,188 @@
+package dev.holdfast.guard.room;
+
+import dev.holdfast.fit.Occupant;
+import dev.holdfast.guard.room.UnboundPods.Pending;
+import dev.holdfast.view.NodeState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * What one binding of Holdfast's scheduler must wait for, judged by one list of its node's pods.
+ *
+ * <p>Holdfast does not see which node another scheduler has chosen until that pod is bound. So
+ * where the pods would not fit together, Holdfast's binding goes last.
+ */
+final class Competition {
+    /** The longest wait for the pods of other schedulers. */
+    static final Duration MAX_YIELD = Duration.ofMillis(1500);
+
+    /** The longest wait in all. Older pods of Holdfast's scheduler may have to yield first. */
+    static final Duration MAX_WAIT = MAX_YIELD.plusSeconds(1);
+
+    /** Controllers create the replacements of a drain with shorter pauses than this. */
+    static final Duration QUIET = Duration.ofMillis(300);
+
+    /** After this time without news, a pod's scheduler is assumed not to work on it. */
+    static final Duration ACTIVE = Duration.ofMinutes(1);
+
+    /** Covers timestamps in whole seconds, and the clocks of several API servers. */
+    private static final long CLOCK_TOLERANCE_SECONDS = 2;
+
+    private static final Comparator<Occupant> BY_AGE =
+            Comparator.<Occupant>comparingLong(each -> each.pod().created())
+                    .thenComparing(Occupant::uid);
+
+    private final UnboundPods unbound;
+    private final Occupant pod;
+    private final NodeState node;
+    private final NodeSnapshot snapshot;
+    private final Instant start;
+    private final boolean yields;
+    private final List<Occupant> awaitedPods;
+    private final boolean awaitsQuiet;
+
+    /**
+     * @param start when the binding arrived
+     */
+    Competition(UnboundPods unbound, Occupant pod, NodeSnapshot snapshot, Instant start) {
+        this.unbound = unbound;
+        this.pod = pod;
+        this.node = snapshot.node();
+        this.snapshot = snapshot;
+        this.start = start;
+        this.yields = snapshot.takenAt().isBefore(start.plus(MAX_YIELD));
+
+        List<Occupant> competing = competingPods();
+        List<Occupant> worstCase = NodeSnapshot.union(snapshot.pods(), competing.stream());
+        boolean fitsNow = pod.fits(node, snapshot.pods());
+        boolean fitsAtWorst = pod.fits(node, worstCase);
+        this.awaitedPods = fitsNow && !fitsAtWorst ? competing : List.of();
+        this.awaitsQuiet = fitsNow && yields && (!fitsAtWorst || takesRoomOfLaterPods(worstCase));
+    }
+
+    NodeSnapshot snapshot() {
+        return snapshot;
+    }
+
+    /**
+     * Returns the UIDs of the pods that other schedulers have bound to the node since this pod was
+     * created. Holdfast's scheduler has counted all other pods of the node itself.
+     */
+    List<String> newlyBoundPods() {
+        long since = pod.pod().created() - CLOCK_TOLERANCE_SECONDS;
+        return snapshot.pods().stream()
+                .filter(other -> !unbound.isOurs(other) && other.boundAt() >= since)
+                .map(Occupant::uid)
+                .sorted()
+                .toList();
+    }
+
+    /** Whether pods without a node may still take the room that this pod needs. */
+    boolean isUndecided() {
+        return !awaitedPods.isEmpty();
+    }
+
+    /** Whether the binding must wait, and then be judged by a new snapshot. */
+    boolean needsAnotherSnapshot() {
+        Instant then = snapshot.takenAt();
+        return then.isBefore(deadline()) && (isUndecided() || expectsMorePods(then));
+    }
+
+    /** Whether it is too early for that snapshot. This reads only the watch. */
+    boolean mustWait(Instant now) {
+        return now.isBefore(deadline())
+                && (expectsMorePods(now) || awaitedPods.stream().anyMatch(this::isStillPending));
+    }
+
+    private Instant deadline() {
+        return start.plus(yields ? MAX_YIELD : MAX_WAIT);
+    }
+
+    private boolean expectsMorePods(Instant now) {
+        Instant quietSince = now.minus(QUIET);
+        return awaitsQuiet
+                && (start.isAfter(quietSince)
+                        || unbound.arrivedAfter(quietSince).stream().anyMatch(this::isFeasible));
+    }
+
+    private boolean isStillPending(Occupant other) {
+        return unbound.find(other.pod().key(), other.uid())
+                .filter(this::mayBeBoundSoon)
+                .isPresent();
+    }
+
+    /**
+     * Once another scheduler has taken room, Holdfast's own pods compete for the rest. Their
+     * bindings may be at different instances, so all instances let the older pod go first.
+     */
+    private List<Occupant> competingPods() {
+        boolean roomWasTaken = !newlyBoundPods().isEmpty();
+        return snapshot.pending().stream()
+                .filter(other ->
+                        unbound.isOurs(other.pod())
+                                ? roomWasTaken && BY_AGE.compare(other.pod(), pod) < 0
+                                : yields)
+                .filter(this::mayBeBoundSoon)
+                .map(Pending::pod)
+                .filter(this::isFeasible)
+                .toList();
+    }
+
+    private boolean mayBeBoundSoon(Pending pending) {
+        Occupant other = pending.pod();
+        if (unbound.isOurs(other)
+                && other.attempt() != Occupant.Attempt.NONE
+                && pending.since().isAfter(start)) {
+            // Its attempt is over, and the next one counts this pod.
+            return false;
+        }
+        boolean active = pending.since().plus(ACTIVE).isAfter(start);
+        // The change that has ended this pod's wait may end the other pod's, too.
+        boolean clusterHasChanged = pod.attempt().isUnschedulable();
+        return switch (other.attempt()) {
+            case NONE, FAILED ->
+                    other.pod().reservedNode().map(node.name()::equals).orElse(true) && active;
+            case NO_ROOM -> true;
+            case NO_NODE -> clusterHasChanged;
+            case REJECTED -> clusterHasChanged && active;
+            case GATED -> false;
+        };
+    }
+
+    private boolean isFeasible(Occupant other) {
+        return !(snapshot.isReservedFor(pod) && other.priority() < pod.priority())
+                && other.mayUse(node)
+                && other.fits(node, snapshot.pods());
+    }
+
+    /**
+     * Whether this pod takes room that the next one or two pods would need. They do not exist yet,
+     * so this pod, the node's pods and the latest new pods serve as examples.
+     */
+    private boolean takesRoomOfLaterPods(List<Occupant> podsOnNode) {
+        Set<Map<String, Long>> tried = new HashSet<>();
+        return Stream.of(
+                        List.of(pod), snapshot.pods(), unbound.arrivedAfter(start.minus(MAX_YIELD)))
+                .flatMap(List::stream)
+                .filter(example ->
+                        example.mayUse(node) && tried.add(example.pod().needs().requests()))
+                .anyMatch(example ->
+                        takesRoomOf(example, podsOnNode)
+                                || takesRoomOf(example, plus(podsOnNode, example)));
+    }
+
+    private boolean takesRoomOf(Occupant other, List<Occupant> podsOnNode) {
+        return !other.requestsFit(node, plus(podsOnNode, pod))
+                && other.requestsFit(node, podsOnNode);
+    }
+
+    private static List<Occupant> plus(List<Occupant> pods, Occupant more) {
+        return Stream.concat(pods.stream(), Stream.of(more)).toList();
+    }
+}
