@@ -8,7 +8,7 @@ metadata:
   namespace: holdfast
   labels:
     app.kubernetes.io/name: holdfast
-    app.kubernetes.io/version: "0.5.0"
+    app.kubernetes.io/version: "0.6.0"
 spec:
   podSelector:
     matchLabels:
@@ -30,7 +30,7 @@ metadata:
   namespace: holdfast
   labels:
     app.kubernetes.io/name: holdfast
-    app.kubernetes.io/version: "0.5.0"
+    app.kubernetes.io/version: "0.6.0"
 spec:
   hard: {pods: "100"}
   scopeSelector:
@@ -46,7 +46,7 @@ metadata:
   namespace: holdfast
   labels:
     app.kubernetes.io/name: holdfast
-    app.kubernetes.io/version: "0.5.0"
+    app.kubernetes.io/version: "0.6.0"
 spec:
   maxUnavailable: 1
   unhealthyPodEvictionPolicy: AlwaysAllow
@@ -63,7 +63,7 @@ metadata:
   namespace: holdfast
   labels:
     app.kubernetes.io/name: holdfast
-    app.kubernetes.io/version: "0.5.0"
+    app.kubernetes.io/version: "0.6.0"
 
 ---
 # Source: holdfast/templates/configuration.yaml
@@ -74,7 +74,7 @@ metadata:
   namespace: holdfast
   labels:
     app.kubernetes.io/name: holdfast
-    app.kubernetes.io/version: "0.5.0"
+    app.kubernetes.io/version: "0.6.0"
   # Argo CD then removes it only when the next version is healthy.
   annotations: {argocd.argoproj.io/sync-options: PruneLast=true}
 data:
@@ -105,7 +105,7 @@ metadata:
   namespace: holdfast
   labels:
     app.kubernetes.io/name: holdfast
-    app.kubernetes.io/version: "0.5.0"
+    app.kubernetes.io/version: "0.6.0"
   # Argo CD then removes it only when the next version is healthy.
   annotations: {argocd.argoproj.io/sync-options: PruneLast=true}
 data:
@@ -158,7 +158,7 @@ metadata:
   name: holdfast
   labels:
     app.kubernetes.io/name: holdfast
-    app.kubernetes.io/version: "0.5.0"
+    app.kubernetes.io/version: "0.6.0"
 rules:
 # The view: read at the start, then watched.
 - apiGroups: [""]
@@ -168,7 +168,7 @@ rules:
   resources: [statefulsets]
   verbs: [get, list, watch]
 - apiGroups: [storage.k8s.io]
-  resources: [storageclasses, csinodes]
+  resources: [storageclasses, csinodes, csidrivers]
   verbs: [get, list, watch]
 - apiGroups: [holdfast.dev]
   resources: [dataplacementpolicies, datareports]
@@ -298,7 +298,7 @@ metadata:
   name: holdfast
   labels:
     app.kubernetes.io/name: holdfast
-    app.kubernetes.io/version: "0.5.0"
+    app.kubernetes.io/version: "0.6.0"
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: holdfast}
 subjects: [{kind: ServiceAccount, name: holdfast, namespace: holdfast}]
 
@@ -311,7 +311,7 @@ metadata:
   name: holdfast-scheduler
   labels:
     app.kubernetes.io/name: holdfast
-    app.kubernetes.io/version: "0.5.0"
+    app.kubernetes.io/version: "0.6.0"
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: "system:kube-scheduler"}
 subjects: [{kind: ServiceAccount, name: holdfast, namespace: holdfast}]
 
@@ -323,7 +323,7 @@ metadata:
   name: holdfast-scheduler-volumes
   labels:
     app.kubernetes.io/name: holdfast
-    app.kubernetes.io/version: "0.5.0"
+    app.kubernetes.io/version: "0.6.0"
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: "system:volume-scheduler"}
 subjects: [{kind: ServiceAccount, name: holdfast, namespace: holdfast}]
 
@@ -336,7 +336,7 @@ metadata:
   namespace: holdfast
   labels:
     app.kubernetes.io/name: holdfast
-    app.kubernetes.io/version: "0.5.0"
+    app.kubernetes.io/version: "0.6.0"
 rules:
 # Whether a rollout is under way, and the version of kube-scheduler.
 - apiGroups: [apps]
@@ -378,7 +378,7 @@ metadata:
   namespace: kube-node-lease
   labels:
     app.kubernetes.io/name: holdfast
-    app.kubernetes.io/version: "0.5.0"
+    app.kubernetes.io/version: "0.6.0"
 rules:
 - apiGroups: [coordination.k8s.io]
   resources: [leases]
@@ -393,7 +393,7 @@ metadata:
   namespace: holdfast
   labels:
     app.kubernetes.io/name: holdfast
-    app.kubernetes.io/version: "0.5.0"
+    app.kubernetes.io/version: "0.6.0"
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: holdfast}
 subjects: [{kind: ServiceAccount, name: holdfast, namespace: holdfast}]
 
@@ -406,7 +406,7 @@ metadata:
   namespace: kube-node-lease
   labels:
     app.kubernetes.io/name: holdfast
-    app.kubernetes.io/version: "0.5.0"
+    app.kubernetes.io/version: "0.6.0"
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: holdfast-node-leases}
 subjects: [{kind: ServiceAccount, name: holdfast, namespace: holdfast}]
 
@@ -420,7 +420,7 @@ metadata:
   namespace: kube-system
   labels:
     app.kubernetes.io/name: holdfast
-    app.kubernetes.io/version: "0.5.0"
+    app.kubernetes.io/version: "0.6.0"
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: extension-apiserver-authentication-reader}
 subjects: [{kind: ServiceAccount, name: holdfast, namespace: holdfast}]
 
@@ -433,7 +433,7 @@ metadata:
   namespace: holdfast
   labels:
     app.kubernetes.io/name: holdfast
-    app.kubernetes.io/version: "0.5.0"
+    app.kubernetes.io/version: "0.6.0"
     app.kubernetes.io/component: calls
 spec:
   selector:
@@ -452,7 +452,7 @@ metadata:
   namespace: holdfast
   labels:
     app.kubernetes.io/name: holdfast
-    app.kubernetes.io/version: "0.5.0"
+    app.kubernetes.io/version: "0.6.0"
     app.kubernetes.io/component: metrics
 spec:
   selector:
@@ -476,7 +476,7 @@ metadata:
   namespace: holdfast
   labels:
     app.kubernetes.io/name: holdfast
-    app.kubernetes.io/version: "0.5.0"
+    app.kubernetes.io/version: "0.6.0"
 spec:
   replicas: 2
   selector:
@@ -488,7 +488,7 @@ spec:
     metadata:
       labels:
         app.kubernetes.io/name: holdfast
-        app.kubernetes.io/version: "0.5.0"
+        app.kubernetes.io/version: "0.6.0"
         app.kubernetes.io/component: server
       annotations:
         # Both programs read their configuration once.
@@ -534,7 +534,7 @@ spec:
           tolerationSeconds: 5
       containers:
       - name: holdfast
-        image: "holdfast:0.5.0"
+        image: "holdfast:0.6.0"
         imagePullPolicy: IfNotPresent
         args:
         - serve
@@ -640,7 +640,7 @@ metadata:
   annotations: {admissions.enforcer/disabled: "true"}
   labels:
     app.kubernetes.io/name: holdfast
-    app.kubernetes.io/version: "0.5.0"
+    app.kubernetes.io/version: "0.6.0"
 
 ---
 # Source: holdfast/templates/webhooks.yaml
@@ -651,4 +651,4 @@ metadata:
   annotations: {admissions.enforcer/disabled: "true"}
   labels:
     app.kubernetes.io/name: holdfast
-    app.kubernetes.io/version: "0.5.0"
+    app.kubernetes.io/version: "0.6.0"

@@ -22,7 +22,7 @@ rules:
   resources: [statefulsets]
   verbs: [get, list, watch]
 - apiGroups: [storage.k8s.io]
-  resources: [storageclasses, csinodes]
+  resources: [storageclasses, csinodes, csidrivers]
   verbs: [get, list, watch]
 - apiGroups: [holdfast.dev]
   resources: [dataplacementpolicies, datareports]

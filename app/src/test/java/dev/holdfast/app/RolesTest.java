@@ -44,6 +44,7 @@ final class RolesTest {
                                 "apps/statefulsets",
                                 "storage.k8s.io/storageclasses",
                                 "storage.k8s.io/csinodes",
+                                "storage.k8s.io/csidrivers",
                                 "holdfast.dev/dataplacementpolicies",
                                 "holdfast.dev/datareports"));
         StorageProfiles.builtIn()

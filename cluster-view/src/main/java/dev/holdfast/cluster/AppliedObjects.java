@@ -148,6 +148,7 @@ public final class AppliedObjects implements ObjectSink {
         if (own.isEmpty()) {
             fact.filter(it ->
                             it instanceof ObservedObject.OfVolume
+                                    || it instanceof ObservedObject.OfCsiDriver
                                     || it instanceof ObservedObject.OfNamespace)
                     .ifPresent(it -> new ViewAssembly(List.of(), own::add).put(id, it));
             (id.type().equals("PersistentVolume")
@@ -226,6 +227,7 @@ public final class AppliedObjects implements ObjectSink {
                     ObservedObject.OfStorage _,
                     ObservedObject.OfNamespace _,
                     ObservedObject.OfDrivers _,
+                    ObservedObject.OfCsiDriver _,
                     ObservedObject.OfDrains _,
                     ObservedObject.OfListed _,
                     ObservedObject.OfOther _ ->

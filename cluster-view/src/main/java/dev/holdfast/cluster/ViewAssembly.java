@@ -59,6 +59,8 @@ public final class ViewAssembly {
         switch (fact) {
             case ObservedObject.OfNode node -> nodes.put(node);
             case ObservedObject.OfDrivers(var names) -> nodes.putDrivers(id.name(), names);
+            case ObservedObject.OfCsiDriver(boolean attachRequired) ->
+                    putDriver(id.name(), attachRequired);
             case ObservedObject.OfPod(var pod) -> {
                 systems.see(pod);
                 if (!pod.equals(view.pod(pod.namespace(), pod.name()))) {
@@ -160,6 +162,7 @@ public final class ViewAssembly {
         switch (id.type()) {
             case "Node" -> nodes.remove(id.name());
             case ObjectReader.CSI_NODE -> nodes.putDrivers(id.name(), null);
+            case ObjectReader.CSI_DRIVER -> putDriver(id.name(), false);
             case "Pod" -> {
                 if (view.pod(id.namespace(), id.name()) != null) {
                     apply(new Change.PodGone(id.namespace(), id.name()));
@@ -258,6 +261,12 @@ public final class ViewAssembly {
      */
     public Set<ObjectId> ask(Dump.Options options, Set<ObjectId> before) {
         return StorageAnswers.askAgain(options, this, before);
+    }
+
+    private void putDriver(String name, boolean attachRequired) {
+        if (view.requiresAttachment(name) != attachRequired) {
+            apply(new Change.DriverPut(name, attachRequired));
+        }
     }
 
     private void apply(Change change) {

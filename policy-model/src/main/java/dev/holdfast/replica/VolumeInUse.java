@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.holdfast.view.AccessModes;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.ListedFact;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.StorageClassState;
@@ -91,8 +92,12 @@ public record VolumeInUse(String claim, PodState user, NodeState node, boolean a
      * A driver's name is only a guess, and no guess may put the replicas of a database on one node.
      */
     private static Stream<PodState> tied(ClusterView view, PodState pod, DataVolume data) {
+        @Nullable VolumeState volume = data.volume();
         return others(view, pod, data)
-                .filter(other -> data.isListed() || !areReplicas(view, pod, other));
+                .filter(other ->
+                        data.isListed()
+                                || (volume != null && isAttached(view, volume.driver(), volume))
+                                || !areReplicas(view, pod, other));
     }
 
     private static boolean areReplicas(ClusterView view, PodState pod, PodState other) {
@@ -155,7 +160,22 @@ public record VolumeInUse(String claim, PodState user, NodeState node, boolean a
                                 .map(view::storageClass)
                                 .map(StorageClassState::provisioner)
                                 .orElse("");
-        return access == AccessModes.ONE_NODE && !isSharedFileSystem(driver);
+        return access == AccessModes.ONE_NODE
+                && (isAttached(view, driver, volume) || !isSharedFileSystem(driver));
+    }
+
+    /**
+     * Kubernetes attaches a ReadWriteOnce volume to one node, even if it is a shared file system.
+     * The opposite proves nothing, because local disks need no attachment either.
+     */
+    private static boolean isAttached(
+            ClusterView view, String driver, @Nullable VolumeState volume) {
+        return view.requiresAttachment(driver)
+                || (volume != null
+                        && view.listed()
+                                .about(ListedFact.Attachment.class, volume.name())
+                                .findAny()
+                                .isPresent());
     }
 
     /** Whether the name of a driver says that many nodes can mount its volumes. */

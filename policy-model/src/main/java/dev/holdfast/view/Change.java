@@ -39,6 +39,9 @@ public sealed interface Change {
     /** What a storage system says about itself is new or has changed. */
     record StorageSystemPut(StorageSystemState system) implements Change {}
 
+    /** A CSIDriver was added, changed or removed. One that is gone requires no attachment. */
+    record DriverPut(String name, boolean attachRequired) implements Change {}
+
     /** A StorageClass is gone. */
     record StorageClassGone(String name) implements Change {}
 

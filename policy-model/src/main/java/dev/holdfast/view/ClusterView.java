@@ -351,6 +351,11 @@ public final class ClusterView {
         return !parts.storageClasses.isEmpty();
     }
 
+    /** Whether a CSIDriver of this name was read, and has {@code attachRequired: true}. */
+    public boolean requiresAttachment(String driver) {
+        return parts.attachingDrivers.get(driver) != null;
+    }
+
     /** A StorageClass, or null. */
     public @Nullable StorageClassState storageClass(String name) {
         return parts.storageClasses.get(name);

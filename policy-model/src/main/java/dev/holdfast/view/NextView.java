@@ -56,6 +56,7 @@ final class NextView {
 
     BoundPods bound = BoundPods.NONE;
     LocalitySwitches locality = LocalitySwitches.NONE;
+    PersistentMap<String, String> attachingDrivers = PersistentMap.empty();
     Set<String> aliases = Set.of();
     ListedFacts listed = ListedFacts.NONE;
 
@@ -87,6 +88,7 @@ final class NextView {
         waiting = before.waiting;
         bound = before.bound;
         locality = before.locality;
+        attachingDrivers = before.attachingDrivers;
         aliases = before.aliases;
         listed = before.listed;
         idleClaims = before.idleClaims;
@@ -217,6 +219,11 @@ final class NextView {
                                     ? protections.with(namespace, enforcement.get())
                                     : protections.without(namespace);
             case Change.ListedPut(var more) -> listed = listed.plus(more);
+            case Change.DriverPut(String name, boolean attachRequired) ->
+                    attachingDrivers =
+                            attachRequired
+                                    ? attachingDrivers.with(name, name)
+                                    : attachingDrivers.without(name);
             case Change.AliasesPut(var names) -> aliases = Set.copyOf(names);
             case Change.LocalityPut put -> locality = locality.with(put, pods);
             case Change.HalfRead(String namespace, boolean half) ->

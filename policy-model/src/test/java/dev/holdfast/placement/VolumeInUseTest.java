@@ -11,6 +11,7 @@ import dev.holdfast.testkit.Answers;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.AccessModes;
 import dev.holdfast.view.Change;
+import dev.holdfast.view.ListedFact;
 import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.VolumeState;
@@ -172,6 +173,32 @@ final class VolumeInUseTest {
     void onlyAVolumeThatAttachesToOneNodeCounts(String driver, String modes, int nodes) {
         servedBy(driver, modes);
         assertThat(inUseOn()).hasSize(nodes);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "rook-ceph.cephfs.csi.ceph.com, true, ReadWriteOnce, 1",
+        "rook-ceph.cephfs.csi.ceph.com, true, ReadWriteMany, 0",
+        "rook-ceph.cephfs.csi.ceph.com, false, ReadWriteOnce, 0",
+        "topolvm.io, false, ReadWriteOnce, 1"
+    })
+    void aCsiDriverThatRequiresAttachmentBeatsItsName(
+            String driver, boolean attachRequired, String modes, int nodes) {
+        servedBy(driver, modes);
+        cluster.put(new Change.DriverPut(driver, attachRequired));
+
+        assertThat(inUseOn()).hasSize(nodes);
+    }
+
+    @Test
+    void aVolumeAttachmentBeatsTheDriversName() {
+        servedBy("nfs.example", "ReadWriteOnce");
+        String volume = requireNonNull(cluster.view().claim("ns", CLAIM)).volume().orElseThrow();
+        cluster.put(
+                new Change.ListedPut(
+                        List.of(new ListedFact.Attachment(volume, "c1", "nfs.example", true))));
+
+        assertThat(inUseOn()).containsExactly("c1");
     }
 
     private void servedBy(String driver, String modes) {

@@ -25,7 +25,8 @@ final class AffectedNamespaces {
         switch (change) {
             case Change.NodePut _, Change.NodeGone _, Change.StorageSystemPut _ -> nodes = true;
             // Which claims it makes volumes for is not kept, and it hardly ever changes.
-            case Change.StorageClassPut _, Change.StorageClassGone _ -> nodes = true;
+            case Change.StorageClassPut _, Change.StorageClassGone _, Change.DriverPut _ ->
+                    nodes = true;
             case Change.ClaimPut(var claim) -> namespaces.add(claim.namespace());
             case Change.ClaimGone(String namespace, _) -> namespaces.add(namespace);
             case Change.PolicyPut(var policy) -> namespaces.add(policy.namespace());

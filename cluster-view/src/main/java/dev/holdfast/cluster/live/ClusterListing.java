@@ -189,6 +189,7 @@ public record ClusterListing(Dump read, Map<String, String> refused, List<String
                     .filter(each -> !each.namespaced())
                     .forEach(each -> list(each, "", refused::put));
             list(Kinds.CSI_NODE, "", (_, _) -> {});
+            list(Kinds.CSI_DRIVER, "", (_, _) -> {});
             list(Kinds.NAMESPACE, "", (_, _) -> {});
             Kinds.ONLY_LISTED.forEach(each -> list(each, "", (_, _) -> {}));
             Set<String> needed = new TreeSet<>();

@@ -216,13 +216,14 @@ public final class CommandView implements AutoCloseable {
     }
 
     /**
-     * As {@link ClusterListing#refused}. Answers do without CSINodes and a storage system's
-     * settings.
+     * As {@link ClusterListing#refused}. Answers do without CSINodes, CSIDrivers and a storage
+     * system's settings.
      */
     public Map<String, String> refused() {
         Map<String, String> refused = new TreeMap<>();
         sources.forEach((resource, source) -> {
             if (!resource.equals(Kinds.CSI_NODE)
+                    && !resource.equals(Kinds.CSI_DRIVER)
                     && options.profiles().stream()
                             .flatMap(profile -> profile.settings().stream())
                             .noneMatch(resource::equals)) {

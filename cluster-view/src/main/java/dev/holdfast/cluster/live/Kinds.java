@@ -37,12 +37,15 @@ public final class Kinds {
     static final ApiResource CSI_NODE =
             new ApiResource("storage.k8s.io", "v1", "csinodes", "CSINode", false);
 
+    /** CSIDrivers. Without the permission to list them, their names tell whether they attach. */
+    static final ApiResource CSI_DRIVER =
+            new ApiResource("storage.k8s.io", "v1", "csidrivers", "CSIDriver", false);
+
     /** Only the commands list these, if they may. */
     static final List<ApiResource> ONLY_LISTED =
             List.of(
                     new ApiResource(
                             "storage.k8s.io", "v1", "volumeattachments", "VolumeAttachment", false),
-                    new ApiResource("storage.k8s.io", "v1", "csidrivers", "CSIDriver", false),
                     new ApiResource(
                             "storage.k8s.io",
                             "v1",

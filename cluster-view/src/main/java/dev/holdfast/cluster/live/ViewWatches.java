@@ -42,6 +42,7 @@ final class ViewWatches {
     private final FirstLists lists = new FirstLists();
     private final ResourceWatch labels;
     private final ResourceWatch drivers;
+    private final ResourceWatch csiDrivers;
     private final WatchedNamespaces namespaces;
     private volatile List<ResourceWatch> sources = List.of();
     private volatile List<RestSource> rest = List.of();
@@ -83,6 +84,7 @@ final class ViewWatches {
         }
         Kinds.EVERYWHERE.forEach(resource -> everywhere.add(queued(resource)));
         this.drivers = queued(Kinds.CSI_NODE);
+        this.csiDrivers = queued(Kinds.CSI_DRIVER);
         this.namespaces = new WatchedNamespaces(options, assembly, this::watch, lists, refused);
     }
 
@@ -207,6 +209,7 @@ final class ViewWatches {
             all.add(labels);
         }
         all.add(drivers);
+        all.add(csiDrivers);
         all.addAll(copies.sources());
         if (reports != null) {
             all.add(reports);
@@ -252,7 +255,10 @@ final class ViewWatches {
             boolean optional =
                     (problem != null && copies.contains(source))
                             || namespaces.isOnlyNeeded(source)
-                            || ((source == reports || source == labels || source == drivers)
+                            || ((source == reports
+                                            || source == labels
+                                            || source == drivers
+                                            || source == csiDrivers)
                                     && source.isForbidden());
             if (!source.isListed() && !optional) {
                 return source.place() + " are not listed yet" + because(problem);

@@ -28,7 +28,7 @@ public final class ListedFactReader {
         return switch (id.type()) {
             case "VolumeAttachment.storage.k8s.io" -> attachment(root);
             case "CSIStorageCapacity.storage.k8s.io" -> capacity(root);
-            case "CSIDriver.storage.k8s.io" ->
+            case ObjectReader.CSI_DRIVER ->
                     root.at("spec").at("storageCapacity").flag()
                             ? Optional.of(new ListedFact.TrackedDriver(id.name()))
                             : Optional.empty();

@@ -26,6 +26,9 @@ public final class ObjectReader {
     /** {@link ObjectId#type()} of a CSINode. */
     public static final String CSI_NODE = "CSINode.storage.k8s.io";
 
+    /** {@link ObjectId#type()} of a CSIDriver. */
+    public static final String CSI_DRIVER = "CSIDriver.storage.k8s.io";
+
     /** Fields that no reader looks at. They are more than half of a dump, and are skipped there. */
     public static final UnreadFields UNREAD =
             UnreadFields.of(
@@ -121,6 +124,11 @@ Pod.status.conditions lastProbeTime observedGeneration
                                     NodeReader.read(root), NodeReader.changed(root)));
             case "Namespace" -> NamespaceReader.forQuestions(root);
             case CSI_NODE -> Optional.of(new ObservedObject.OfDrivers(NodeReader.drivers(root)));
+            // The API server fills the field in. A dump of 0.5.0 lacks it, which proves nothing.
+            case CSI_DRIVER ->
+                    Optional.of(
+                            new ObservedObject.OfCsiDriver(
+                                    root.at("spec").at("attachRequired").flag()));
             case "Pod" -> Optional.of(new ObservedObject.OfPod(pod(root)));
             case "PersistentVolumeClaim" ->
                     Optional.of(new ObservedObject.OfClaim(ClaimReader.read(root)));

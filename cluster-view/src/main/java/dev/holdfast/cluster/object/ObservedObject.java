@@ -27,6 +27,9 @@ public sealed interface ObservedObject {
     /** A storage.k8s.io/v1 CSINode, which has the name of its Node. */
     record OfDrivers(Set<String> names) implements ObservedObject {}
 
+    /** A storage.k8s.io/v1 CSIDriver. */
+    record OfCsiDriver(boolean attachRequired) implements ObservedObject {}
+
     /** A core/v1 Pod. */
     record OfPod(PodState pod) implements ObservedObject {}
 

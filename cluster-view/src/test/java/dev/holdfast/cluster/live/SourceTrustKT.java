@@ -46,6 +46,7 @@ class SourceTrustKT {
                     "statefulsets",
                     "storageclasses",
                     "csinodes",
+                    "csidrivers",
                     "dataplacementpolicies",
                     "volumes",
                     "replicas",
@@ -108,6 +109,19 @@ class SourceTrustKT {
             grantAllBut("");
             await(() -> listed(live, namespace, "longhorn"), "fresh copies again");
             await(() -> state(live, "replicas.longhorn.io").problem().isEmpty(), "no problem");
+        }
+    }
+
+    @Test
+    void followsWhetherACsiDriverAttachesItsVolumes() {
+        grantAllBut("");
+        try (LiveView live = watch(Duration.ofSeconds(30), Duration.ofMinutes(5))) {
+            apply(
+                    "apiVersion: storage.k8s.io/v1\nkind: CSIDriver\nmetadata: {name: nfs.example}\nspec: {}\n");
+            await(() -> live.view().requiresAttachment("nfs.example"), "the default of the field");
+
+            cluster.kubectl("delete", "csidriver", "nfs.example").orThrow();
+            await(() -> !live.view().requiresAttachment("nfs.example"), "the driver is gone");
         }
     }
 
