@@ -222,6 +222,8 @@ final class Scenarios {
                         trial -> {
                             trial.cordon("a", "b", "c");
                             trial.queue(deployment("web", 2).cores(8));
+                            // A claim can take 15 s to be bound, and the barrier lasts 30 s.
+                            trial.addVolumes(List.of("shop", "blog"));
 
                             trial.bindTogether(
                                     trial.hasHoldfast() ? 4 : 2,

@@ -104,7 +104,7 @@ final class Trial implements AutoCloseable {
     }
 
     void create(Workload workload) {
-        workload.claims().stream().filter(claims::add).forEach(this::addVolume);
+        addVolumes(workload.claims());
         if (mode.compareTo(Mode.Warn) >= 0
                 && workload.kind == Workload.Kind.Deployment
                 && !workload.claim.isEmpty()) {
@@ -115,6 +115,11 @@ final class Trial implements AutoCloseable {
                                     .replace("Enforce", mode.name()));
         }
         client.resource(workload.manifest()).inNamespace(namespace).create();
+    }
+
+    /** Creates the claims that do not exist yet, and waits until they are bound. */
+    void addVolumes(List<String> names) {
+        names.stream().filter(claims::add).forEach(this::addVolume);
     }
 
     private void addVolume(String claim) {
