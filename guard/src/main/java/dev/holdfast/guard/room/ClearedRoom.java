@@ -21,7 +21,7 @@ public final class ClearedRoom {
     static final Duration AFTER_VICTIMS = Duration.ofMinutes(1);
 
     /** How long kube-scheduler waits for the volumes of a nominated pod, by default. */
-    static final Duration BIND_TIMEOUT = Duration.ofSeconds(600);
+    static final Duration BIND_TIMEOUT = Duration.ofMinutes(10);
 
     /** By then the other scheduler has seen a pod that was bound. */
     static final Duration SEEN = Duration.ofSeconds(5);
