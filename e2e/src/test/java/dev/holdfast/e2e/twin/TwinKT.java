@@ -83,6 +83,7 @@ final class TwinKT {
             trial.awaitReady("web", 3);
             trial.awaitReady("db", 3);
             assertThat(trial.failedPods()).isEmpty();
+            assertThat(trial.victims()).hasSizeLessThanOrEqualTo(1);
         }
     }
 
