@@ -14,10 +14,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Drains by users who have only the documented roles, or whose credentials expire. */
 @SharedInstallation
@@ -120,17 +120,18 @@ final class DrainAccessKT extends DrainFixture {
         assertThat(listsOfAllNamespaces()).isEqualTo(before);
     }
 
-    /** By resource. Nodes are left out: the installation asks for one of them every few seconds. */
+    /** Counts the drain's lists by resource. The audit log has no other user's requests. */
     private Map<String, Long> listsOfAllNamespaces() {
-        return Pattern.compile(
-                        "apiserver_request_total\\{.*,resource=\"(pods|persistent\\w+|statefulsets|deployments|poddisruptionbudgets|storageclasses|csinodes|data\\w+)\",scope=\"cluster\".*verb=\"LIST\".*} (\\d+)")
-                .matcher(cluster.kubectl("get", "--raw=/metrics").output())
-                .results()
+        return cluster.logs("kube-apiserver")
+                .lines()
+                .filter(line -> line.startsWith("{\"kind\":\"Event\""))
+                .map(line -> JsonMapper.shared().readTree(line).path("objectRef"))
+                .filter(object -> !object.has("namespace"))
                 .collect(
                         Collectors.groupingBy(
-                                line -> line.group(1),
+                                object -> object.path("resource").asString(),
                                 TreeMap::new,
-                                Collectors.summingLong(line -> Long.parseLong(line.group(2)))));
+                                Collectors.counting()));
     }
 
     @Test
