@@ -31,6 +31,9 @@ final class Competition {
     /** After this time without news, a pod's scheduler is assumed not to work on it. */
     static final Duration ACTIVE = Duration.ofMinutes(1);
 
+    /** So many pods of another scheduler may be created and bound while one binding is stored. */
+    private static final int LATER_PODS = 4;
+
     /** Covers timestamps in whole seconds, and the clocks of several API servers. */
     private static final long CLOCK_TOLERANCE_SECONDS = 2;
 
@@ -59,7 +62,12 @@ final class Competition {
         this.yields = snapshot.takenAt().isBefore(start.plus(MAX_YIELD));
 
         List<Occupant> competing = competingPods();
-        List<Occupant> worstCase = NodeSnapshot.union(snapshot.pods(), competing.stream());
+        // The list of the node's pods takes time, and more pods may have been created meanwhile.
+        List<Occupant> worstCase =
+                NodeSnapshot.union(
+                        NodeSnapshot.union(snapshot.pods(), competing.stream()),
+                        unbound.arrivedAfter(snapshot.takenAt()).stream()
+                                .filter(other -> yields && isFeasible(other)));
         boolean fitsNow = pod.fits(node, snapshot.pods());
         boolean fitsAtWorst = pod.fits(node, worstCase);
         this.awaitedPods = fitsNow && !fitsAtWorst ? competing : List.of();
@@ -162,8 +170,8 @@ final class Competition {
     }
 
     /**
-     * Whether this pod takes room that the next one or two pods would need. They do not exist yet,
-     * so this pod, the node's pods and the latest new pods serve as examples.
+     * Whether this pod takes room that the next few pods would need. They do not exist yet, so this
+     * pod, the node's pods and the latest new pods serve as examples.
      */
     private boolean takesRoomOfLaterPods(List<Occupant> podsOnNode) {
         Set<Map<String, Long>> tried = new HashSet<>();
@@ -172,14 +180,18 @@ final class Competition {
                 .flatMap(List::stream)
                 .filter(example ->
                         example.mayUse(node) && tried.add(example.pod().needs().requests()))
-                .anyMatch(example ->
-                        takesRoomOf(example, podsOnNode)
-                                || takesRoomOf(example, plus(podsOnNode, example)));
+                .anyMatch(example -> takesRoomOf(example, podsOnNode));
     }
 
-    private boolean takesRoomOf(Occupant other, List<Occupant> podsOnNode) {
-        return !other.requestsFit(node, plus(podsOnNode, pod))
-                && other.requestsFit(node, podsOnNode);
+    private boolean takesRoomOf(Occupant example, List<Occupant> podsOnNode) {
+        List<Occupant> pods = podsOnNode;
+        for (int i = 0; i < LATER_PODS && example.requestsFit(node, pods); i++) {
+            if (!example.requestsFit(node, plus(pods, pod))) {
+                return true;
+            }
+            pods = plus(pods, example);
+        }
+        return false;
     }
 
     private static List<Occupant> plus(List<Occupant> pods, Occupant more) {

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,6 +40,7 @@ final class SharedNodesTest implements SharedNodes.Pods {
     private final SharedNodes nodes =
             new SharedNodes(unbound, cleared, this, () -> now, this::sleep);
     private Runnable meanwhile = () -> {};
+    private Runnable duringList = () -> {};
     private Duration slept = Duration.ZERO;
     private boolean away;
     private int lists;
@@ -54,7 +56,9 @@ final class SharedNodesTest implements SharedNodes.Pods {
         if (away) {
             throw new IOException("connection refused");
         }
-        return List.copyOf(bound);
+        List<Occupant> listed = List.copyOf(bound);
+        duringList.run();
+        return listed;
     }
 
     private void sleep(Duration time) {
@@ -284,7 +288,7 @@ final class SharedNodesTest implements SharedNodes.Pods {
     }
 
     @ParameterizedTest
-    @CsvSource({"8, 0", "15, 1500", "17, 0"})
+    @CsvSource({"6, 0", "8, 300", "15, 1500", "17, 0"})
     void waitsOnlyForAPodThatNeedsTheSameRoom(long cores, long millis) {
         unschedulable(pod("web", cores, 0));
 
@@ -298,6 +302,26 @@ final class SharedNodesTest implements SharedNodes.Pods {
         meanwhile = () -> bind(web);
 
         assertThat(ask(created(pod("db", 10, 0)))).contains(ReasonCode.ROOM_TAKEN);
+    }
+
+    @Test
+    void yieldsToSeveralLaterPodsThatFillTheNodeTogether() {
+        bound.add(pod("old", 3, 0));
+        meanwhile = () -> IntStream.range(0, 4).forEach(i -> bind(created(pod("web-" + i, 3, 0))));
+
+        assertThat(ask(created(pod("db", 3, 0)))).contains(ReasonCode.ROOM_TAKEN);
+    }
+
+    @Test
+    void countsThePodsThatAreCreatedWhileTheNodeIsListed() {
+        duringList =
+                () -> {
+                    duringList = () -> {};
+                    now = now.plusMillis(100);
+                    IntStream.range(0, 8).forEach(i -> bind(created(pod("web-" + i, 2, 0))));
+                };
+
+        assertThat(ask(created(pod("db", 2, 0)))).contains(ReasonCode.ROOM_TAKEN);
     }
 
     @Test
