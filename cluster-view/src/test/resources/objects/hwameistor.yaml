@@ -22,7 +22,7 @@ apiVersion: hwameistor.io/v1alpha1
 kind: LocalVolumeReplica
 metadata: {name: hw-a-1}
 spec: {volumeName: hw-a, nodeName: $1, requiredCapacityBytes: 4194304}
-status: {state: Ready, synced: true}
+status: {state: Ready, synced: true, haState: {state: Consistent}}
 ---
 apiVersion: hwameistor.io/v1alpha1
 kind: LocalVolumeReplica

@@ -43,18 +43,20 @@ final class RecordedStorageTest {
                     a cordon moves the last copy | block-for-eviction | ^ | # | drain-check n4 | 1 | kubectl cordon n4
                     no node takes the last copy | block-for-eviction | allowScheduling: true | allowScheduling: false | drain n4 --dry-run | 1 | cannot go
                     strict-local is never moved | strict-local | block-if-contains-last-replica | block-for-eviction | drain n1 --dry-run | 1 | another node can attach
-                    peers that are connected | made-linstor-standalone | connected: false | connected: true | drain-check a1 --replace | 0 | may be replaced
+                    peers that are connected | made-linstor-standalone | false, message: StandAlone | true, message: Connected | drain-check a1 --replace | 0 | may be replaced
                     only the writer is cut off | made-linstor-standalone | a1: .connected: false | a1: {connected: true | why db/db-1 | 0 | a1 Current, b1 Unknown
                     no side is in use | made-linstor-standalone | in_use: true | in_use: false | why db/db-1 | 0 | a1 Unknown, b1 Unknown
                     the writer wrote alone, and is offline | made-linstor-standalone | a1, connection_status: ONLINE | a1, connection_status: OFFLINE | why db/db-1 | 0 | a1 Unknown, b1 Unknown
-                    the writer died while connected | made-linstor-standalone | (?s)(a1, connection_status:) ONLINE(.*b1: .connected:) false | $1 OFFLINE$2 true | why db/db-1 | 0 | a1 Unknown, b1 Current
-                    the idle side is destroyed | made-linstor-standalone | ^ | # | drain-check b1 --replace | 0 | may have writes that no other copy has
+                    the writer died while connected | made-linstor-standalone | (?s)(a1, connection_status:) ONLINE(.*b1: .connected:) false, message: StandAlone(.*)StandAlone | $1 OFFLINE$2 true$3Connecting | why db/db-1 | 0 | a1 Unknown, b1 Current
+                    the idle side is destroyed | made-linstor-standalone | ^ | # | drain-check b1 --replace | 1 | may have writes that no other copy has
                     satellites have other names | made-linstor-standalone | name: (..), ([cf][ol][na]) | name: $1.lan, $2 | drain-check a1 --replace | 2 | is Ready, although
                     two of three copies resync | made-linstor-client | (node_name: [bc]1, flags:).*?disk_state: [A-Za-z]+ | $1 [], volumes: [{state: {disk_state: SyncTarget(45%) | drain-check a1 | 1 | under a Ready pod
                     one node does not tell of its disks | disk-lost | (?m)^.*DiskFilesystemChanged.*$ | "" | drain-check n3 --replace | 2 | idle/idle
                     a node whose copy must move goes last | block-for-eviction | ^ | # | drain n1 n2 n4 --dry-run | 0 | n4 goes once its cordon
                     healthy replicas | made-mayastor-without-healthy | state: Online | state: Online, healthy: true | why db/db-1 | 0 | a1 Current, b1 Current
                     a proxy volume | made-portworx-storage-down | ha_level: '3'}, replica_sets | proxy_spec: {endpoint: nfs}}, none | why db/db-1 | 0 | outside the cluster
+                    the delay after a node was deleted | offline-rebuild-attached | ^ | # | drain n3 --dry-run | 1 | replica-replenishment-wait-interval
+                    a stopped replica on a lost disk | offline-rebuild-lost-disk | ^ | # | drain-check n2 --replace | 2 | delete the replica of claim det/d1 on n1
                     """)
     void answer(
             String name,

@@ -4,6 +4,7 @@ import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.cluster.object.ObservedObject;
 import dev.holdfast.cluster.object.StorageFact;
 import dev.holdfast.cluster.storage.CopyIndex;
+import dev.holdfast.cluster.storage.NodeRules;
 import dev.holdfast.cluster.storage.StorageProfile;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.NodeState;
@@ -144,7 +145,9 @@ final class AssembledNodes {
     /** The Node that a storage system means by a name; the name itself where no label says more. */
     String nodeName(StorageProfile profile, String storageName) {
         @Nullable TreeSet<String> labelled = names.get(new Alias(profile.name(), storageName));
-        return labelled == null || labelled.isEmpty() ? storageName : labelled.first();
+        return labelled == null || labelled.isEmpty()
+                ? NodeRules.asNodeName(storageName)
+                : labelled.first();
     }
 
     private void rename(@Nullable NodeState before, @Nullable NodeState after) {

@@ -126,7 +126,8 @@ final class AssembledSystems {
                 facts(profile, StorageFact.Does.class)
                         .map(StorageFact.Does::habit)
                         .collect(Collectors.toSet()),
-                profile.rebuilds().map(StorageProfile.Rebuilds::advice));
+                profile.rebuilds().map(StorageProfile.Rebuilds::advice),
+                profile.rebuilds().flatMap(StorageProfile.Rebuilds::delay));
     }
 
     private Optional<StorageSystemState.Budgets> budgets(StorageProfile profile) {

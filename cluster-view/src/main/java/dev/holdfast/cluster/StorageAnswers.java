@@ -183,7 +183,7 @@ final class StorageAnswers {
         answers.forEach((source, answered) -> {
             StorageProfile profile = profile(source).orElseThrow();
             for (RestRequests.Request request : profile.rest().orElseThrow().requests()) {
-                if (!answered.containsKey(request.name())) {
+                if (!request.optional() && !answered.containsKey(request.name())) {
                     warnings.accept(
                             new DumpFinding(
                                     files.getOrDefault(source, ""),

@@ -66,7 +66,7 @@ final class NeededDatabasesTest {
                                 ? view.facts("ns")
                                         .with(
                                                 new DatabaseFacts.Signs(
-                                                        Map.of("k-0", down), Map.of()))
+                                                        Map.of("k-0", down), Map.of(), Map.of()))
                                 : view.facts("ns");
                     }
                 };

@@ -1,6 +1,5 @@
 package dev.holdfast.eviction;
 
-import dev.holdfast.reason.Remedy;
 import dev.holdfast.reason.RiskRemedy;
 import dev.holdfast.view.AcceptedRisks;
 import dev.holdfast.view.ClusterView;
@@ -8,6 +7,7 @@ import dev.holdfast.view.NamedPlaces;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -45,6 +45,15 @@ public final class AcceptedPauses {
                                 && accepted.lossWithNode().contains(pod.name())));
     }
 
+    /**
+     * Whether somebody accepts that a member is down: with an option, an annotation or an
+     * exemption.
+     */
+    public static boolean mayBeDown(ClusterView view, PodState member, Instant now) {
+        return view.facts(member.namespace()).accepted().pause().contains(member.name())
+                || Exemption.holdsFor(member, now);
+    }
+
     /** Whether a role has one copy of its data, and the pause of all its members is accepted. */
     public static boolean areAccepted(ClusterView view, PolicyMembers policy, String role) {
         Set<String> accepted = view.facts(policy.policy().namespace()).accepted().pause();
@@ -70,7 +79,7 @@ public final class AcceptedPauses {
      * How to accept the pause of a pod. Its operator may recreate a workload, so its resource comes
      * first.
      */
-    public static Remedy remedy(ClusterView view, PodState pod) {
+    public static RiskRemedy.AcceptPause remedy(ClusterView view, PodState pod) {
         Map<String, String> resources = view.facts(pod.namespace()).accepted().resources();
         String object =
                 view.policiesOf(pod).stream()

@@ -2,6 +2,7 @@ package dev.holdfast.eviction;
 
 import dev.holdfast.policy.Replication;
 import dev.holdfast.reason.Remedy;
+import dev.holdfast.reason.StorageRemedy;
 import dev.holdfast.replica.ClaimOwner;
 import dev.holdfast.replica.GroupBuilder;
 import dev.holdfast.replica.MemberHistory;
@@ -203,6 +204,7 @@ final class DownMembers {
                             .<Remedy>map(node -> new Remedy.UncordonFor(names, node))
                             .or(() -> MoveRemedies.newClaimsFor(context.view(), pods))
                             .or(() -> onlyClaims(pods))
+                            .or(() -> faultedVolumes(pods))
                             .orElse(
                                     new Remedy.WaitForMembers(
                                             names,
@@ -220,6 +222,18 @@ final class DownMembers {
             case PARKED -> new Remedy.Unpark(pods.getFirst().namespace(), names);
             case TOO_FEW -> new Remedy.AddMembers(absentMembers());
         };
+    }
+
+    private Optional<Remedy> faultedVolumes(List<PodState> down) {
+        List<String> names =
+                down.stream()
+                        .filter(pod -> VolumeRepair.hasFaulted(context.view(), pod))
+                        .map(PodState::name)
+                        .sorted()
+                        .toList();
+        return names.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new StorageRemedy.RestoreVolumes(names));
     }
 
     /** Nobody may be going to make the pod of a member that only a claim tells of. */

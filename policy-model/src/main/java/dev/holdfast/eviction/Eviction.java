@@ -45,6 +45,16 @@ public final class Eviction {
         return of(view, pod, now, Back.AFTER_EVICTION);
     }
 
+    /**
+     * Predicts the guard's answer to a drain: {@link #ofDrain}, with the pod's exemption applied.
+     */
+    public static EvictionAnswer withExemption(ClusterView view, PodState pod, Instant now) {
+        EvictionAnswer answer = ofDrain(view, pod, now);
+        return Exemption.holdsFor(pod, now) && Unread.about(view, pod).isEmpty()
+                ? Exemption.overruling(answer)
+                : answer;
+    }
+
     private static EvictionAnswer of(ClusterView view, PodState pod, Instant now, Back back) {
         ClusterView then = view.at(now);
         EvictionAnswer own =

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  */
 public record EvictionAnswer(
         EvictionResult result, List<Reason> reasons, List<String> outages, List<String> losses) {
-    static final EvictionAnswer ALLOWED =
+    public static final EvictionAnswer ALLOWED =
             new EvictionAnswer(EvictionResult.ALLOWED, List.of(), List.of());
 
     public EvictionAnswer {
@@ -35,6 +35,11 @@ public record EvictionAnswer(
     /** Without losses. */
     public EvictionAnswer(EvictionResult result, List<Reason> reasons, List<String> outages) {
         this(result, reasons, outages, List.of());
+    }
+
+    /** Returns a yes that names what is lost with the pods. */
+    public static EvictionAnswer warning(List<String> losses) {
+        return new EvictionAnswer(EvictionResult.ALLOWED, List.of(), List.of(), losses);
     }
 
     static EvictionAnswer unknown(String message, List<Remedy> remedies) {
@@ -101,7 +106,7 @@ public record EvictionAnswer(
     }
 
     /** The same for many, in one pass. */
-    static EvictionAnswer ofAll(List<EvictionAnswer> all) {
+    public static EvictionAnswer ofAll(List<EvictionAnswer> all) {
         EvictionAnswer worst =
                 all.stream().max(Comparator.comparingInt(EvictionAnswer::weight)).orElse(ALLOWED);
         return new EvictionAnswer(

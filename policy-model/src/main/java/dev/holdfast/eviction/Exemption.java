@@ -39,7 +39,7 @@ public record Exemption(Optional<Instant> until, String reason) {
     }
 
     /** Whether a pod has one that holds. */
-    public static boolean holdsFor(PodState pod, Instant now) {
+    static boolean holdsFor(PodState pod, Instant now) {
         return of(pod.annotations())
                 .filter(exemption -> exemption.fault(now).isEmpty())
                 .isPresent();
@@ -49,7 +49,7 @@ public record Exemption(Optional<Instant> until, String reason) {
      * A command's answer about an exempted pod. It overrules the reasons that offer an exemption,
      * and none that loses data does.
      */
-    public static EvictionAnswer overruling(EvictionAnswer answer) {
+    static EvictionAnswer overruling(EvictionAnswer answer) {
         List<Reason> left = new ArrayList<>();
         List<String> outages = new ArrayList<>(answer.outages());
         for (Reason reason : answer.reasons()) {

@@ -91,7 +91,7 @@ record GroupState(
 
     /** A new member is neither named as down nor waited for. */
     private static List<PodState> counting(RoleContext context, Collection<PodState> pods) {
-        return pods.stream().filter(pod -> !context.isNew(pod)).toList();
+        return pods.stream().filter(pod -> !context.holdsNothing(pod)).toList();
     }
 
     /** Whether a member that serves may stop to, once the copies on the storage node are gone. */

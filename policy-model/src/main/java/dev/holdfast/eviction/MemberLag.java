@@ -103,7 +103,10 @@ public record MemberLag(String member, Kind kind, String text) {
         }
         if (copies instanceof Copies.Listed listed) {
             int current = listed.living(view);
-            long tieBreakers = listed.copies().size() - listed.withData().count();
+            long tieBreakers =
+                    listed.copies().stream()
+                            .filter(copy -> !copy.hasData() && copy.votes())
+                            .count();
             if (current + tieBreakers < listed.wanted()) {
                 return Optional.of(
                         "has a volume with %d of %d current copies"

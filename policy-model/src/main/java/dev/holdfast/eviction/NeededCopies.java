@@ -131,6 +131,8 @@ final class NeededCopies {
                         .filter(host -> !host.equals(node) && listed.runs(view, host))
                         .distinct()
                         .count();
-        return others < DataVolume.needed(promise, listed);
+        return others < DataVolume.needed(promise, listed)
+                || listed.current()
+                        .noneMatch(host -> !host.equals(node) && listed.runs(view, host));
     }
 }

@@ -88,13 +88,9 @@ final class OtherVolumes {
                                     .ifPresent(
                                             needing.computeIfAbsent(node, _ -> new ArrayList<>())
                                                     ::add));
-        } else if (isSilent(volume)) {
+        } else if (volume.isUnlisted()) {
             uncovered(volume).filter(used -> !used.pods.isEmpty()).ifPresent(unlisted::add);
         }
-    }
-
-    private static boolean isSilent(VolumeState volume) {
-        return volume.copies() instanceof VolumeState.Copies.Unknown unknown && unknown.silent();
     }
 
     /** Empty where {@link NeededCopies} has the volume. */
@@ -197,7 +193,11 @@ final class OtherVolumes {
                 NeededCopies.isContradicted(view, Volume.DEFAULT, listed, used::pods);
         boolean certain =
                 !contradicted
-                        && atBest < DataVolume.needed(Volume.DEFAULT, listed)
+                        && (atBest < DataVolume.needed(Volume.DEFAULT, listed)
+                                || elsewhere.stream()
+                                        .noneMatch(copy ->
+                                                copy.serves()
+                                                        || listed.mayHaveCurrent(copy.node())))
                         && !listed.mayHaveCurrent(node);
         String copy =
                 elsewhere.stream().anyMatch(other -> other.state() == Copy.State.Current)

@@ -69,6 +69,13 @@ public final class Rebuild {
             new DeletedData(state).judgeLostCopies(List.of(pod), found);
         }
         doubtReports(now);
+        ClusterView view = state.context().view();
+        if (state.members().stream()
+                .filter(member -> !isIt(member))
+                .flatMap(member -> DataVolume.allOf(view, member).stream())
+                .anyMatch(DataVolume::isListed)) {
+            found.add(WipedCopies.doubt(view));
+        }
         NeededDatabases.notWorking(state.context())
                 .forEach(cause -> unknown(cause.text(), List.of(cause.remedy())));
         if (state.reported().isPresent()) {

@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -31,6 +32,11 @@ final class ReplacedDisks {
     /** By node, the names of the volumes on its disks. */
     private final Map<String, List<String>> local = new HashMap<>();
 
+    /**
+     * The volumes without a pod whose storage system does not say where they are, by their claims.
+     */
+    private final TreeMap<String, VolumeState> unlisted = new TreeMap<>();
+
     /** By their {@link #awaitedNode}. */
     private final Map<String, List<PodState>> waiting = new HashMap<>();
 
@@ -38,6 +44,13 @@ final class ReplacedDisks {
         this.view = view;
         this.volumes = volumes;
         view.forEachVolume(volume -> {
+            @Nullable String claim = view.claimOf(volume.name());
+            if (claim != null
+                    && volume.isUnlisted()
+                    && !volume.isUnused()
+                    && view.usersOf(volume.name()).isEmpty()) {
+                unlisted.put(claim, volume);
+            }
             for (NodeState node : DataVolume.nodesWithDisk(view, DataVolume.placed(view, volume))) {
                 local.computeIfAbsent(node.name(), _ -> new ArrayList<>()).add(volume.name());
             }
@@ -77,6 +90,12 @@ final class ReplacedDisks {
             findings.lose(
                     "copies of volumes are lost, and the storage system must rebuild them before other nodes go");
         }
+        Optional.ofNullable(unlisted.firstEntry())
+                .ifPresent(first ->
+                        findings.unknown(
+                                "the storage system does not say where the copies of claim %s are, so its data may be lost with %s"
+                                        .formatted(first.getKey(), node),
+                                List.of(UnknownRemedies.readStorage(first.getValue()))));
         for (String name : names) {
             VolumeState volume = DataVolume.placed(left, requireNonNull(left.volume(name)));
             @Nullable String claim = left.claimOf(name);
@@ -87,7 +106,14 @@ final class ReplacedDisks {
                         "the copy of claim %s on %s has an unknown state, and may have writes that no other copy has"
                                 .formatted(claim, node));
             }
-            if (claim == null || !DataVolume.liesOnlyOn(left, volume, replaced)) {
+            if (claim == null) {
+                continue;
+            }
+            if (!DataVolume.liesOnlyOn(left, volume, replaced)) {
+                if (volume.copies() instanceof VolumeState.Copies.Listed listed
+                        && listed.withData().anyMatch(node::equals)) {
+                    findings.add(WipedCopies.doubt(left));
+                }
                 continue;
             }
             List<PodState> users = view.usersOf(name);

@@ -93,7 +93,7 @@ public final class StoppedCopies {
     private static boolean isOut(ClusterView view, Listed listed, Copy copy) {
         return copy.state() == Copy.State.Leaving
                 || copy.state() == Copy.State.DiskFailed
-                || copy.state() == Copy.State.Rebuilding
+                || (copy.state() == Copy.State.Rebuilding && !copy.votes())
                 || !listed.runs(view, copy.node());
     }
 }

@@ -4,8 +4,10 @@ import dev.holdfast.reason.NodeClosure;
 import dev.holdfast.reason.Remedy;
 import dev.holdfast.reason.StorageRemedy;
 import dev.holdfast.reason.StorageRemedy.NoRebuild;
+import dev.holdfast.replica.DataVolume;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
+import dev.holdfast.view.PodState;
 import dev.holdfast.view.StorageHabit;
 import dev.holdfast.view.StorageSystemState;
 import dev.holdfast.view.StorageSystemState.Hosts;
@@ -27,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  * have room.
  */
 public record VolumeRepair(ClusterView view, VolumeState volume, Listed listed) {
-    private static final Hosts UNKNOWN = new Hosts("", "", Map.of(), Set.of(), Optional.empty());
+    private static final Hosts UNKNOWN =
+            new Hosts("", "", Map.of(), Set.of(), Optional.empty(), Optional.empty());
 
     /** Empty unless its storage system lists its copies. */
     public static Optional<VolumeRepair> of(ClusterView view, @Nullable VolumeState volume) {
@@ -99,7 +102,49 @@ public record VolumeRepair(ClusterView view, VolumeState volume, Listed listed) 
                         && lost.stream().allMatch(this::takesNothingBack)
                         && !isRebuilding()
                         && targets().findAny().isEmpty();
-        return ofDetached().or(() -> closed ? Optional.of(noTarget(_ -> false)) : Optional.empty());
+        return ofDetached()
+                .or(() -> closed ? Optional.of(noTarget(_ -> false)) : Optional.empty())
+                .or(this::ofLostCopy);
+    }
+
+    /** Finds a lost copy that holds up its own replacement for as long as it is listed. */
+    private Optional<NoRebuild> ofLostCopy() {
+        if (isRebuilding() || listed.living(view) == 0 || listed.living(view) >= listed.wanted()) {
+            return Optional.empty();
+        }
+        for (Copy copy : listed.copies()) {
+            if (view.nodeId(copy.node()) < 0) {
+                return hosts().toRebuildSooner()
+                        .map(setting ->
+                                new StorageRemedy.SkipDelay(
+                                        listed.system(), copy.node(), claim(), setting));
+            }
+            if (copy.state() == Copy.State.DiskFailed && isDetached() && needsNoPod()) {
+                return Optional.of(
+                        new StorageRemedy.DeleteLostCopy(listed.system(), copy.node(), claim()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Whether the storage system attaches the volume by itself, to rebuild a copy. */
+    public boolean attachesToRebuild() {
+        return isRebuilding() || (does(StorageHabit.REBUILDS_DETACHED) && isDue());
+    }
+
+    /** Whether all copies of one of a pod's volumes have failed, on nodes that run. */
+    public static boolean hasFaulted(ClusterView view, PodState pod) {
+        return DataVolume.allOf(view, pod).stream()
+                .flatMap(data -> of(view, data.volume()).stream())
+                .anyMatch(VolumeRepair::isFaulted);
+    }
+
+    private boolean isFaulted() {
+        return listed.copies().stream()
+                .filter(Copy::hasData)
+                .allMatch(copy ->
+                        (copy.state() == Copy.State.Stale || copy.state() == Copy.State.DiskFailed)
+                                && listed.runs(view, copy.node()));
     }
 
     /**
@@ -174,6 +219,12 @@ public record VolumeRepair(ClusterView view, VolumeState volume, Listed listed) 
         }
         return ofWiped()
                 .or(() ->
+                        listed.mayBeAhead()
+                                .findFirst()
+                                .map(host ->
+                                        new StorageRemedy.ChooseCopy(
+                                                listed.system(), host, claim())))
+                .or(() ->
                         listed.withData()
                                 .filter(other ->
                                         !other.equals(node)
@@ -195,7 +246,10 @@ public record VolumeRepair(ClusterView view, VolumeState volume, Listed listed) 
     private boolean isDue() {
         return view.usersOf(volume.name()).isEmpty()
                 && needsNoPod()
-                && listed.serving().count() < listed.wanted()
+                && listed.serving()
+                                .filter(node -> view.nodeId(node) >= 0 || listed.traits().outside())
+                                .count()
+                        < listed.wanted()
                 && listed.living(view) > 0;
     }
 }

@@ -47,7 +47,8 @@ public record WipedNode(String node, long at, boolean back, List<Lost> copies) {
      *
      * @param local whether it is the whole volume, and no storage system lists it
      * @param due whether a rebuild was due when the command began. That one may end before the wipe
-     * @param noticed whether its storage system has since called it lost
+     * @param noticed whether its storage system has since called it lost. That counts only where
+     *     the system does not tell when it filled a copy
      */
     public record Lost(
             String volume, int id, long filled, boolean local, boolean due, boolean noticed) {
@@ -78,6 +79,13 @@ public record WipedNode(String node, long at, boolean back, List<Lost> copies) {
         }
 
         /**
+         * A failed disk can turn Ready again, and its storage system then takes the copy for good.
+         */
+        private boolean mayReturnEmpty(Copy copy) {
+            return copy.past().filled() > 0 && (filled == UNSEEN || filled == copy.past().filled());
+        }
+
+        /**
          * While the command runs. A copy that comes back without a rebuild is still to be wiped.
          */
         private Lost during(Copy copy) {
@@ -86,13 +94,12 @@ public record WipedNode(String node, long at, boolean back, List<Lost> copies) {
                         case Stale, DiskFailed, Leaving -> true;
                         case Rebuilding -> !due;
                         case Unknown, TieBreaker -> noticed;
-                        case Current, Moving ->
-                                noticed && !due && (filled == 0 || filled != copy.past().filled());
+                        case Current, Moving -> noticed && !due && copy.past().filled() == 0;
                     };
             return new Lost(
                     volume,
                     copy.past().id(),
-                    lost ? filled : copy.past().filled(),
+                    lost && copy.past().filled() == 0 ? filled : copy.past().filled(),
                     local,
                     due,
                     lost);
@@ -106,7 +113,7 @@ public record WipedNode(String node, long at, boolean back, List<Lost> copies) {
             if (DataVolume.isEmpty(view, volume)) {
                 return;
             }
-            if (isSilent(volume)) {
+            if (volume.isUnlisted()) {
                 copies.add(Lost.unseen(volume.name()));
             } else {
                 on(view, volume, node).forEach(copy -> copies.add(Lost.of(volume, copy)));
@@ -116,10 +123,6 @@ public record WipedNode(String node, long at, boolean back, List<Lost> copies) {
         return new WipedNode(node, now.getEpochSecond(), false, copies);
     }
 
-    private static boolean isSilent(VolumeState volume) {
-        return volume.copies() instanceof VolumeState.Copies.Unknown unknown && unknown.silent();
-    }
-
     /**
      * A local volume is one copy. It is new with a new claim, and filled when a pod turns Ready on
      * it.
@@ -127,8 +130,7 @@ public record WipedNode(String node, long at, boolean back, List<Lost> copies) {
     private static Stream<Copy> on(ClusterView view, VolumeState volume, String node) {
         if (volume.copies() instanceof Listed listed) {
             return listed.copies().stream()
-                    .filter(copy ->
-                            copy.node().equals(node) && copy.state() != Copy.State.TieBreaker);
+                    .filter(copy -> copy.node().equals(node) && copy.hasData());
         }
         @Nullable String key = view.claimOf(volume.name());
         if (key == null
@@ -154,15 +156,12 @@ public record WipedNode(String node, long at, boolean back, List<Lost> copies) {
                                 0)));
     }
 
-    /**
-     * This record once the node is back. What is current now and was not noticed needs a later
-     * proof.
-     */
+    /** This record once the node is back. A rebuild until now may have ended before the wipe. */
     public WipedNode returned(ClusterView view) {
         if (back) {
             return this;
         }
-        List<Lost> open = copies.stream().filter(lost -> !lost.noticed).toList();
+        List<Lost> open = copies.stream().filter(lost -> !lost.noticed || lost.filled > 0).toList();
         return new WipedNode(
                         node, at, true, new WipedNode(node, at, false, open).seeing(view).copies)
                 .seeing(view);
@@ -197,7 +196,7 @@ public record WipedNode(String node, long at, boolean back, List<Lost> copies) {
                                 Optional.ofNullable(view.volume(lost.volume))
                                         .filter(volume ->
                                                 volume.copies() instanceof Listed
-                                                        || isSilent(volume)
+                                                        || volume.isUnlisted()
                                                         || view.claimOf(lost.volume) != null)
                                         .isPresent())
                         .toList());
@@ -226,7 +225,7 @@ public record WipedNode(String node, long at, boolean back, List<Lost> copies) {
         }
         Stream<Copy> same = there.stream().filter(lost::is);
         return back
-                ? same.filter(copy -> isLost(lost, copy))
+                ? same.filter(copy -> isLost(lost, copy) || lost.mayReturnEmpty(copy))
                         .map(copy -> lost.filled == UNSEEN ? lost.during(copy) : lost)
                 : same.map(lost::during);
     }

@@ -117,7 +117,9 @@ final class InterchangeableNodes {
                 alive++;
             }
         }
-        return alive > DataVolume.needed(promise, listed);
+        return alive > DataVolume.needed(promise, listed)
+                && listed.serving().filter(node -> role.isAlive(role.view().nodeId(node))).count()
+                        > 1;
     }
 
     private void add(int node, Object what) {

@@ -64,7 +64,7 @@ final class NeededMember {
     private static void add(GroupBuilder builder, RoleContext role, PodState member) {
         boolean starts = member.node().isPresent() && member.past() != PodState.Past.WAS_READY;
         builder.addNow(
-                starts && !role.isNew(member)
+                starts && !role.holdsNothing(member)
                         ? member.runningOn(member.node().orElseThrow())
                         : member);
     }

@@ -62,7 +62,8 @@ final class NodeRanking {
                         copies.shareOn(node),
                         copies.share(inRack),
                         copies.share(inRack.or(copy -> sites.shareZone(node, copy))),
-                        leavingRoom.contains(node)),
+                        leavingRoom.contains(node),
+                        copies.unknown().contains(node) && copies.share(copy -> copy == node) == 0),
                 score.weight());
     }
 }

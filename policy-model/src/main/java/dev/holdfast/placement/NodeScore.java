@@ -60,9 +60,11 @@ record NodeScore(double rank, int margin, Crowd crowd, Nearness near, int weight
      * The shares of a pod's volumes that have a current copy so near, or nearer.
      *
      * @param leavesRoom whether most of the pods that follow can then be beside their own copies
+     * @param onlyUnknown whether all copies on the node have an unknown state
      */
-    record Nearness(double onNode, double inRack, double inZone, boolean leavesRoom) {
-        static final Nearness NONE = new Nearness(0, 0, 0, false);
+    record Nearness(
+            double onNode, double inRack, double inZone, boolean leavesRoom, boolean onlyUnknown) {
+        static final Nearness NONE = new Nearness(0, 0, 0, false, false);
     }
 
     NodeScore {
@@ -138,7 +140,7 @@ record NodeScore(double rank, int margin, Crowd crowd, Nearness near, int weight
             return EnumSet.of(Preference.VOLUME_IN_USE);
         }
         if (near.onNode > other.near.onNode) {
-            better.add(Preference.BESIDE_DATA);
+            better.add(near.onlyUnknown ? Preference.BESIDE_UNKNOWN_COPY : Preference.BESIDE_DATA);
         } else if (near.inRack > other.near.inRack) {
             better.add(Preference.DATA_IN_RACK);
         } else if (near.inZone > other.near.inZone) {

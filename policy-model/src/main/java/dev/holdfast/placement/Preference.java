@@ -6,6 +6,8 @@ public enum Preference {
     VOLUME_IN_USE,
     /** More of the pod's volumes have a current copy there. */
     BESIDE_DATA,
+    /** A copy of unknown state is there, which may be current. */
+    BESIDE_UNKNOWN_COPY,
     /** More of them have one in its rack. */
     DATA_IN_RACK,
     /** More of them have one in its zone. */

@@ -95,7 +95,9 @@ public enum ReasonCode {
     /** The annotation that is to park members cannot. */
     PARKING("HF4008", "the member cannot be parked"),
     /** The last copy of some data would be deleted, or a volume would stop. */
-    LAST_COPY("HF4009", "the last copy of some data would go");
+    LAST_COPY("HF4009", "the last copy of some data would go"),
+    /** No node would take the pod that replaces an evicted one, not even after the drain. */
+    STAYS_PENDING("HF4010", "the pod would stay Pending after the drain");
 
     /** Numbers are below this. */
     public static final int NUMBERS = values().length + 1;

@@ -17,17 +17,31 @@ public interface RiskRemedy extends Remedy {
             implements RiskRemedy {
         @Override
         public String action() {
-            return "if %s may be down until its node is back, %s"
-                    .formatted(
-                            pod,
-                            guarded
-                                    ? "accept that permanently (an enforced policy ignores --accept-pause)"
-                                    : "give holdfast drain --accept-pause, or accept that permanently");
+            return "if %s may be down until its node is back, %s".formatted(pod, how());
+        }
+
+        private String how() {
+            return guarded
+                    ? "accept that permanently (an enforced policy ignores --accept-pause)"
+                    : "give holdfast drain --accept-pause, or accept that permanently";
         }
 
         @Override
         public Optional<String> command() {
             return Optional.of(Kubectl.annotate(namespace, object, WellKnown.MAY_PAUSE + "=true"));
+        }
+    }
+
+    /** A pod may stay Pending after a drain. The command is the one that accepts its pause. */
+    record AcceptPending(AcceptPause pause) implements RiskRemedy {
+        @Override
+        public String action() {
+            return "if %s may stay Pending, %s".formatted(pause.pod(), pause.how());
+        }
+
+        @Override
+        public Optional<String> command() {
+            return pause.command();
         }
     }
 

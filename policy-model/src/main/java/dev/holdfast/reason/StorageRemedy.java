@@ -83,6 +83,24 @@ public sealed interface StorageRemedy extends Remedy {
         }
     }
 
+    /** The copies of a volume may differ, and only a person can say which one counts. */
+    record ChooseCopy(String system, String node, String claim) implements StorageRemedy {
+        @Override
+        public String action() {
+            return "the copy of claim %s on %s may have writes that no other copy has; let %s bring the copies in sync, or delete the copy that you do not need there"
+                    .formatted(claim, node, system);
+        }
+    }
+
+    /** No copy of the volumes of some members has the newest data. */
+    record RestoreVolumes(List<String> members) implements StorageRemedy {
+        @Override
+        public String action() {
+            return "all copies of a volume of %s have failed; salvage one in the storage system, or replace the member as the database's manual says"
+                    .formatted(Remedy.names(members));
+        }
+    }
+
     /** What keeps a storage system from rebuilding a copy. */
     sealed interface NoRebuild extends StorageRemedy {
         /** For people, as a clause. */
@@ -103,6 +121,41 @@ public sealed interface StorageRemedy extends Remedy {
         @Override
         public String action() {
             return "start a pod with the claim, or " + setting;
+        }
+    }
+
+    /**
+     * The storage system counts the copy of a detached volume as good although its disk is lost.
+     */
+    record DeleteLostCopy(String system, String node, String claim) implements NoRebuild {
+        @Override
+        public String cause() {
+            return "%s still counts the copy on %s".formatted(system, node);
+        }
+
+        @Override
+        public String action() {
+            return "delete the replica of claim %s on %s in %s, which then rebuilds it"
+                    .formatted(claim, node, system);
+        }
+    }
+
+    /**
+     * The storage system waits for a node that the cluster no longer has.
+     *
+     * @param setting how to shorten the wait, as a clause
+     */
+    record SkipDelay(String system, String node, String claim, String setting)
+            implements NoRebuild {
+        @Override
+        public String cause() {
+            return "%s delays the rebuild in case %s comes back".formatted(system, node);
+        }
+
+        @Override
+        public String action() {
+            return "wait, delete the replica of claim %s on %s in %s, or %s"
+                    .formatted(claim, node, system, setting);
         }
     }
 

@@ -29,17 +29,22 @@ record CopySites(
         int[] found = new int[listed.copies().size()];
         int count = 0;
         for (Copy copy : listed.copies()) {
+            boolean helps = !toAttach || DataVolume.counts(promise, listed, copy);
             boolean counts =
                     switch (copy.state()) {
-                        case Current -> true;
+                        case Current -> helps;
                         // It cannot stand in for a copy that is stopped.
-                        case Moving -> listed.serving().noneMatch(stopped::contains);
-                        case TieBreaker -> toAttach && DataVolume.counts(promise, listed, copy);
-                        case Stale, Rebuilding, Leaving, DiskFailed -> false;
+                        case Moving -> helps && listed.serving().noneMatch(stopped::contains);
+                        case TieBreaker, Rebuilding -> toAttach && helps;
+                        case Stale, Leaving, DiskFailed -> false;
                         case Unknown ->
-                                atBest(
-                                        "%s does not say whether the copy of volume %s on node %s is current"
-                                                .formatted(listed.system(), volume, copy.node()));
+                                (toAttach || copy.hasData())
+                                        && atBest(
+                                                "%s does not say whether the copy of volume %s on node %s is current"
+                                                        .formatted(
+                                                                listed.system(),
+                                                                volume,
+                                                                copy.node()));
                     };
             found[count] =
                     counts && !stopped.contains(copy.node()) ? site(listed, copy.node()) : -1;

@@ -157,18 +157,13 @@ public record DataVolume(
                 : List.of();
     }
 
-    /**
-     * Whether a {@link #placed} volume may have no current copy without the disks of these nodes. A
-     * copy on a node that is not Ready may never come back.
-     */
+    /** Whether a {@link #placed} volume may lose writes with the disks of these nodes. */
     public static boolean liesOnlyOn(
             ClusterView view, VolumeState volume, Predicate<String> nodes) {
         return volume.copies() instanceof Listed listed
                 ? listed.withData().anyMatch(nodes)
                         && !isEmpty(view, volume)
-                        && listed.current()
-                                .filter(nodes.negate())
-                                .noneMatch(host -> listed.runs(view, host))
+                        && !listed.isProvenWithout(view, nodes)
                 : nodesWithDisk(view, volume).stream().map(NodeState::name).anyMatch(nodes);
     }
 
@@ -358,11 +353,15 @@ public record DataVolume(
         return Math.max(1, usable(promise, listed).of(Math.max(1, wanted)));
     }
 
-    /** Whether a copy helps to attach its volume. A tie-breaker only completes a majority. */
+    /**
+     * Whether a copy helps to attach its volume. A vote without the data only completes a majority.
+     */
     public static boolean counts(Volume promise, Listed listed, Copy copy) {
-        return copy.state() == Copy.State.TieBreaker
-                ? usable(promise, listed) == Amount.Word.Majority && needed(promise, listed) > 1
-                : copy.serves();
+        return copy.serves()
+                ? copy.votes() || needed(promise, listed) == 1
+                : copy.votes()
+                        && usable(promise, listed) == Amount.Word.Majority
+                        && needed(promise, listed) > 1;
     }
 
     private static Amount usable(Volume promise, Listed listed) {

@@ -144,8 +144,8 @@ public final class GroupBuilder {
         if (reported != null) {
             return false;
         }
-        if (pod.ready() || !context.joining().mayBeNew(pod)) {
-            return context.isNew(pod);
+        if (pod.ready() || !context.joining().mayBeNew(pod) || context.holdsNothing(pod)) {
+            return context.holdsNothing(pod);
         }
         unknown.add(context.joining().cause());
         if (assume == Assume.WORST) {

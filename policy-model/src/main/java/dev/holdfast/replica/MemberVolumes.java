@@ -132,7 +132,14 @@ final class MemberVolumes {
                 }
             }
         }
-        for (DataVolume each : data) {
+        for (int i = 0; i < data.size(); i++) {
+            DataVolume each = data.get(i);
+            // Copies that are being filled can be a majority, and still need one that has the data.
+            if (each.copies() instanceof VolumeState.Copies.Listed listed
+                    && listed.copies().stream()
+                            .anyMatch(copy -> copy.standing() == VolumeState.Copy.Standing.VOTES)) {
+                volumes = volumes.alsoServing(volumes.living[i]);
+            }
             SiteNeed quorum = quorum(each);
             if (isDoubtful(quorum, pod) && Contradiction.inQuorum(context.view(), each)) {
                 unknown.add(Contradiction.cause(pod, each));

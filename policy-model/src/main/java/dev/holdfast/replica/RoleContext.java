@@ -170,9 +170,11 @@ public final class RoleContext {
                 _ -> StorageQuorum.of(this, system, lost));
     }
 
-    /** Whether a scale-up added a member that was never Ready, so that it does not count. */
-    public boolean isNew(PodState pod) {
-        return !pod.ready() && joining().isNew(pod);
+    /**
+     * Whether a member is down and does not count: it is new, or others have taken its data over.
+     */
+    public boolean holdsNothing(PodState pod) {
+        return !pod.ready() && (joining().isNew(pod) || health().isOut(pod));
     }
 
     /** The role. */

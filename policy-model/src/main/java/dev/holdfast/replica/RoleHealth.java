@@ -1,5 +1,6 @@
 package dev.holdfast.replica;
 
+import dev.holdfast.policy.Replication;
 import dev.holdfast.policy.Uncertainty;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.DatabaseFacts;
@@ -51,6 +52,12 @@ public final class RoleHealth {
         return down.despiteReport() || !isVouchedFor(pod)
                 ? Optional.of(down.because())
                 : Optional.empty();
+    }
+
+    /** Whether the database has given all data of a member that is down to other members. */
+    boolean isOut(PodState pod) {
+        return context.role().replication().sharing() == Replication.By.Any
+                && signs.out().getOrDefault(pod.name(), -1L) == pod.unreadySince();
     }
 
     /** Why the role gets no yes now. */

@@ -89,11 +89,7 @@ final class VolumeTroubles {
                         .filter(copy ->
                                 copy.serves() || copy.state() == VolumeState.Copy.State.Unknown)
                         .count();
-        long votes =
-                serving
-                        + up.stream()
-                                .filter(copy -> copy.state() == VolumeState.Copy.State.TieBreaker)
-                                .count();
+        long votes = serving + up.stream().filter(copy -> copy.votes() && !copy.serves()).count();
         return listed.withData().findAny().isPresent()
                 && (serving == 0 || votes < listed.usable().of(Math.max(1, listed.wanted())));
     }

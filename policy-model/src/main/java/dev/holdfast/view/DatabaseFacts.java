@@ -26,7 +26,7 @@ public record DatabaseFacts(
     /** Of a namespace of which presets know nothing. */
     public static final DatabaseFacts NONE =
             new DatabaseFacts(
-                    new Signs(Map.of(), Map.of()),
+                    new Signs(Map.of(), Map.of(), Map.of()),
                     new Needs(Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), Map.of()),
                     Map.of(),
                     Set.of(),
@@ -44,9 +44,15 @@ public record DatabaseFacts(
      *
      * @param down by the names of the pods
      * @param doubts by policy, and then by the name of a role: why that role gets no yes
+     * @param out the pods that are down and no longer hold data, each with the time since when it
+     *     is not Ready
      */
-    public record Signs(Map<String, Down> down, Map<String, Map<String, Uncertainty>> doubts) {
+    public record Signs(
+            Map<String, Down> down,
+            Map<String, Map<String, Uncertainty>> doubts,
+            Map<String, Long> out) {
         public Signs {
+            out = Map.copyOf(out);
             down = Map.copyOf(down);
             doubts = Map.copyOf(doubts);
         }
@@ -113,6 +119,6 @@ public record DatabaseFacts(
     /** These facts once a member is repaired. */
     public DatabaseFacts withHealthy(String pod) {
         Map<String, Down> down = new HashMap<>(signs.down);
-        return down.remove(pod) == null ? this : with(new Signs(down, signs.doubts));
+        return down.remove(pod) == null ? this : with(new Signs(down, signs.doubts, signs.out));
     }
 }

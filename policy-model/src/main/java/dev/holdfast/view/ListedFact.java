@@ -10,6 +10,9 @@ public sealed interface ListedFact {
     /** The cluster was listed or dumped, so what it lacks of the usual kinds is not there. */
     record Listing() implements ListedFact {}
 
+    /** The user may not read which copies drains have wiped, so no copy is proven to have data. */
+    record WipedCopiesUnread() implements ListedFact {}
+
     /** A VolumeAttachment. */
     record Attachment(String volume, String node, String driver, boolean attached)
             implements ListedFact {}

@@ -38,7 +38,7 @@ public final class ListedFacts {
 
     private static String subject(ListedFact fact) {
         return switch (fact) {
-            case ListedFact.Listing _ -> "";
+            case ListedFact.Listing _, ListedFact.WipedCopiesUnread _ -> "";
             case ListedFact.Attachment it -> it.volume();
             case ListedFact.Capacity it -> it.storageClass();
             case ListedFact.TrackedDriver it -> it.name();

@@ -34,6 +34,7 @@ import java.util.stream.Stream;
  * @param scheduler its schedulerName
  * @param marked it requests {@link WellKnown#MEMBER}
  * @param located it has an annotation that says where it runs, see {@link DomainLabels}
+ * @param batch its restartPolicy is not Always, so it has work that is meant to end
  * @param needs what else kube-scheduler asks of its node
  */
 public record PodState(
@@ -62,6 +63,7 @@ public record PodState(
         String scheduler,
         boolean marked,
         boolean located,
+        boolean batch,
         PodNeeds needs,
         Software software) {
     private static final Pattern ORDINAL = Pattern.compile("[0-9]{1,9}");
@@ -275,6 +277,7 @@ public record PodState(
         public String scheduler = Schedulers.DEFAULT;
         public boolean marked;
         public boolean located;
+        public boolean batch;
         public PodNeeds needs = PodNeeds.NONE;
         public Software software = Software.UNREAD;
 
@@ -308,6 +311,7 @@ public record PodState(
             scheduler = pod.scheduler;
             marked = pod.marked;
             located = pod.located;
+            batch = pod.batch;
             needs = pod.needs;
             software = pod.software;
         }
@@ -339,6 +343,7 @@ public record PodState(
                     scheduler,
                     marked,
                     located,
+                    batch,
                     needs,
                     software);
         }

@@ -60,13 +60,16 @@ public record StorageSystemState(
      * @param prefix how the names of these pods begin
      * @param toRebuildDetached how to switch {@link StorageHabit#REBUILDS_DETACHED} on, as a
      *     clause; absent if it has no such setting
+     * @param toRebuildSooner how to shorten its wait for a failed copy, as a clause; absent if it
+     *     does not wait
      */
     public record Hosts(
             String namespace,
             String prefix,
             Map<String, NodeClosure> closed,
             Set<StorageHabit> habits,
-            Optional<String> toRebuildDetached) {
+            Optional<String> toRebuildDetached,
+            Optional<String> toRebuildSooner) {
         public Hosts {
             closed = Map.copyOf(closed);
             habits = Set.copyOf(habits);

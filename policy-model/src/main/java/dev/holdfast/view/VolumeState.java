@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -72,6 +73,11 @@ public record VolumeState(
     public boolean isUnused() {
         return (copies instanceof Copies.Listed listed && listed.traits().unused())
                 || (copies instanceof Copies.Unknown unknown && unknown.unused());
+    }
+
+    /** Whether its storage system keeps copies on nodes, and does not say on which. */
+    public boolean isUnlisted() {
+        return copies instanceof Copies.Unknown unknown && unknown.silent();
     }
 
     /** The same volume with other copies. */
@@ -146,9 +152,7 @@ public record VolumeState(
 
             /** The names of the nodes with a copy, current or not. */
             public Stream<String> withData() {
-                return copies.stream()
-                        .filter(copy -> copy.state() != Copy.State.TieBreaker)
-                        .map(Copy::node);
+                return copies.stream().filter(Copy::hasData).map(Copy::node);
             }
 
             /** Whether a copy in this state is on a node. */
@@ -175,7 +179,25 @@ public record VolumeState(
 
             /** Whether a copy is on a node whose state is unknown. */
             public boolean mayHaveCurrent(String node) {
-                return has(node, Copy.State.Unknown);
+                return has(node, Copy.State.Unknown) && withData().anyMatch(node::equals);
+            }
+
+            /**
+             * Whether the storage system states that a copy which stays has all the writes of the
+             * copies on some nodes. Only this allows to destroy those copies. A copy on a node that
+             * is not Ready is no proof, because the node may never come back.
+             */
+            public boolean isProvenWithout(ClusterView view, Predicate<String> destroyed) {
+                return !stale()
+                        && mayBeAhead().noneMatch(destroyed)
+                        && current().anyMatch(host -> !destroyed.test(host) && runs(view, host));
+            }
+
+            /** Returns the hosts whose copies may have writes that no other copy has. */
+            public Stream<String> mayBeAhead() {
+                return copies.stream()
+                        .filter(copy -> copy.standing() == Copy.Standing.MAY_BE_AHEAD)
+                        .map(Copy::node);
             }
 
             /**
@@ -260,7 +282,29 @@ public record VolumeState(
      *
      * @param since when it last became current, in seconds since the epoch; 0 when unknown
      */
-    public record Copy(String node, State state, long since, Past past) {
+    public record Copy(String node, State state, long since, Past past, Standing standing) {
+        /** What the connections between the copies of a volume add to the state of one. */
+        public enum Standing {
+            /** The state tells all. */
+            USUAL,
+            /** The copy is being filled, and already counts for the quorum. */
+            VOTES,
+            /**
+             * The copy or tie-breaker does not reach all current copies, so they cannot count on
+             * its vote.
+             */
+            NO_VOTE,
+            /** The host has no data. At best it is a tie-breaker. */
+            DISKLESS,
+            /** The copy may have writes that no other copy has, as after a split brain. */
+            MAY_BE_AHEAD
+        }
+
+        /** Creates a copy whose state tells all. */
+        public Copy(String node, State state, long since, Past past) {
+            this(node, state, since, past, Standing.USUAL);
+        }
+
         /**
          * What tells a copy from an earlier one on its node. Times are in seconds since the epoch,
          * and 0 stands for none.
@@ -285,7 +329,24 @@ public record VolumeState(
 
         /** This copy in another state. */
         public Copy as(State other) {
-            return new Copy(node, other, since, past);
+            return new Copy(node, other, since, past, standing);
+        }
+
+        /** Returns this copy with another standing among its peers. */
+        public Copy with(Standing other) {
+            return new Copy(node, state, since, past, other);
+        }
+
+        /** Whether the host has a disk for the volume, with current data or not. */
+        public boolean hasData() {
+            return state != State.TieBreaker && standing != Standing.DISKLESS;
+        }
+
+        /** Whether this copy is known to count for a majority. */
+        public boolean votes() {
+            return state == State.Rebuilding
+                    ? standing == Standing.VOTES
+                    : (serves() || state == State.TieBreaker) && standing != Standing.NO_VOTE;
         }
 
         /** Whether it has the newest data, and takes writes. */

@@ -13,6 +13,7 @@ import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.Schedulers;
 import dev.holdfast.view.StorkKey;
+import dev.holdfast.view.VolumeState;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -33,6 +34,8 @@ public sealed interface WayHome {
     enum Stays implements WayHome {
         NO_CONTROLLER("it has no controller that starts it on another node"),
         JOB("a Job would lose its work"),
+        BATCH("its restartPolicy is not Always, so it may lose its work"),
+        COPY_COMES("its storage system is bringing the data there"),
         MACHINE("it runs a virtual machine, which KubeVirt can migrate"),
         EPHEMERAL("an ephemeral claim is deleted with it"),
         SHARED("another pod uses its volume"),
@@ -104,6 +107,18 @@ public sealed interface WayHome {
 
     private static Optional<Stays> staysDespiteController(ClusterView view, PodState pod) {
         List<DataVolume> volumes = DataVolume.allOf(view, pod);
+        if (pod.batch()) {
+            return Optional.of(Stays.BATCH);
+        }
+        // Longhorn throws such a copy away when the pod leaves.
+        if (volumes.stream()
+                .anyMatch(data ->
+                        data.copies() instanceof VolumeState.Copies.Listed listed
+                                && listed.has(
+                                        pod.node().orElse(""),
+                                        VolumeState.Copy.State.Rebuilding))) {
+            return Optional.of(Stays.COPY_COMES);
+        }
         if (volumes.stream().anyMatch(data -> data.goesWith(pod))) {
             return Optional.of(Stays.EPHEMERAL);
         }

@@ -142,15 +142,21 @@ public final class WhatIf {
 
     /** The node after {@code kubectl uncordon}. */
     public static NodeState uncordoned(NodeState node) {
+        return uncordoned(
+                node,
+                node.taints().stream()
+                        .filter(taint -> !taint.key().equals(NodeState.Taint.UNSCHEDULABLE))
+                        .toList());
+    }
+
+    static NodeState uncordoned(NodeState node, List<NodeState.Taint> taints) {
         return new NodeState(
                         node.name(),
                         node.labels(),
                         node.ready(),
                         node.notReadySince(),
                         true,
-                        node.taints().stream()
-                                .filter(taint -> !taint.key().equals(NodeState.Taint.UNSCHEDULABLE))
-                                .toList(),
+                        taints,
                         node.allocatable(),
                         node.storageDown())
                 .with(node.missing());

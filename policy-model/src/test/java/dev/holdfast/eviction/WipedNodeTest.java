@@ -74,11 +74,15 @@ final class WipedNodeTest {
         "silent back Current:1:5 Current:1:6, false",
         "Current:1:5 back Current:1:6, false",
         "Stale:0:0 Rebuilding:0:0 Current:0:0 back Current:0:0, false",
-        "Current:1:5 Rebuilding:1:0 Current:1:6 Current:1:6 back Current:1:6, false",
+        "Current:1:5 Rebuilding:1:0 Current:1:6 Current:1:6 back Current:1:6, true",
         "Current:1:5 back Current:2:5, false",
         "Current:0:0 back Rebuilding:0:0 Current:0:0, false",
         "Current:0:0 Rebuilding:0:0 Current:0:0 back Current:0:0, false",
-        "Current:1:5 back DiskFailed:1:5 Current:1:5, false"
+        "Current:1:5 back DiskFailed:1:5 Current:1:5, true",
+        "Current:1:5 DiskFailed:1:5 back DiskFailed:1:5 Current:1:5, true",
+        "Current:1:5 back Stale:1:5 Current:1:5, true",
+        "silent back DiskFailed:1:5 Current:1:5, true",
+        "Current:1:5 back DiskFailed:1:5 Rebuilding:1:0 Current:1:6, false"
     })
     void aCopyCountsAgainOnlyIfItIsNewOrWasFilledAfterTheWipe(String story, boolean lost) {
         List<String> words = List.of(story.split(" "));

@@ -70,8 +70,15 @@ public final class PresetCheck {
                     how.operator().ifPresent(Recognition::imagePattern);
                 });
         preset.budgets()
-                .ifPresent(budgets -> budgets.lifts().forEach(lift -> known(lift.when().stream())));
+                .ifPresent(budgets ->
+                        budgets.lifts()
+                                .forEach(lift ->
+                                        known(
+                                                Stream.concat(
+                                                        lift.when().stream(),
+                                                        lift.members().stream()))));
         known(preset.down().stream().map(Preset.Down::when));
+        preset.out().ifPresent(out -> known(Stream.of(out.when(), out.at())));
         preset.doubts()
                 .forEach(it -> known(Stream.concat(Stream.of(it.when()), it.members().stream())));
         preset.promotion().ifPresent(it -> known(it.isolationCheck().stream()));

@@ -45,6 +45,7 @@ values:
 - {name: stoppedOsds, from: [{value: if daemon is 'osd' then 1 - running else 0, take: Sum}]}
 - {name: stoppedMons, from: [{value: if daemon is 'mon' then 1 - running else 0, take: Sum}]}
 - {name: health, from: [{path: status.ceph.health}]}
+- {name: checked, from: [{path: status.ceph.lastChecked}]}
 - {name: details, from: [{path: status.ceph.details, take: Count}]}
 - {name: osdsDown, from: [{path: status.ceph.details.OSD_DOWN.message, find: ^(\d+)}]}
 - {name: monsDown, from: [{path: status.ceph.details.MON_DOWN.message, find: ^(\d+)}]}
@@ -70,6 +71,12 @@ values:
   - path: status.ceph.details.MDS_DAMAGE.message
   - path: status.ceph.details.FS_DEGRADED.message
   - path: status.ceph.details.FS_WITH_FAILED_MDS.message
+# Ceph reports OSD_DOWN until it has marked the OSD out, and PG_DEGRADED until other OSDs have its data.
+out:
+  when: >-
+    daemon is 'osd' and (health is 'HEALTH_OK' or health is 'HEALTH_WARN' and details above 0)
+    and degraded is unknown and damaged is unknown and unreachable is unknown
+  at: checked
 # What pods that are down explain is counted already.
 doubts:
 - {when: unreachable is known, because: Rook cannot read the status of Ceph}

@@ -39,8 +39,9 @@ doubts:
 - {when: paused above 0 and members above 1, because: 'Patroni is paused, so no standby takes over by itself'}
 budgets:
   lifts:
-  - {label: spilo-role, when: members above 1, needs: [Standby]}
-  - {label: spilo-role} # the operator deletes the only pod itself
+  # The name of its budget is a setting, and the budget has no owner by default. It selects only the primary.
+  - {label: spilo-role, members: &primary "roleLabel matches '^(master|primary)$'", when: members above 1, needs: [Standby]}
+  - {label: spilo-role, members: *primary} # the operator deletes the only pod itself
 report:
   reporter: patroni
 promotion: {when: ownEtcd is unknown, primary: "roleLabel matches '^(master|primary)$'", failsafe: failsafe}

@@ -42,7 +42,8 @@ report:
 budgets:
   off: set spec.enablePDB of the Cluster to false
   lifts:
-  - {label: 'cnpg\.io/instanceRole|role', needs: [Standby, AllMembers]}
+  # A switchover does not change the budget of the standbys.
+  - {name: .+-primary, label: 'cnpg\.io/instanceRole|role', members: instanceRole is 'primary', needs: [Standby, AllMembers]}
 pools:
 - resource: {group: postgresql.cnpg.io, kind: Cluster, plural: clusters}
   values: {cluster: metadata.name, instances: spec.instances}

@@ -103,7 +103,7 @@ public final class Certificates {
         GeneralName[] names = hosts.stream().map(Certificates::host).toArray(GeneralName[]::new);
         return issue(
                 new X500NameBuilder().addRDN(BCStyle.CN, name).build(),
-                new GeneralNames(names),
+                hosts.isEmpty() ? null : new GeneralNames(names),
                 KeyPurposeId.id_kp_serverAuth,
                 KeyPurposeId.id_kp_clientAuth);
     }

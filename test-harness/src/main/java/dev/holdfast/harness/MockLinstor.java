@@ -8,6 +8,8 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -16,8 +18,11 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The part of a LINSTOR controller's REST API that Holdfast reads, on loopback. It follows
@@ -33,6 +38,7 @@ public final class MockLinstor implements AutoCloseable {
     private final Map<String, Map<String, String>> volumes = new ConcurrentSkipListMap<>();
     private final List<OutputStream> streams = new CopyOnWriteArrayList<>();
     private final List<List<String>> asked = new CopyOnWriteArrayList<>();
+    private volatile Map<String, JsonNode> recorded = Map.of();
     private volatile CompletableFuture<?> open = CompletableFuture.completedFuture(null);
 
     /** Starts with these satellites, which are all online. */
@@ -43,10 +49,23 @@ public final class MockLinstor implements AutoCloseable {
                 exchange ->
                         send(
                                 exchange,
-                                nodes.stream()
-                                        .map(
-                                                "{\"name\":\"%s\",\"connection_status\":\"ONLINE\"}"
-                                                        ::formatted)));
+                                Stream.concat(
+                                        recorded("nodes", _ -> true),
+                                        nodes.stream()
+                                                .map(
+                                                        "{\"name\":\"%s\",\"connection_status\":\"ONLINE\"}"
+                                                                ::formatted))));
+        server.createContext(
+                "/v1/resource-definitions",
+                exchange ->
+                        send(
+                                exchange,
+                                Stream.concat(
+                                        recorded("definitions", _ -> true),
+                                        volumes.keySet().stream()
+                                                .map(
+                                                        "{\"name\":\"%s\",\"props\":{}}"
+                                                                ::formatted))));
         server.createContext("/v1/view/resources", this::resources);
         server.createContext(
                 "/v1/events/",
@@ -67,6 +86,22 @@ public final class MockLinstor implements AutoCloseable {
     /** Sets the disk state of each copy of a volume by its node, without an event. */
     public void put(String volume, Map<String, String> copies) {
         volumes.put(volume, copies);
+    }
+
+    /**
+     * Also serves the answers of a real controller: the JSON files of a folder, each a
+     * StorageAnswer.
+     */
+    public void replay(Path folder) throws IOException {
+        try (Stream<Path> files = Files.list(folder)) {
+            recorded =
+                    files.filter(file -> file.toString().endsWith(".json"))
+                            .map(JsonMapper.shared()::readTree)
+                            .collect(
+                                    Collectors.toMap(
+                                            answer -> answer.path("request").asString(),
+                                            answer -> answer.path("answer")));
+        }
     }
 
     /** Sends the event of a volume that was promoted. */
@@ -112,8 +147,7 @@ public final class MockLinstor implements AutoCloseable {
                         .toList();
         asked.add(names);
         open.join();
-        send(
-                exchange,
+        Stream<String> made =
                 (names.isEmpty() ? volumes.keySet() : names)
                         .stream()
                                 .flatMap(name ->
@@ -122,7 +156,23 @@ public final class MockLinstor implements AutoCloseable {
                                                         resource(
                                                                 name,
                                                                 copy.getKey(),
-                                                                copy.getValue()))));
+                                                                copy.getValue())));
+        send(
+                exchange,
+                Stream.concat(
+                        made,
+                        recorded(
+                                "resources",
+                                item ->
+                                        names.isEmpty()
+                                                || names.contains(item.path("name").asString()))));
+    }
+
+    private Stream<String> recorded(String request, Predicate<JsonNode> wanted) {
+        return Stream.ofNullable(recorded.get(request))
+                .flatMap(JsonNode::valueStream)
+                .filter(wanted)
+                .map(JsonNode::toString);
     }
 
     private static void send(HttpExchange exchange, Stream<String> items) throws IOException {

@@ -47,11 +47,20 @@ public final class PemFiles {
      * The same with a certificate for this DNS name only. A client trusts it as its own authority.
      */
     public static PemFiles forHost(Path directory, String host) {
+        return forHosts(directory, host, List.of(host));
+    }
+
+    /** Makes a certificate that has only a subject, and names no host. */
+    public static PemFiles withoutHost(Path directory, String name) {
+        return forHosts(directory, name, List.of());
+    }
+
+    private static PemFiles forHosts(Path directory, String name, List<String> hosts) {
         PemFiles files =
                 new PemFiles(
-                        directory.resolve(host + ".crt"),
-                        directory.resolve(host + ".key"),
-                        Certificates.create("authority").peer(host, List.of(host)));
+                        directory.resolve(name + ".crt"),
+                        directory.resolve(name + ".key"),
+                        Certificates.create("authority").peer(name, hosts));
         files.writeTo(files);
         return files;
     }

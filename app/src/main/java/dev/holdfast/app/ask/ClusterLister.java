@@ -3,6 +3,7 @@ package dev.holdfast.app.ask;
 import dev.holdfast.cluster.StorageServers;
 import dev.holdfast.cluster.live.ClusterListing;
 import dev.holdfast.cluster.storage.StorageProfile;
+import dev.holdfast.eviction.WipedCopies;
 import dev.holdfast.kube.ListRequest;
 import dev.holdfast.kube.ResourceList;
 import dev.holdfast.presets.discovery.Databases;
@@ -70,7 +71,10 @@ record ClusterLister(
                 ListRequest.againIfExpired(() ->
                         ClusterListing.of(
                                 client, namespaces, profiles, servers, forDump, progress));
-        ClusterView view = listing.read().view();
+        ClusterView view =
+                listing.refused().containsKey(ClusterListing.DRAIN_LEASE)
+                        ? listing.read().view().apply(WipedCopies.UNREAD)
+                        : listing.read().view();
         ResourceLister lister =
                 new ResourceLister(
                         (kind, namespace) ->

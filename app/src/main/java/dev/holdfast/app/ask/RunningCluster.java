@@ -108,7 +108,7 @@ record RunningCluster(Kubeconfig cluster) {
                         refused.keySet().stream()
                                 // Without reports an answer is as good as its evidence says.
                                 .filter(resource -> !resource.equals(Kinds.name(Kinds.REPORT)))
-                                // Roles from before that record must keep their answers.
+                                // Only the answers that destroy a copy need that record.
                                 .filter(resource -> !resource.equals(ClusterListing.DRAIN_LEASE))
                                 .sorted()
                                 .map(resource ->

@@ -48,7 +48,7 @@ sealed interface ClusterSource permits DumpSource, LiveSource {
         List<StorageProfile> profiles = profiles(source);
         List<RestEndpoint> endpoints = StorageEndpoints.of(source.storage(), profiles);
         if (!source.state().isEmpty()) {
-            return DumpSource.read(configuration, profiles);
+            return DumpSource.read(configuration, profiles, StorageEndpoints.askOnce(endpoints));
         }
         LiveOptions options =
                 LiveOptions.defaults()

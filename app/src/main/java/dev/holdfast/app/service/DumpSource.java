@@ -5,6 +5,7 @@ import dev.holdfast.app.config.Configuration;
 import dev.holdfast.cluster.Dump;
 import dev.holdfast.cluster.DumpFinding;
 import dev.holdfast.cluster.LocalityNamespaces;
+import dev.holdfast.cluster.StorageServers;
 import dev.holdfast.cluster.document.UnreadableDocumentException;
 import dev.holdfast.cluster.storage.StorageProfile;
 import dev.holdfast.eviction.DisruptionBudgets;
@@ -35,7 +36,8 @@ record DumpSource(
         implements ClusterSource {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterSource.class);
 
-    static DumpSource read(Configuration configuration, List<StorageProfile> profiles)
+    static DumpSource read(
+            Configuration configuration, List<StorageProfile> profiles, StorageServers servers)
             throws CommandFailed {
         try {
             Dump read =
@@ -44,7 +46,9 @@ record DumpSource(
                             new Dump.Options(
                                     profiles,
                                     OperatorResources.types(Presets.builtIn()),
-                                    Dump.MAX_BYTES));
+                                    Dump.MAX_BYTES,
+                                    false,
+                                    servers));
             DumpFinding.lines(read.warnings()).forEach(warning -> LOG.atWarn().log("{}", warning));
             // A service has no way to say that something is unknown because of a file.
             if (!read.lacks().isEmpty()) {

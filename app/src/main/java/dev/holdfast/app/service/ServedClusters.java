@@ -6,14 +6,18 @@ import dev.holdfast.cluster.object.Field;
 import dev.holdfast.cluster.object.MalformedObjectException;
 import dev.holdfast.dryrun.situation.NamespaceScope;
 import dev.holdfast.dryrun.situation.Situation;
+import dev.holdfast.eviction.WipedCopies;
+import dev.holdfast.eviction.WipedNode;
 import dev.holdfast.kube.ApiErrors;
 import dev.holdfast.kube.ClusterClient;
 import dev.holdfast.presets.Presets;
 import dev.holdfast.presets.format.Preset;
+import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.Unread;
 import dev.holdfast.view.ViewState;
 import dev.holdfast.web.snapshot.Snapshot;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -50,10 +54,7 @@ final class ServedClusters implements Snapshot.Source {
                     .map(client ->
                             read.with(
                                     ClusterListing.budgets(client, List.of(""), _ -> {}),
-                                    ClusterListing.drainLease(client, _ -> {})
-                                            .map(Field::root)
-                                            .flatMap(DrainLease::wiped)
-                                            .orElse(List.of())))
+                                    wipedCopies(client, read.questions().situation().view())))
                     .orElse(read);
         } catch (KubernetesClientException e) {
             throw new Snapshot.NotKnown(
@@ -62,6 +63,15 @@ final class ServedClusters implements Snapshot.Source {
         } catch (MalformedObjectException e) {
             throw new Snapshot.NotKnown(DrainLease.ID + " cannot be read: " + e.getMessage());
         }
+    }
+
+    private static List<Change> wipedCopies(KubernetesClient client, ClusterView view) {
+        List<Change> changes = new ArrayList<>();
+        ClusterListing.drainLease(client, _ -> changes.add(WipedCopies.UNREAD))
+                .map(Field::root)
+                .flatMap(DrainLease::wiped)
+                .ifPresent(wiped -> changes.addAll(WipedNode.corrections(view, wiped)));
+        return changes;
     }
 
     private Snapshot read(ClusterView view) {

@@ -238,6 +238,7 @@ final class LocalityCommandsTest {
             delimiter = '|',
             value = {
                 "kind: StatefulSet | kind: Job | a Job would lose its work",
+                "a1, volumes | a1, restartPolicy: OnFailure, volumes | its restartPolicy is not Always",
                 "controller: true | controller: false | it has no controller",
                 "{name: data-a1, | {name: data-a1, ownerReferences: [{kind: Pod}], | an ephemeral claim",
                 "kube-system}, spec: { | db}, spec: {volumes: [{name: d, persistentVolumeClaim: {claimName: data-a1}}], | another pod uses its volume",

@@ -3,6 +3,7 @@ package dev.holdfast.app.laws;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.app.Run;
+import dev.holdfast.cluster.object.DrainLease;
 import dev.holdfast.dryrun.Questions;
 import dev.holdfast.dryrun.drain.DrainCheck;
 import dev.holdfast.exit.ExitCode;
@@ -92,6 +93,28 @@ final class FailedReadLawTest {
                         .as("%s with %d for %s", List.of(words), failure, path)
                         .isIn(1, 2, ExitCode.UNAVAILABLE);
             }
+        }
+    }
+
+    @Test
+    void withoutTheRecordOfWipedCopiesNoCopyMayBeDestroyed() throws IOException {
+        Recorded cluster =
+                Recorded.all().stream()
+                        .filter(each -> each.name().equals("longhorn/detached.yaml"))
+                        .findFirst()
+                        .orElseThrow();
+        try (FlakyApiServer server = new FlakyApiServer(cluster, folder)) {
+            assertThat(server.run("drain-check", "n3", "--replace").exitCode()).isZero();
+            server.fail(DrainLease.PATH, 403, Integer.MAX_VALUE);
+
+            for (String command : List.of("drain-check", "waves", "drain --dry-run")) {
+                Run run = server.run((command + " n3 --replace").split(" "));
+                assertThat(run.out().replaceAll("\\s+", " "))
+                        .as(command)
+                        .contains("you may not get the Lease kube-system/holdfast-drain");
+                assertThat(run.exitCode()).as(command).isEqualTo(ExitCode.CANNOT_TELL);
+            }
+            assertThat(server.run("drain-check", "n3").exitCode()).isZero();
         }
     }
 

@@ -80,7 +80,7 @@ record Recorded(String name, List<ObjectNode> objects) {
                 name, new ArrayList<>(objects.stream().map(ObjectNode::deepCopy).toList()));
     }
 
-    private Dump read() {
+    Dump read() {
         return Dump.of(
                 sink ->
                         objects.forEach(object ->

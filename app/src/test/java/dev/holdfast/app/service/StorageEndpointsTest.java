@@ -3,10 +3,16 @@ package dev.holdfast.app.service;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdfast.app.config.Configuration;
 import dev.holdfast.app.config.ConfigurationKeys;
 import dev.holdfast.cluster.rest.RestEndpoint;
 import dev.holdfast.cluster.storage.StorageProfiles;
 import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.harness.MockLinstor;
+import dev.holdfast.view.VolumeState;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +29,44 @@ final class StorageEndpointsTest {
                     .singleElement()
                     .matches(endpoint -> endpoint.profile().name().equals(profile))
                     .matches(endpoint -> endpoint.url().getPort() == 8443);
+        }
+    }
+
+    @Test
+    void aServedDumpGetsItsCopiesFromTheConfiguredServer() throws Exception {
+        Path recorded = Path.of("src/test/resources/field/linstor/three");
+        try (MockLinstor linstor = new MockLinstor(List.of())) {
+            linstor.replay(recorded);
+            Configuration configuration =
+                    ConfigurationKeys.NONE
+                            .with(
+                                    "source.state",
+                                    List.of(recorded.resolve("cluster.yaml").toString()))
+                            .with(
+                                    "source.storage",
+                                    List.of(
+                                            Map.of(
+                                                    "profile",
+                                                    "linstor",
+                                                    "url",
+                                                    linstor.url().toString())))
+                            .configuration();
+
+            ClusterSource source =
+                    ClusterSource.open(
+                            configuration,
+                            new PrometheusMeterRegistry(PrometheusConfig.DEFAULT),
+                            new OpenResources());
+
+            assertThat(
+                            source.readyView()
+                                    .map(view -> view.volume("pv-shop"))
+                                    .orElseThrow()
+                                    .copies())
+                    .isInstanceOfSatisfying(
+                            VolumeState.Copies.Listed.class,
+                            listed ->
+                                    assertThat(listed.current()).containsExactly("n1", "n2", "n3"));
         }
     }
 

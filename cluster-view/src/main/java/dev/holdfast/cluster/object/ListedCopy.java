@@ -1,6 +1,8 @@
 package dev.holdfast.cluster.object;
 
+import dev.holdfast.policy.Amount;
 import dev.holdfast.view.VolumeState.Copy;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -9,13 +11,27 @@ import java.util.Set;
  * @param copy by the node name that the storage system uses, which is empty while it has none
  * @param disk the id of its disk, or empty
  * @param client whether it has neither data nor a vote, and only switches the quorum on
- * @param writer whether the volume is in use there
- * @param cutOff the nodes of the peers that it is not connected to
+ * @param onlyIfAlone whether its state holds only if the volume has no other copy
+ * @param quorum how many copies the volume needs, where the storage system states that
  */
 public record ListedCopy(
-        Copy copy, String disk, boolean client, boolean writer, Set<String> cutOff) {
-    public ListedCopy {
-        cutOff = Set.copyOf(cutOff);
+        Copy copy,
+        String disk,
+        boolean client,
+        boolean onlyIfAlone,
+        Optional<Amount> quorum,
+        Links links) {
+    /**
+     * What a copy reports about its connections. Peers are named by their nodes.
+     *
+     * @param writer whether the volume is in use on the copy's node
+     * @param split the peers that it refuses to connect to, as after a split brain. They are cut
+     *     off, too
+     */
+    public record Links(
+            boolean writer, Set<String> connected, Set<String> cutOff, Set<String> split) {
+        /** For a copy that reports nothing. */
+        public static final Links NONE = new Links(false, Set.of(), Set.of(), Set.of());
     }
 
     /** The name of its node, or empty. */

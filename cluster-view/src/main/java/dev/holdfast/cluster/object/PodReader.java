@@ -83,6 +83,7 @@ public final class PodReader {
                 SharedValues.of(spec.at("schedulerName").nonEmptyText().orElse(Schedulers.DEFAULT)),
                 isMarked(spec),
                 isLocated(metadata),
+                !spec.at("restartPolicy").nonEmptyText().orElse("Always").equals("Always"),
                 NeedsReader.read(spec, labels, mounts.isEmpty() ? paths : HostPaths.NONE),
                 Software.UNREAD);
     }

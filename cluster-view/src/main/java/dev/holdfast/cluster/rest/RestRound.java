@@ -101,6 +101,7 @@ public final class RestRound {
                         };
                 var _ = all(request);
             } else {
+                kept = (_, object) -> request.trimmed(object);
                 answers.put(request.name(), all(request));
             }
         }
@@ -111,12 +112,19 @@ public final class RestRound {
 
     private Map<String, Map<?, ?>> all(RestRequests.Request request)
             throws IOException, InterruptedException {
-        if (request.paging().isEmpty()) {
-            return whole(request);
+        try {
+            if (request.paging().isEmpty()) {
+                return whole(request);
+            }
+            Map<String, Map<?, ?>> objects = new LinkedHashMap<>();
+            pages(request, request.paging().get(), objects);
+            return objects;
+        } catch (RestFailure e) {
+            if (request.optional() && e.status() == HttpURLConnection.HTTP_NOT_FOUND) {
+                return Map.of();
+            }
+            throw e;
         }
-        Map<String, Map<?, ?>> objects = new LinkedHashMap<>();
-        pages(request, request.paging().get(), objects);
-        return objects;
     }
 
     private Map<String, Map<?, ?>> whole(RestRequests.Request request)

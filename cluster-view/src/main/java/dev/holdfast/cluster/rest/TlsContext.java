@@ -18,6 +18,7 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /** TLS from PEM files. */
@@ -61,13 +62,17 @@ final class TlsContext {
             return null;
         }
         KeyStore store = empty();
-        for (Certificate certificate : certificates(authority.get())) {
+        List<Certificate> trusted = certificates(authority.get());
+        for (Certificate certificate : trusted) {
             store.setCertificateEntry("authority-" + store.size(), certificate);
         }
         TrustManagerFactory factory =
                 TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         factory.init(store);
-        return factory.getTrustManagers();
+        return new TrustManager[] {
+            new PinnedCertificates(
+                    trusted, (X509ExtendedTrustManager) factory.getTrustManagers()[0])
+        };
     }
 
     private static KeyStore empty() throws IOException, GeneralSecurityException {

@@ -12,8 +12,10 @@ import dev.holdfast.view.VolumeState.Copy;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
@@ -32,6 +34,9 @@ import java.util.stream.Collectors;
  * @param states the first whose conditions hold is the copy's state; none: Unknown
  * @param usable how many copies must live for the volume to attach: One, Majority, All or a number
  * @param usableOfTwo the same where there are two, and no tie-breaker
+ * @param quorum where the storage system states how many: off, majority, all or a number. It
+ *     replaces both
+ * @param together whether the items of one object can only be used together
  * @param unused the state that all copies of a volume have until it is attached for the first time
  * @param affinity the label by which the volume's node affinity names nodes with copies; by others
  *     it names those that reach them over the network. When absent, any label that can name a place
@@ -57,6 +62,8 @@ public record CopyRules(
         @Schema.Required List<StateRule> states,
         UsableCopies usable,
         Optional<UsableCopies> usableOfTwo,
+        Optional<ValuePath> quorum,
+        Optional<Boolean> together,
         Optional<Copy.State> unused,
         Optional<String> affinity,
         List<ProfileCondition> moving,
@@ -92,6 +99,8 @@ public record CopyRules(
                 states,
                 usable,
                 usableOfTwo,
+                quorum,
+                together,
                 unused,
                 affinity,
                 moving,
@@ -127,25 +136,50 @@ public record CopyRules(
                 && !copies.isEmpty()
                 && copies.stream()
                         .map(ListedCopy::copy)
-                        .filter(copy -> !CopyStates.isTieBreaker(copy))
+                        .filter(Copy::hasData)
                         .allMatch(copy -> copy.state() == unused.get() && copy.since() == 0);
     }
 
-    /** What one object or item says. */
-    ListedCopy read(Object item) {
-        Copy.State state = StateRule.first(states, item).orElse(Copy.State.Unknown);
-        boolean moves = state == Copy.State.Current && ProfileCondition.any(moving, item);
+    /**
+     * Reads one object or item.
+     *
+     * @param siblings all items of the same object
+     */
+    ListedCopy read(Object item, List<?> siblings) {
+        StateRule rule = ruleOf(item);
+        if (rule.state == Copy.State.Current && together.orElse(false)) {
+            rule =
+                    siblings.stream()
+                            .map(this::ruleOf)
+                            .filter(other -> other.state != Copy.State.Current)
+                            .findFirst()
+                            .orElse(rule);
+        }
         long time = since.stream().mapToLong(path -> seconds(path.text(item))).max().orElse(0);
         return new ListedCopy(
                 new Copy(
                         SharedValues.of(node.text(item)),
-                        moves ? Copy.State.Moving : state,
+                        rule.state == Copy.State.Current ? stateOfCurrent(item) : rule.state,
                         time,
-                        past(item)),
+                        past(item),
+                        rule.diskless ? Copy.Standing.DISKLESS : Copy.Standing.USUAL),
                 disk.map(path -> path.text(item)).orElse(""),
                 ProfileCondition.any(clients, item),
-                peers.filter(rules -> ProfileCondition.any(rules.writer, item)).isPresent(),
-                peers.map(rules -> rules.cutOffFrom(item)).orElse(Set.of()));
+                rule.alone,
+                quorum.flatMap(path -> UsableCopies.stated(path.text(item))),
+                peers.map(rules -> SharedValues.of(rules.linksOf(item)))
+                        .orElse(ListedCopy.Links.NONE));
+    }
+
+    private StateRule ruleOf(Object item) {
+        return StateRule.first(states, item).orElse(StateRule.OTHERWISE);
+    }
+
+    private Copy.State stateOfCurrent(Object item) {
+        if (peers.isPresent() && ProfileCondition.any(peers.get().frozen, item)) {
+            return Copy.State.Unknown;
+        }
+        return ProfileCondition.any(moving, item) ? Copy.State.Moving : Copy.State.Current;
     }
 
     private Copy.Past past(Object item) {
@@ -170,36 +204,68 @@ public record CopyRules(
      *
      * @param items a map of connections, by the node of the peer
      * @param cutOff a connection that is down
+     * @param split a connection that is down because one side refuses it, as after a split brain
      * @param writer a copy on whose node the volume is in use
+     * @param frozen a copy that cannot serve, so that its peers may have gone on without it
      */
     public record Peers(
             ValuePath items,
             @Schema.Required List<ProfileCondition> cutOff,
-            List<ProfileCondition> writer) {
+            List<ProfileCondition> split,
+            List<ProfileCondition> writer,
+            List<ProfileCondition> frozen) {
         public Peers {
             cutOff = List.copyOf(cutOff);
+            split = List.copyOf(split);
             writer = List.copyOf(writer);
+            frozen = List.copyOf(frozen);
         }
 
-        private Set<String> cutOffFrom(Object copy) {
-            return ExtendedObject.itemsOf(items.read(copy)).stream()
-                    .filter(peer -> ProfileCondition.any(cutOff, peer))
-                    .map(peer -> String.valueOf(peer.get("@key")))
-                    .collect(Collectors.toSet());
+        private ListedCopy.Links linksOf(Object copy) {
+            var all = ExtendedObject.itemsOf(items.read(copy));
+            Predicate<Object> isSplit = peer -> ProfileCondition.any(split, peer);
+            Predicate<Object> isDown = isSplit.or(peer -> ProfileCondition.any(cutOff, peer));
+            Predicate<Object> isStated =
+                    peer -> cutOff.stream().anyMatch(test -> test.path().read(peer) != null);
+            return new ListedCopy.Links(
+                    ProfileCondition.any(writer, copy) && !ProfileCondition.any(frozen, copy),
+                    nodes(all, isStated.and(isDown.negate())),
+                    nodes(all, isDown),
+                    nodes(all, isSplit));
+        }
+
+        private static Set<String> nodes(List<Map<Object, Object>> peers, Predicate<Object> test) {
+            return peers.stream()
+                    .filter(test)
+                    .map(peer -> SharedValues.of(String.valueOf(peer.get("@key"))))
+                    .collect(Collectors.toUnmodifiableSet());
         }
     }
 
-    /** The state of a copy for which all conditions hold. */
-    public record StateRule(Copy.State state, @Schema.Required List<ProfileCondition> when) {
+    /**
+     * The state of a copy for which all conditions hold.
+     *
+     * @param alone whether the state holds only for a volume's only copy, because nothing
+     *     replicates it
+     * @param diskless whether the host has no data, and is a tie-breaker at best
+     */
+    public record StateRule(
+            Copy.State state,
+            @Schema.Required List<ProfileCondition> when,
+            @Schema.Default("false") boolean alone,
+            @Schema.Default("false") boolean diskless) {
+        private static final StateRule OTHERWISE =
+                new StateRule(Copy.State.Unknown, List.of(), false, false);
+
         public StateRule {
             when = List.copyOf(when);
+            if (diskless && state != Copy.State.Unknown) {
+                throw new IllegalArgumentException("diskless needs the state Unknown");
+            }
         }
 
-        static Optional<Copy.State> first(List<StateRule> rules, Object tree) {
-            return rules.stream()
-                    .filter(rule -> ProfileCondition.all(rule.when, tree))
-                    .findFirst()
-                    .map(StateRule::state);
+        static Optional<StateRule> first(List<StateRule> rules, Object tree) {
+            return rules.stream().filter(rule -> ProfileCondition.all(rule.when, tree)).findFirst();
         }
     }
 }

@@ -1,6 +1,5 @@
 package dev.holdfast.cluster.storage;
 
-import dev.holdfast.cluster.object.ListedCopy;
 import dev.holdfast.view.VolumeState.Copy;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -25,41 +24,17 @@ final class CopyStates {
     private CopyStates() {}
 
     /**
-     * Whether a copy may lack writes, although it calls itself current. After a split brain both
-     * sides do that. The side that is in use has the newest writes; if none is, either may.
-     */
-    static boolean isCutOff(ListedCopy one, List<ListedCopy> all) {
-        List<ListedCopy> writers = all.stream().filter(CopyStates::writesNow).toList();
-        // A writer that is offline now may have said before that it wrote alone.
-        if (writers.isEmpty()
-                && all.stream()
-                        .anyMatch(other -> other.writer() && other.cutOff().contains(one.node()))) {
-            return true;
-        }
-        return (writers.isEmpty()
-                        ? all.stream().filter(other -> other.copy().serves())
-                        : writers.stream())
-                .anyMatch(other ->
-                        one.cutOff().contains(other.node()) || other.cutOff().contains(one.node()));
-    }
-
-    /** A host that is offline is still listed as it was last seen. */
-    static boolean writesNow(ListedCopy one) {
-        return one.writer() && (one.copy().serves() || isTieBreaker(one.copy()));
-    }
-
-    static boolean isTieBreaker(Copy copy) {
-        return copy.state() == Copy.State.TieBreaker;
-    }
-
-    /**
      * The copies and their tie-breakers. Several tie-breakers share one vote, which their majority
      * has. So it is unknown whether any one of them counts.
      */
     static List<Copy> withOneMoreVote(List<Copy> copies, List<Copy> tieBreakers) {
         List<Copy> all = new ArrayList<>(copies);
         for (Copy one : tieBreakers) {
-            all.add(tieBreakers.size() == 1 ? one : new Copy(one.node(), Copy.State.Unknown));
+            all.add(
+                    tieBreakers.size() == 1
+                            ? one
+                            : new Copy(one.node(), Copy.State.Unknown)
+                                    .with(Copy.Standing.DISKLESS));
         }
         return all;
     }
@@ -73,7 +48,7 @@ final class CopyStates {
         for (Copy copy : listed) {
             String node = nodeName.apply(copy.node());
             byNode.computeIfAbsent(node, _ -> new ArrayList<>())
-                    .add(new Copy(node, copy.state(), copy.since(), copy.past()));
+                    .add(new Copy(node, copy.state(), copy.since(), copy.past(), copy.standing()));
         }
         List<Copy> merged = new ArrayList<>();
         for (List<Copy> here : byNode.values()) {

@@ -9,6 +9,7 @@ import dev.holdfast.view.StorageSystemState.Voter;
 import dev.holdfast.view.VolumeState.Copy;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -107,6 +108,7 @@ public record NodeRules(
                                                     id::text,
                                                     disk ->
                                                             CopyRules.StateRule.first(states, disk)
+                                                                    .map(CopyRules.StateRule::state)
                                                                     .orElse(Copy.State.Current),
                                                     (one, other) ->
                                                             one == other
@@ -177,5 +179,10 @@ public record NodeRules(
                                 name,
                                 NodeClosure.BOOKED,
                                 open.stream().mapToInt(its::freePercent).min().orElse(0)));
+    }
+
+    /** Returns a host's name as a Node would have it. A kubelet writes it in lower case. */
+    public static String asNodeName(String host) {
+        return host.toLowerCase(Locale.ROOT);
     }
 }

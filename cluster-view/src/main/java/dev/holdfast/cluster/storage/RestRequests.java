@@ -1,5 +1,6 @@
 package dev.holdfast.cluster.storage;
 
+import dev.holdfast.cluster.document.TracedTree;
 import dev.holdfast.policy.Schema;
 import dev.holdfast.policy.document.ValuePath;
 import java.util.Collection;
@@ -84,6 +85,9 @@ public record RestRequests(
      * @param items where the answer has the list of objects; without it the answer is the list
      * @param id what tells one object from the others
      * @param oneByOne what to ask where the server refuses the whole answer as too large
+     * @param optional whether a dump may lack the answer, and a server the path
+     * @param keep all that copies read of the objects that they are joined with; empty for
+     *     everything
      */
     public record Request(
             String name,
@@ -92,9 +96,22 @@ public record RestRequests(
             Optional<ValuePath> items,
             ProfileTemplate id,
             Optional<Paging> paging,
-            Optional<OneByOne> oneByOne) {
+            Optional<OneByOne> oneByOne,
+            @Schema.Default("false") boolean optional,
+            List<ValuePath> keep) {
         public Request {
             checkPath(path);
+            keep = List.copyOf(keep);
+        }
+
+        /** Returns what must stay in memory of an object until the next round. */
+        public Map<?, ?> trimmed(Map<?, ?> object) {
+            if (keep.isEmpty()) {
+                return object;
+            }
+            TracedTree traced = new TracedTree(object);
+            keep.forEach(field -> traced.at(field).forEach(TracedTree::keep));
+            return traced.copy();
         }
 
         /** The answer that has all these objects in one page. */

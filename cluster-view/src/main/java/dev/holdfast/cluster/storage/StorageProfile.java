@@ -220,12 +220,14 @@ public record StorageProfile(
      * @param detached without this setting, only while the volume is attached
      * @param advice how to switch that on, as a clause
      * @param sameNode without this setting, only on a node that has no other copy
+     * @param delay how to shorten the wait for a failed copy to come back, as a clause
      */
     public record Rebuilds(
             @Schema.Required Setting detached,
             String advice,
             Optional<Setting> sameNode,
-            Optional<LeastFree> leastFree) {}
+            Optional<LeastFree> leastFree,
+            Optional<String> delay) {}
 
     /**
      * A disk with no more free space than this is full.

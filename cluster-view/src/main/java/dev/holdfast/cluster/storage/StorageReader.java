@@ -98,7 +98,9 @@ public final class StorageReader implements CustomReader {
                 .map(quorum ->
                         new StorageFact.VoteOf(
                                 profile,
-                                new Voter(nodes.node().text(object), quorum.state(object)),
+                                new Voter(
+                                        NodeRules.asNodeName(nodes.node().text(object)),
+                                        quorum.state(object)),
                                 ProfileCondition.any(quorum.marked(), object)));
     }
 
@@ -114,12 +116,13 @@ public final class StorageReader implements CustomReader {
     private static List<StorageFact> copies(
             String profile, CopyRules copies, Map<?, ?> object, Links links) {
         Map<String, List<ListedCopy>> found = new LinkedHashMap<>();
-        for (Object item : items(copies, object, links)) {
+        List<?> items = items(copies, object, links);
+        for (Object item : items) {
 
             List<ListedCopy> here =
                     found.computeIfAbsent(key(copies, object, item), _ -> new ArrayList<>());
             if (ProfileCondition.all(copies.only(), item)) {
-                here.add(copies.read(item));
+                here.add(copies.read(item, items));
             }
         }
         if (found.isEmpty()) {
@@ -197,6 +200,7 @@ public final class StorageReader implements CustomReader {
         boolean down = ProfileCondition.any(nodes.down(), object);
         Optional<StorageFact.Beat> beat =
                 nodes.heartbeat().map(h -> new StorageFact.Beat(h.path().text(object), h.within()));
-        return new StorageFact.NodeOf(profile, nodes.node().text(object), down, beat);
+        return new StorageFact.NodeOf(
+                profile, NodeRules.asNodeName(nodes.node().text(object)), down, beat);
     }
 }

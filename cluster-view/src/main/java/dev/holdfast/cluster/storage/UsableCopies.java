@@ -2,9 +2,13 @@ package dev.holdfast.cluster.storage;
 
 import dev.holdfast.policy.Amount;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** How many copies must live for a volume to attach, as profiles write it. */
 public record UsableCopies(Amount amount) {
+    private static final Pattern NUMBER = Pattern.compile("[1-9][0-9]{0,5}");
     private static final List<Amount.Word> WORDS =
             List.of(Amount.Word.One, Amount.Word.Majority, Amount.Word.All);
 
@@ -19,10 +23,21 @@ public record UsableCopies(Amount amount) {
                 return new UsableCopies(word);
             }
         }
-        if (text.matches("[1-9][0-9]{0,5}")) {
+        if (NUMBER.matcher(text).matches()) {
             return new UsableCopies(new Amount.Units(Integer.parseInt(text)));
         }
         throw new IllegalArgumentException(
                 "usable must be One, Majority, All or a number of copies, not \"" + text + "\"");
+    }
+
+    /** Reads a quorum as DRBD writes it. A word that is not known is taken at its worst. */
+    static Optional<Amount> stated(String text) {
+        return switch (text.toLowerCase(Locale.ROOT)) {
+            case "" -> Optional.empty();
+            case "off" -> Optional.of(Amount.Word.One);
+            case "majority" -> Optional.of(Amount.Word.Majority);
+            default ->
+                    Optional.of(NUMBER.matcher(text).matches() ? of(text).amount : Amount.Word.All);
+        };
     }
 }

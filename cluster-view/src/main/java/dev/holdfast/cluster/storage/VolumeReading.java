@@ -45,15 +45,21 @@ record VolumeReading(
         }
         List<ListedCopy> all = found.orElse(List.of());
         boolean unused = rules().areUnused(all);
-        List<Copy> placed =
-                all.stream()
-                        .filter(one -> !one.node().isEmpty() && !one.client())
-                        .map(one -> judged(one, all, unused))
-                        .toList();
+        List<ListedCopy> placed =
+                all.stream().filter(one -> !one.node().isEmpty() && !one.client()).toList();
+        int hosts =
+                (int)
+                        placed.stream()
+                                .filter(one -> one.copy().hasData())
+                                .map(ListedCopy::node)
+                                .distinct()
+                                .count();
+        Amount usable = usable(all, hosts);
+        Optional<PeerLinks> links =
+                rules().peers().map(_ -> new PeerLinks(all, usable.of(Math.max(1, hosts)) > 1));
+        List<Copy> judged = placed.stream().map(one -> judged(one, links, unused, hosts)).toList();
         List<Copy> withData =
-                CopyStates.merged(
-                        placed.stream().filter(copy -> !CopyStates.isTieBreaker(copy)).toList(),
-                        nodeName);
+                CopyStates.merged(judged.stream().filter(Copy::hasData).toList(), nodeName);
         if (withData.isEmpty()) {
             return withoutCopies(unused && placed.isEmpty());
         }
@@ -72,14 +78,11 @@ record VolumeReading(
                 wanted % 2 == 1
                         ? List.of()
                         : CopyStates.merged(
-                                placed.stream().filter(CopyStates::isTieBreaker).toList(),
-                                nodeName);
+                                judged.stream().filter(copy -> !copy.hasData()).toList(), nodeName);
         return new Copies.Listed(
                 CopyStates.withOneMoreVote(withData, tieBreakers),
                 wanted,
-                tieBreakers.isEmpty() && all.stream().noneMatch(ListedCopy::client)
-                        ? rules().usable(withData.size())
-                        : quorum,
+                usable,
                 trust instanceof Trust.Stale
                         ? profile.name() + Copies.Listed.STALE
                         : profile.name(),
@@ -90,28 +93,41 @@ record VolumeReading(
         return profile.copies().orElseThrow();
     }
 
+    /** A quorum that the storage system states beats the profile's assumption. */
+    private Amount usable(List<ListedCopy> all, int hostsWithData) {
+        boolean hasDiskless = all.stream().anyMatch(one -> one.client() || !one.copy().hasData());
+        return all.stream()
+                .flatMap(one -> one.quorum().stream())
+                .findFirst()
+                .orElse(hasDiskless ? rules().usable().amount() : rules().usable(hostsWithData));
+    }
+
     /** A copy is no better than its disk and its connections. Without data, any copy is current. */
-    private Copy judged(ListedCopy one, List<ListedCopy> all, boolean unused) {
+    private Copy judged(
+            ListedCopy one, Optional<PeerLinks> links, boolean unused, int hostsWithData) {
+        if (one.onlyIfAlone() && hostsWithData > 1) {
+            return one.copy().as(Copy.State.Unknown).with(Copy.Standing.MAY_BE_AHEAD);
+        }
         Copy copy =
-                unused && !CopyStates.isTieBreaker(one.copy())
+                unused && one.copy().hasData()
                         ? one.copy().as(Copy.State.Current)
-                        : one.copy();
-        if (!copy.serves()) {
-            return copy;
-        }
+                        : links.map(peers -> peers.judge(one)).orElse(one.copy());
         Copy.State ofDisk = diskOf(one);
-        if (ofDisk != Copy.State.Current) {
-            return copy.as(ofDisk);
-        }
-        return CopyStates.isCutOff(one, all) ? copy.as(Copy.State.Unknown) : copy;
+        return copy.serves() && ofDisk != Copy.State.Current ? copy.as(ofDisk) : copy;
     }
 
     /** Where no node tells of disks, as in older dumps, they make no copy worse. */
     private Copy.State diskOf(ListedCopy one) {
-        if (one.disk().isEmpty() || disks.isEmpty()) {
+        if (rules().disk().isEmpty() || disks.isEmpty()) {
             return Copy.State.Current;
         }
         @Nullable Map<String, Copy.State> there = disks.get(one.node());
+        if (one.disk().isEmpty()) {
+            // It may be on any disk of its node.
+            return there == null || there.values().stream().allMatch(Copy.State.Current::equals)
+                    ? Copy.State.Current
+                    : Copy.State.Unknown;
+        }
         return there == null
                 ? Copy.State.Unknown
                 : there.getOrDefault(one.disk(), Copy.State.DiskFailed);
@@ -120,7 +136,7 @@ record VolumeReading(
     private VolumeState.Traits traits(boolean unused, UnaryOperator<String> nodeName) {
         String writer =
                 found.orElse(List.of()).stream()
-                        .filter(CopyStates::writesNow)
+                        .filter(PeerLinks::writesNow)
                         .findFirst()
                         .map(ListedCopy::node)
                         .or(() ->

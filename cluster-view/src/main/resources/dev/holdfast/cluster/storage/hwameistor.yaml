@@ -27,6 +27,7 @@ copies:
     - {path: status.state, in: [Ready]}
     - {path: status.synced, in: ["false"]}
   - state: Current
+    alone: true
     when:
     - {path: status.state, in: [Ready]}
     - {path: status.synced, in: ["true"]}

@@ -66,6 +66,8 @@ nodes:
       when: [{path: "conditions[type=Ready].status", in: ["False"]}]
     - state: Unknown
       when: [{path: "conditions[type=Ready].status", notIn: ["True"]}]
+    - state: Unknown
+      when: [{path: "conditions[type=Ready].status", is: Absent}]
     room:
       specs: spec.disks
       closed: [{path: allowScheduling, in: ["false"]}]
@@ -108,6 +110,7 @@ rebuilds:
     volumeOn: [{path: spec.offlineRebuilding, in: [enabled]}]
     volumeOff: [{path: spec.offlineRebuilding, in: [disabled]}]
   advice: switch on Longhorn's setting offline-replica-rebuilding
+  delay: lower Longhorn's setting replica-replenishment-wait-interval (600 s by default)
   sameNode:
     resource: {group: longhorn.io, version: v1beta2, plural: settings, kind: Setting, namespaced: true}
     when:

@@ -52,6 +52,7 @@ copies:
     - {path: child-status, is: Absent}
     - {path: healthy, in: ["true"]}
   - state: Current
+    alone: true
     when:
     - {path: state, in: [Online]}
     - {path: child-status, is: Absent}

@@ -92,7 +92,7 @@ final class RestSourceIT {
                                     StorageServer.text("linstor/resources.json")
                                             .replaceFirst("Inconsistent", "UpToDate")));
             Recorder.await(() -> states(source, "pvc-two/1", "n1") == Copy.State.Current, "n1");
-            assertThat(recorder.changed()).containsExactly("pvc-two/1");
+            assertThat(recorder.changed()).containsExactlyInAnyOrder("pvc-two/0", "pvc-two/1");
         }
     }
 
@@ -116,7 +116,7 @@ final class RestSourceIT {
             server.on(RESOURCES, answer);
             // On a busy machine an earlier round may have run out of time.
             Recorder.await(() -> source.problem().orElse("").contains(why), why);
-            assertThat(states(source, "pvc-two/0", "n1")).isEqualTo(Copy.State.Current);
+            assertThat(states(source, "pvc-two/0", "n2")).isEqualTo(Copy.State.Current);
 
             server.recorded(RESOURCES, "linstor/resources.json");
             Recorder.await(() -> source.problem().isEmpty(), "the recovery");

@@ -52,7 +52,12 @@ final class RestTlsIT {
 
     @BeforeEach
     void start() throws Exception {
-        SSLContext context = TlsContext.of(files("us", Optional.of("server")));
+        serveAs("server");
+    }
+
+    private void serveAs(String name) throws Exception {
+        server.stop(0);
+        SSLContext context = TlsContext.of(files("us", Optional.of(name)));
         server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 16);
         server.setHttpsConfigurator(
                 new HttpsConfigurator(context) {
@@ -83,6 +88,27 @@ final class RestTlsIT {
     @Test
     void theServerKnowsUsByOurCertificateAndWeItByItsAuthority() throws Exception {
         assertThat(ask(files("server", Optional.of("us")))).isEqualTo(List.of());
+    }
+
+    @Test
+    void aCertificateWithoutAHostNameCountsOnlyIfItIsPinned() throws Exception {
+        PemFiles.withoutHost(folder, "LINSTOR Controller");
+        serveAs("LINSTOR Controller");
+        TlsFiles pinned = files("LINSTOR Controller", Optional.of("us"));
+        assertThat(ask(pinned)).isEqualTo(List.of());
+
+        // The file now has another certificate with the same subject.
+        PemFiles.withoutHost(folder, "LINSTOR Controller");
+        assertThatThrownBy(() -> ask(pinned)).isInstanceOf(RestFailure.class);
+    }
+
+    @Test
+    void aPinnedCertificateForAnotherHostIsRefused() throws Exception {
+        PemFiles.forHost(folder, "other.example");
+        serveAs("other.example");
+
+        assertThatThrownBy(() -> ask(files("other.example", Optional.of("us"))))
+                .hasMessageContaining("subject alternative names");
     }
 
     @Test

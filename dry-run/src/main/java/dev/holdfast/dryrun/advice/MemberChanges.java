@@ -77,7 +77,7 @@ final class MemberChanges {
                         hit.stream()
                                 .filter(_ -> !failover)
                                 .flatMap(pod -> withCopies(trial, pod, goal)),
-                        hit.stream().flatMap(pod -> move(trial, pod)))
+                        hit.stream().flatMap(pod -> move(trial, pod, goal)))
                 .reduce(Stream::concat)
                 .orElseThrow();
     }
@@ -113,9 +113,7 @@ final class MemberChanges {
                         && !data.isDeclared()
                         && volume.copies() instanceof VolumeState.Copies.Listed listed) {
                     for (VolumeState.Copy copy : listed.copies()) {
-                        boolean catchesUp =
-                                copy.state() != VolumeState.Copy.State.TieBreaker
-                                        && listed.living(trial.view()) > 0;
+                        boolean catchesUp = copy.hasData() && listed.living(trial.view()) > 0;
                         synced.computeIfAbsent(copy.node(), _ -> new ArrayList<>())
                                 .add(
                                         new Change.VolumePut(
@@ -347,11 +345,20 @@ final class MemberChanges {
         return failure.contains(DomainValue.node(pod.node().orElse("")));
     }
 
-    /** With its volumes if they can follow; else empty, since that costs more. */
-    private Stream<Option> move(AdviceTrial trial, PodState pod) {
+    /**
+     * With its volumes if they can follow it out of the failure; else empty, since that costs more.
+     */
+    private Stream<Option> move(AdviceTrial trial, PodState pod, int goal) {
         List<Option> moves = elsewhere(trial, pod).toList();
-        return moves.isEmpty() && !pod.claims().isEmpty() && mayGo(trial.view(), pod)
-                ? rebuild(trial, pod).stream()
+        boolean staysHit =
+                moves.stream()
+                        .allMatch(move ->
+                                isHit(trial, pod.runningOn(move.steps().getLast().to()), goal));
+        return staysHit
+                        && (moves.isEmpty() || !isPrimary(trial, pod))
+                        && !pod.claims().isEmpty()
+                        && mayGo(trial.view(), pod)
+                ? Stream.concat(moves.stream(), rebuild(trial, pod).stream())
                 : moves.stream();
     }
 

@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param pods those that are held up, as {@code namespace/name}
  * @param operator present if a rule says when an operator lifts the budget
  * @param stuck whether they go in turn, and the first cannot run on another node
- * @param editable whether a person may edit the budget: no operator keeps it
+ * @param insteadOfEdit what to do if an operator keeps the budget, and would undo an edit
  */
 public record BudgetHold(
         Kind kind,
@@ -25,7 +25,7 @@ public record BudgetHold(
         Count count,
         Optional<OperatorBudgets.Outlook> operator,
         boolean stuck,
-        boolean editable) {
+        Optional<Remedy> insteadOfEdit) {
 
     public BudgetHold {
         budgets = List.copyOf(budgets);
@@ -107,18 +107,13 @@ public record BudgetHold(
         }
         String budget = budgets.getFirst();
         if (stuck) {
-            return edit(new BudgetRemedy.EditBudget(namespace, budget));
+            return insteadOfEdit.orElse(new BudgetRemedy.EditBudget(namespace, budget));
         }
         return switch (kind) {
-            case NEVER -> edit(new BudgetRemedy.LoosenBudget(namespace, budget));
+            case NEVER -> insteadOfEdit.orElse(new BudgetRemedy.LoosenBudget(namespace, budget));
             case SEVERAL -> new BudgetRemedy.KeepOneBudget(namespace);
-            case UNREADY -> edit(new BudgetRemedy.EvictUnready(namespace, budget));
+            case UNREADY -> insteadOfEdit.orElse(new BudgetRemedy.EvictUnready(namespace, budget));
             case SPENT, IN_TURN -> new BudgetRemedy.WaitForBudget(namespace, budget);
         };
-    }
-
-    /** This edit of the budget, unless an operator keeps it. */
-    private Remedy edit(Remedy edit) {
-        return editable ? edit : new BudgetRemedy.LeaveToOperator();
     }
 }

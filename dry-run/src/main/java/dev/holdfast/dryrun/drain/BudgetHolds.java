@@ -109,7 +109,7 @@ public final class BudgetHolds {
                                                 + machine
                                                 + ", or restart it with evictionStrategy: LiveMigrateIfPossible"))),
                 false,
-                false);
+                Optional.empty());
     }
 
     private static Set<String> nodes(List<PodState> pods) {
@@ -161,7 +161,10 @@ public final class BudgetHolds {
                                                 it, counted.getFirst(), nodes::contains, waits)),
                         kind == Kind.IN_TURN
                                 && counted.stream().filter(waits).count() >= count.allowed(),
-                        rule.isEmpty() && counted.stream().noneMatch(budget::isOfOperator)));
+                        rule.isEmpty() && counted.stream().noneMatch(budget::isOfOperator)
+                                ? Optional.empty()
+                                : Optional.of(
+                                        operators.insteadOfEdit(counted.getFirst(), budget))));
     }
 
     private static Kind kind(Count count, List<PodState> held) {

@@ -8,9 +8,13 @@ import dev.holdfast.eviction.JointDrain;
 import dev.holdfast.eviction.NodeDrain;
 import dev.holdfast.eviction.StorageDrain;
 import dev.holdfast.presets.discovery.Databases;
+import dev.holdfast.presets.facts.NodeAutoscalers;
+import dev.holdfast.reason.Reason;
+import dev.holdfast.replica.DataVolume;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
+import dev.holdfast.whatif.Successors;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -34,15 +38,29 @@ public final class DrainAssessor {
     private final NodePods pods;
     private final UnknownNodes unknown;
     private final BudgetHolds holds;
+
+    private final Successors successors;
     private @Nullable JointDrain none;
     private @Nullable Set<String> givingUpCopies;
 
-    /** What the data allows. */
-    public enum Verdict {
-        NOW,
-        AFTER_STEPS,
-        BLOCKED,
-        UNKNOWN
+    /**
+     * Whether all pods of some nodes may be evicted at once, now.
+     *
+     * @param answer with the reasons of all kinds
+     */
+    public record Verdict(Kind kind, EvictionAnswer answer) {}
+
+    /** What keeps the nodes. The first kind that applies counts. */
+    public enum Kind {
+        /** A database or a volume would suffer, or may. */
+        DATA_AT_RISK,
+        /** Something about these nodes was not read. */
+        NODES_UNREAD,
+        /** Something was not read that may concern any node. */
+        CLUSTER_UNREAD,
+        /** The data is safe, but an evicted pod would not start again. */
+        POD_STAYS_PENDING,
+        ALLOWED
     }
 
     /**
@@ -69,16 +87,22 @@ public final class DrainAssessor {
         this.pods = new NodePods(databases);
         this.unknown = new UnknownNodes(situation, databases);
         this.holds = new BudgetHolds(situation, databases);
+
+        this.successors =
+                new Successors(view, new NodeAutoscalers(view, situation.resources())::addNodeFor);
     }
 
     /** About nodes of the view that go together. */
     public Assessment of(List<String> nodes) {
-        return of(nodes, nodes.stream().flatMap(node -> pods.members(node).stream()).toList());
+        return of(
+                nodes,
+                nodes.stream().flatMap(node -> pods.members(node).stream()).toList(),
+                _ -> true);
     }
 
-    /** The same for only these of their members. */
-    public Assessment of(List<String> nodes, List<PodState> members) {
-        return new Assessment(nodes, members);
+    /** Judges the data of only these members, and the eviction of the pods that pass a test. */
+    public Assessment of(List<String> nodes, List<PodState> members, Predicate<PodState> about) {
+        return new Assessment(nodes, members, about);
     }
 
     /** The drain of no node, for a search that adds one after the other. */
@@ -93,6 +117,17 @@ public final class DrainAssessor {
         return holds;
     }
 
+    /** Returns why an evicted pod would not start again, whether somebody accepts that or not. */
+    Optional<Reason> staysPending(PodState pod) {
+        return successors
+                .staysPending(pod)
+                .filter(_ ->
+                        !replace
+                                || !(pod.needs().storesOnNode()
+                                        || DataVolume.allOf(view, pod).stream()
+                                                .anyMatch(DataVolume::isOnOneNode)));
+    }
+
     StorageDrain copies() {
         return copies;
     }
@@ -101,66 +136,93 @@ public final class DrainAssessor {
     public final class Assessment {
         private final List<String> nodes;
         private final List<PodState> members;
-        private @Nullable EvictionAnswer data;
+        private final Predicate<PodState> about;
+        private @Nullable Verdict verdict;
         private @Nullable DrainSteps steps;
 
-        private Assessment(List<String> nodes, List<PodState> members) {
+        private Assessment(List<String> nodes, List<PodState> members, Predicate<PodState> about) {
+            this.about = about;
             this.nodes = nodes;
             this.members = members;
         }
 
-        /** Several nodes may go after steps if each may go alone. */
         public Verdict verdict() {
-            if (answer().allowed()) {
-                return Verdict.NOW;
+            if (verdict == null) {
+                verdict =
+                        given(
+                                nodes.size() == 1 && replace
+                                        ? none().with(nodes, members).answer()
+                                        : NodeDrain.together(
+                                                view,
+                                                its -> its == view ? copies : asked.apply(its),
+                                                nodes,
+                                                members,
+                                                situation.now(),
+                                                replace));
             }
-            boolean helps =
-                    nodes.size() == 1
-                            ? steps().help()
-                            : LostCopy.lastOf(lostCopies(), replace).isEmpty()
-                                    && nodes.stream()
-                                            .allMatch(node ->
-                                                    of(List.of(node))
-                                                                    .verdict()
-                                                                    .compareTo(Verdict.AFTER_STEPS)
-                                                            <= 0);
-            if (helps) {
-                return Verdict.AFTER_STEPS;
-            }
-            return answer().result() == EvictionResult.REFUSED ? Verdict.BLOCKED : Verdict.UNKNOWN;
+            return verdict;
         }
 
-        /** Whether all their pods may be evicted at once, now. */
-        public EvictionAnswer answer() {
-            return data().and(unknown.of(nodes));
+        /** Returns the verdict for a search that judges the data itself, with {@link #none}. */
+        public Verdict ifDataIsSafe() {
+            return given(EvictionAnswer.ALLOWED);
         }
 
-        /** That answer by what was read. */
-        public EvictionAnswer data() {
-            if (data == null) {
-                data =
-                        nodes.size() == 1 && replace
-                                ? none().with(nodes, members).answer()
-                                : NodeDrain.together(
-                                        view,
-                                        its -> its == view ? copies : asked.apply(its),
-                                        nodes,
-                                        members,
-                                        situation.now(),
-                                        replace);
-            }
-            return data;
+        private Verdict given(EvictionAnswer data) {
+            List<Verdict> parts =
+                    List.of(
+                            new Verdict(Kind.DATA_AT_RISK, data),
+                            new Verdict(Kind.NODES_UNREAD, unknown.onlyOf(nodes)),
+                            new Verdict(Kind.CLUSTER_UNREAD, unknown.of(List.of())),
+                            new Verdict(Kind.POD_STAYS_PENDING, ofSuccessors()));
+            return new Verdict(
+                    parts.stream()
+                            .filter(part -> !part.answer.allowed())
+                            .findFirst()
+                            .map(Verdict::kind)
+                            .orElse(Kind.ALLOWED),
+                    EvictionAnswer.ofAll(parts.stream().map(Verdict::answer).toList()));
         }
 
-        /** Unknown if something was not read that concerns these nodes, and not all. */
-        public EvictionAnswer unread() {
-            return unknown.onlyOf(nodes);
+        private EvictionAnswer ofSuccessors() {
+            return EvictionAnswer.ofAll(
+                    concernedPods().stream()
+                            .flatMap(pod ->
+                                    staysPending(pod)
+                                            .map(why ->
+                                                    situation.mayBeDown(view, pod)
+                                                            ? EvictionAnswer.warning(
+                                                                    List.of(why.message()))
+                                                            : new EvictionAnswer(
+                                                                    EvictionResult.REFUSED,
+                                                                    List.of(why),
+                                                                    List.of()))
+                                            .stream())
+                            .toList());
         }
 
-        /** What holds up the eviction of those of their pods that pass a test, the worst first. */
-        public List<BudgetHold> budgets(Predicate<PodState> about) {
-            return holds.ofDrain(
-                    nodes.stream().flatMap(node -> pods.on(node).stream()).filter(about).toList());
+        private List<PodState> concernedPods() {
+            return nodes.stream().flatMap(node -> pods.on(node).stream()).filter(about).toList();
+        }
+
+        /**
+         * Whether a drain gets past {@link Kind#DATA_AT_RISK}. Several nodes do if each may go
+         * alone.
+         */
+        boolean mayGoInSteps() {
+            return nodes.size() == 1
+                    ? ofSuccessors().allowed() && steps().help()
+                    : LostCopy.lastOf(lostCopies(), replace).isEmpty()
+                            && nodes.stream()
+                                    .map(node -> of(List.of(node)))
+                                    .allMatch(one ->
+                                            one.verdict().kind == Kind.ALLOWED
+                                                    || one.mayGoInSteps());
+        }
+
+        /** What holds up the eviction of their pods, the worst first. */
+        public List<BudgetHold> budgets() {
+            return holds.ofDrain(concernedPods());
         }
 
         /** The copies that nothing would rebuild, also if the nodes went one after the other. */
@@ -213,7 +275,7 @@ public final class DrainAssessor {
             return new DrainSteps(
                     moves,
                     turns,
-                    budgets(pod -> leaving.contains(pod.key())).stream()
+                    of(nodes, members, pod -> leaving.contains(pod.key())).budgets().stream()
                             .filter(hold -> !hold.ends())
                             .toList());
         }

@@ -5,7 +5,6 @@ import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.dryrun.text.NodeNames;
 import dev.holdfast.eviction.Eviction;
 import dev.holdfast.eviction.EvictionAnswer;
-import dev.holdfast.eviction.Exemption;
 import dev.holdfast.eviction.StorageDrain;
 import dev.holdfast.eviction.StorageNode;
 import dev.holdfast.policy.PolicyStatus;
@@ -16,7 +15,6 @@ import dev.holdfast.reason.ShellCommand;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
-import dev.holdfast.view.Unread;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -129,14 +127,11 @@ public record DrainCheck(
      */
     public static DrainCheck of(Situation situation, Databases databases, PodState pod) {
         ClusterView view = databases.view();
-        EvictionAnswer answer = Eviction.ofDrain(view, pod, situation.now());
+
         DrainCheck check =
                 new DrainCheck(
                         new Subject(Kind.POD, pod.key()),
-                        Exemption.holdsFor(pod, situation.now())
-                                        && Unread.about(view, pod).isEmpty()
-                                ? Exemption.overruling(answer)
-                                : answer,
+                        Eviction.withExemption(view, pod, situation.now()),
                         Optional.empty(),
                         new BudgetHolds(situation, databases).of(List.of(pod)),
                         Stream.of(

@@ -3,8 +3,8 @@ package dev.holdfast.dryrun.drain;
 import dev.holdfast.dryrun.lint.Lint;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.eviction.EvictionAnswer;
-import dev.holdfast.eviction.EvictionResult;
 import dev.holdfast.eviction.NodeDrain;
+import dev.holdfast.eviction.VolumeRepair;
 import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.status.Wording;
@@ -12,6 +12,7 @@ import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
+import dev.holdfast.whatif.Successors;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Makes the {@link DrainCheck} of one node, or of all. For one thread. */
 final class NodeChecks {
@@ -78,7 +80,7 @@ final class NodeChecks {
 
     private DrainCheck of(List<String> nodes, boolean places, boolean withSteps) {
         List<PodState> members = members(nodes);
-        DrainAssessor.Assessment found = assessor.of(nodes, members);
+        DrainAssessor.Assessment found = assessor.of(nodes);
         List<String> stopped =
                 nodes.stream()
                         .flatMap(node -> assessor.copies().neededBy(node).stream())
@@ -90,7 +92,16 @@ final class NodeChecks {
                                 nodes.stream().flatMap(node -> running.on(node).stream()).toList(),
                                 members,
                                 stopped));
-        if (withSteps && found.verdict() == DrainAssessor.Verdict.AFTER_STEPS) {
+        nodes.forEach(node ->
+                assessor.holds()
+                        .operators()
+                        .storage()
+                        .on(node)
+                        .flatMap(volume -> severalCopies(volume, node))
+                        .forEach(notes::add));
+        if (withSteps
+                && found.verdict().kind() == DrainAssessor.Kind.DATA_AT_RISK
+                && found.mayGoInSteps()) {
             notes.addFirst(
                     "The data lets holdfast drain do it in steps: "
                             + (nodes.size() == 1
@@ -99,13 +110,9 @@ final class NodeChecks {
                             + " Its --dry-run also checks budgets and room.");
         }
         EvictionAnswer answer =
-                found.answer()
-                        .and(
-                                new EvictionAnswer(
-                                        EvictionResult.ALLOWED,
-                                        List.of(),
-                                        List.of(),
-                                        LostCopy.warnings(found.lostCopies())));
+                found.verdict()
+                        .answer()
+                        .and(EvictionAnswer.warning(LostCopy.warnings(found.lostCopies())));
         DrainCheck check =
                 new DrainCheck(
                         new DrainCheck.Subject(
@@ -113,7 +120,7 @@ final class NodeChecks {
                                 nodes),
                         answer,
                         stranded(nodes, members, places),
-                        found.budgets(_ -> true),
+                        found.budgets(),
                         notes,
                         findings);
         return evidence.of(check, members, stopped);
@@ -125,7 +132,15 @@ final class NodeChecks {
             return Optional.of(List.of());
         }
         return places
-                ? Optional.of(StrandedMembers.of(view, nodes, situation.now()))
+                ? Optional.of(
+                        Successors.waitingMembers(view, nodes, situation.now()).stream()
+                                .filter(key ->
+                                        members.stream()
+                                                .noneMatch(pod ->
+                                                        pod.key().equals(key)
+                                                                && assessor.staysPending(pod)
+                                                                        .isPresent()))
+                                .toList())
                 : Optional.empty();
     }
 
@@ -179,5 +194,19 @@ final class NodeChecks {
 
     private static String keys(List<PodState> pods) {
         return pods.stream().map(PodState::key).collect(Collectors.joining(", "));
+    }
+
+    /** The drain of one node usually costs a volume only one copy. */
+    private static Stream<String> severalCopies(VolumeRepair volume, String node) {
+        long here = volume.listed().serving().filter(node::equals).count();
+        return here < 2
+                ? Stream.empty()
+                : Stream.of(
+                        "%s has %d of the %d current copies of claim %s."
+                                .formatted(
+                                        node,
+                                        here,
+                                        volume.listed().serving().count(),
+                                        volume.claim()));
     }
 }

@@ -62,7 +62,11 @@ public final class OperatorBudgets {
     /** Empty for a budget that no operator is known to lift. */
     public Optional<Rule> rule(PodState pod, DisruptionBudget budget) {
         for (StorageSystemState system : view.storageSystems()) {
-            if (system.budgets().filter(kept -> pod.key().startsWith(kept.prefix())).isPresent()) {
+            if (system.budgets()
+                    .filter(kept ->
+                            pod.key().startsWith(kept.prefix())
+                                    && (budget.owned() || budget.key().startsWith(kept.prefix())))
+                    .isPresent()) {
                 return Optional.of(
                         new Rule(system.name(), system.budgets().get().needs(), false, List.of()));
             }
@@ -105,6 +109,21 @@ public final class OperatorBudgets {
                         .flatMap(system -> system.hosts().stream())
                         .anyMatch(hosts ->
                                 hosts.has(pod) && hosts.habits().contains(StorageHabit.MOVES_ALL));
+    }
+
+    /** A budget that its operator never lifts can only be changed in the operator's resource. */
+    Remedy insteadOfEdit(PodState pod, DisruptionBudget budget) {
+        return databases
+                .operators()
+                .off(pod)
+                .filter(_ -> rule(pod, budget).isEmpty())
+                .<Remedy>map(off ->
+                        new Remedy.InWords(
+                                (budget.owned()
+                                                ? "its operator does not lift this budget; if the database can do without it, "
+                                                : "if you wrote this budget, let it allow an eviction; otherwise ")
+                                        + off))
+                .orElse(new BudgetRemedy.LeaveToOperator());
     }
 
     public StorageBudgets storage() {

@@ -125,8 +125,11 @@ public final class StorageBudgets {
                             "%s is attached to %s without a pod".formatted(claim, node),
 
                             // The system attaches a volume itself to rebuild or move a copy.
-                            volume.isRebuilding() || volume.listed().has(node, Copy.State.Moving)
-                                    ? new Remedy.WaitForCopies(List.of(claim))
+                            volume.attachesToRebuild()
+                                            || volume.listed().has(node, Copy.State.Moving)
+                                    ? volume.obstacle()
+                                            .<Remedy>map(why -> why)
+                                            .orElse(new Remedy.WaitForCopies(List.of(claim)))
                                     : new Remedy.InWords(
                                             "detach the volume of %s in %s"
                                                     .formatted(claim, volume.listed().system()))));
@@ -195,18 +198,21 @@ public final class StorageBudgets {
                         .findFirst()
                         .<Remedy>map(Remedy.Uncordon::new)
                         .or(() -> volume.remedy(node))
-                        .orElse(
-                                view.nodeCount() == 1
-                                        ? new Remedy.OnlyNode()
-                                        : new Remedy.InWords(
-                                                "give volume "
-                                                        + volume.claim()
-                                                        + " a copy on another node"));
+                        .orElseGet(() -> anotherCopy(volume));
         return Optional.of(
                 new Outlook(
                         "volume "
                                 + volume.claim()
                                 + " has no current copy on another node that is not cordoned",
                         remedy));
+    }
+
+    private Remedy anotherCopy(VolumeRepair volume) {
+        if (view.nodeCount() == 1) {
+            return new Remedy.OnlyNode();
+        }
+        return volume.listed().traits().pinned()
+                ? new Remedy.MoveVolume("claim " + volume.claim())
+                : new Remedy.InWords("give volume " + volume.claim() + " a copy on another node");
     }
 }

@@ -1,5 +1,6 @@
 package dev.holdfast.dryrun.locality;
 
+import dev.holdfast.eviction.VolumeRepair;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.reason.ShellCommand;
 import dev.holdfast.replica.DataVolume;
@@ -132,7 +133,7 @@ public record Locality(List<OfPod> pods, List<String> unlabelled) {
     }
 
     private static Place place(ClusterView view, PodState pod) {
-        if (pod.isPending()) {
+        if (pod.isPending() || (pod.starting() && VolumeRepair.hasFaulted(view, pod))) {
             return Place.pending;
         }
         if (DataDistance.isUnknown(view, pod) || pod.node().map(view::node).isEmpty()) {

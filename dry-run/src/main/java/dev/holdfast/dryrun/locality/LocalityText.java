@@ -5,6 +5,7 @@ import dev.holdfast.dryrun.locality.Locality.Place;
 import dev.holdfast.dryrun.situation.NamespaceScope;
 import dev.holdfast.dryrun.text.Lines;
 import dev.holdfast.reason.ShellCommand;
+import dev.holdfast.reason.StorageRemedy;
 import dev.holdfast.reason.ToDo;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.status.Wording;
@@ -103,7 +104,7 @@ public final class LocalityText {
     private static String copies(DataVolume data) {
         return data.copies() instanceof VolumeState.Copies.Listed listed
                 ? listed.copies().stream()
-                        .filter(copy -> copy.state() != VolumeState.Copy.State.TieBreaker)
+                        .filter(VolumeState.Copy::hasData)
                         .map(copy ->
                                 copy.node()
                                         + (copy.state() == VolumeState.Copy.State.Current
@@ -116,7 +117,11 @@ public final class LocalityText {
     /** What helps, as a clause; empty where nothing is wrong. */
     public static String help(OfPod one) {
         return switch (one.place()) {
-            case beside, pending -> "";
+            case beside -> "";
+            case pending ->
+                    one.pod().isPending()
+                            ? ""
+                            : new StorageRemedy.RestoreVolumes(List.of(one.pod().name())).action();
             case shared -> "nothing: it reads through a file server";
             case unknown ->
                     one.volumes().stream()

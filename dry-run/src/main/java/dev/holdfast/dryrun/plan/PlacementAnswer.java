@@ -18,7 +18,6 @@ import dev.holdfast.presets.discovery.ReportedRoles;
 import dev.holdfast.presets.recognition.EmptyStatefulSets;
 import dev.holdfast.reason.Kubectl;
 import dev.holdfast.reason.PolicyRemedy;
-import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ToDo;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.Change;
@@ -280,24 +279,30 @@ final class PlacementAnswer {
                                                         policy ->
                                                                 policies.contains(
                                                                         policy.policy().key())))
-                        .of(nodes, going);
-        EvictionAnswer answer = found.data();
+                        .of(nodes, going, scope::has);
+        EvictionAnswer answer = found.verdict().answer();
         Stream.of(
                         answer.losses(),
                         scope.isEverything()
                                 ? LostCopy.warnings(found.lostCopies())
                                 : List.<String>of(),
-                        found.budgets(scope::has).stream()
+                        found.budgets().stream()
                                 .filter(hold -> !hold.isLifted())
                                 .map(BudgetHold::text)
                                 .toList())
                 .flatMap(List::stream)
                 .forEach(text -> objections.note("In the drain, " + text + "."));
-        objections.refuse("the drain", answer);
-        List<String> unread = found.unread().reasons().stream().map(Reason::message).toList();
-        unread.forEach(objections::doubt);
-        doubted |= !unread.isEmpty();
-
+        switch (found.verdict().kind()) {
+            case DATA_AT_RISK -> objections.refuse("the drain", answer);
+            case NODES_UNREAD, CLUSTER_UNREAD, POD_STAYS_PENDING ->
+                    answer.reasons()
+                            .forEach(reason ->
+                                    objections.add(
+                                            answer.result() == EvictionResult.REFUSED,
+                                            reason.message(),
+                                            reason.remedies().stream().findFirst().map(ToDo::of)));
+            case ALLOWED -> {}
+        }
         if (answer.result() == EvictionResult.REFUSED) {
             objections.evictions(Verdict.NO);
         } else if (scope.isEverything()) {

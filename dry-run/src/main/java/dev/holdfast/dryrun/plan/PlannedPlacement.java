@@ -21,6 +21,7 @@ import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.Topology;
 import dev.holdfast.whatif.PodPlaces;
+import dev.holdfast.whatif.Successors;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -183,6 +184,12 @@ final class PlannedPlacement {
         return values;
     }
 
+    private boolean fitsAgain(PodState pod) {
+        return new Successors(situation.view(), _ -> false)
+                .staysPending(requireNonNull(situation.view().pod(pod.namespace(), pod.name())))
+                .isEmpty();
+    }
+
     private ToDo afterDrain(PodState pod, String node) {
         if (!requireNonNull(situation.view().node(node)).ready()) {
             return ToDo.of("bring " + node + " back");
@@ -210,7 +217,7 @@ final class PlannedPlacement {
                 before(pod)
                         .filter(leaving::contains)
                         .filter(node -> !requireNonNull(view.node(node)).isSupposedLost());
-        if (home.isPresent() && !open && !objections.isRefused()) {
+        if (home.isPresent() && !open && !objections.isRefused() && fitsAgain(pod)) {
             objections.add(
                     true,
                     "after the drain, %s stays down until %s is back%s; %s"

@@ -1,14 +1,17 @@
 package dev.holdfast.dryrun.situation;
 
+import dev.holdfast.eviction.AcceptedPauses;
 import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.presets.discovery.Evidence;
 import dev.holdfast.presets.discovery.PresetMode;
 import dev.holdfast.presets.facts.DrainConsent;
+import dev.holdfast.presets.facts.RiskAcceptance;
 import dev.holdfast.presets.format.Preset;
 import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PodState;
 import dev.holdfast.view.Unread;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -197,5 +200,16 @@ public record Situation(
     /** Another state of the cluster, with policies of presets where it has none. */
     public Databases databases(ClusterView state) {
         return Databases.of(state.at(now).lacking(unread), presets, resources, judging);
+    }
+
+    /**
+     * Whether somebody accepts that a drain leaves a pod down.
+     *
+     * @param judged the view with the policies that presets add
+     */
+    public boolean mayBeDown(ClusterView judged, PodState pod) {
+        return judged.policiesOf(pod).isEmpty()
+                ? judging.consent().pause() || RiskAcceptance.isAnnotated(judged, resources, pod)
+                : AcceptedPauses.mayBeDown(judged, pod, now);
     }
 }

@@ -7,6 +7,7 @@ import dev.holdfast.eviction.EvictionResult;
 import dev.holdfast.reason.BudgetRemedy;
 import dev.holdfast.reason.NodeClosure;
 import dev.holdfast.reason.Reason;
+import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.reason.Remedy;
 import dev.holdfast.reason.StorageRemedy;
 import java.util.ArrayList;
@@ -52,6 +53,10 @@ public sealed interface WaveBlocker {
                 || remedy instanceof StorageRemedy.AwaitMove
                 || remedy instanceof StorageRemedy.AwaitRebuild
                 || remedy instanceof StorageRemedy.RepairStorage
+                || remedy instanceof StorageRemedy.ChooseCopy
+                || remedy instanceof StorageRemedy.RestoreVolumes
+                || remedy instanceof StorageRemedy.DeleteLostCopy
+                || remedy instanceof StorageRemedy.SkipDelay
                 || (remedy instanceof StorageRemedy.OpenNode none
                         && none.closed().containsValue(NodeClosure.UNREADY))
                 || remedy instanceof StorageRemedy.CheckVolumes
@@ -76,7 +81,7 @@ public sealed interface WaveBlocker {
     }
 
     /**
-     * A database or a volume would suffer, or may.
+     * A database, a volume or a pod would suffer, or may.
      *
      * @param heals whether the cause is a state that a database or a storage system repairs itself
      */
@@ -93,6 +98,10 @@ public sealed interface WaveBlocker {
 
         @Override
         public String cause() {
+            if (answer.reasons().stream()
+                    .allMatch(reason -> reason.code() == ReasonCode.STAYS_PENDING)) {
+                return "room";
+            }
             return answer.result() == EvictionResult.REFUSED ? "data" : "unknown";
         }
 

@@ -4,6 +4,7 @@ import dev.holdfast.dryrun.waves.PodShapes.Shape;
 import dev.holdfast.eviction.NodeDrain;
 import dev.holdfast.fit.NodeFit;
 import dev.holdfast.view.PodState;
+import dev.holdfast.whatif.Successors;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -100,7 +101,7 @@ final class WavePacking {
                             .filter(key -> !needed.contains(key) && !node.inTurn().contains(key))
                             .collect(Collectors.toSet());
             for (PodState pod : node.evicted()) {
-                if (isMadeElsewhere(pod)) {
+                if (Successors.exists(pod)) {
                     movers.add(
                             new Mover(pod, shapes.of(pod), node.id(), mayWait.contains(pod.key())));
                 }
@@ -131,13 +132,6 @@ final class WavePacking {
             }
         }
         return Optional.empty();
-    }
-
-    /**
-     * Nobody makes a pod without an owner again. Longhorn makes one instance manager for each node.
-     */
-    static boolean isMadeElsewhere(PodState pod) {
-        return pod.owner().filter(owner -> !owner.kind().equals("InstanceManager")).isPresent();
     }
 
     /**

@@ -89,7 +89,9 @@ final class WavePlanner {
         List<CandidateNode> nodes =
                 options.nodes().stream()
                         .map(this::candidate)
-                        .filter(node -> heldUp(node).isEmpty() || !isBlocked(node))
+                        .filter(node ->
+                                blocker(node, assess(node).ifDataIsSafe()).isEmpty()
+                                        || !isBlocked(node))
                         .collect(Collectors.toCollection(ArrayList::new));
         keepCopies(nodes);
         List<WaveDraft> drafts =
@@ -135,10 +137,7 @@ final class WavePlanner {
     private void keepCopies(List<CandidateNode> nodes) {
         Map<String, CandidateNode> byName =
                 nodes.stream().collect(Collectors.toMap(CandidateNode::name, node -> node));
-        assessor
-                .of(nodes.stream().map(CandidateNode::name).toList(), List.of())
-                .lostCopies()
-                .stream()
+        assessor.of(nodes.stream().map(CandidateNode::name).toList()).lostCopies().stream()
                 .filter(copy -> !isBlocked(requireNonNull(byName.get(copy.node()))))
                 .forEach(lost::add);
         // A new node may take the copies of a replaced one.
@@ -222,15 +221,26 @@ final class WavePlanner {
     private boolean isBlocked(CandidateNode node) {
         return alone.computeIfAbsent(
                         node.name(),
-                        _ -> {
-                            EvictionAnswer answer =
-                                    assessor.of(List.of(node.name()), node.members()).data();
-                            return answer.allowed()
-                                    ? heldUp(node).or(() -> new WaveDraft(rules).add(List.of(node)))
-                                    : Optional.of(
-                                            new WaveBlocker.Data(answer, heals(node, answer)));
-                        })
+                        _ ->
+                                blocker(node, assess(node).verdict())
+                                        .or(() -> new WaveDraft(rules).add(List.of(node))))
                 .isPresent();
+    }
+
+    private DrainAssessor.Assessment assess(CandidateNode node) {
+        return assessor.of(List.of(node.name()), node.members(), _ -> true);
+    }
+
+    /** What keeps a node from every wave, apart from room. */
+    private Optional<WaveBlocker> blocker(CandidateNode node, DrainAssessor.Verdict verdict) {
+        EvictionAnswer answer = verdict.answer();
+        return switch (verdict.kind()) {
+            case DATA_AT_RISK -> Optional.of(new WaveBlocker.Data(answer, heals(node, answer)));
+            case NODES_UNREAD, POD_STAYS_PENDING ->
+                    Optional.of(new WaveBlocker.Data(answer, false));
+            // The answer says once that all its waves are unknown.
+            case CLUSTER_UNREAD, ALLOWED -> budgets.endless(node.evicted());
+        };
     }
 
     /** After a wave, a volume lacks the copies that were away. */
@@ -239,14 +249,6 @@ final class WavePlanner {
                         .flatMap(reason -> reason.remedies().stream())
                         .anyMatch(Remedy.CopyVolumes.class::isInstance)
                 && rules.none().lacksCopies(node.name());
-    }
-
-    /** What keeps a node from every wave, and filling one does not find. */
-    private Optional<WaveBlocker> heldUp(CandidateNode node) {
-        EvictionAnswer unread = assessor.of(List.of(node.name()), node.members()).unread();
-        return unread.allowed()
-                ? budgets.endless(node.evicted())
-                : Optional.of(new WaveBlocker.Data(unread, false));
     }
 
     /** The border is what keeps the next wave out of this one. Without one they are joined. */
@@ -276,6 +278,8 @@ final class WavePlanner {
                                         .filter(copy -> names.contains(copy.node()))
                                         .toList()));
         warnings.addAll(draft.warnings());
+        draft.nodes()
+                .forEach(node -> warnings.addAll(assess(node).ifDataIsSafe().answer().warnings()));
         draft.nodes()
                 .forEach(node ->
                         budgets.holds(node.evicted()).stream()

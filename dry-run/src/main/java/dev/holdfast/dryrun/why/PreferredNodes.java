@@ -75,6 +75,7 @@ public record PreferredNodes(List<String> nodes, int score, int lowest, Set<Pref
                     volumes > 1
                             ? "more of its volumes have a current copy there"
                             : "a current copy of its volume is there";
+            case BESIDE_UNKNOWN_COPY -> "a copy is there that may be current";
             case VOLUME_IN_USE -> "its volume is in use there";
             case DATA_IN_RACK -> "a current copy is in the same rack";
             case DATA_IN_ZONE -> "a current copy is in the same zone";

@@ -91,7 +91,15 @@ public record VolumeCopies(String name, Copies copies, NamedPlaces places) {
 
     private static String places(Copies.Listed listed) {
         return listed.copies().stream()
-                .map(copy -> copy.node() + " " + copy.state())
+                .map(copy -> copy.node() + " " + copy.state() + remark(copy.standing()))
                 .collect(Collectors.joining(", "));
+    }
+
+    private static String remark(Copy.Standing standing) {
+        return switch (standing) {
+            case USUAL, VOTES, MAY_BE_AHEAD -> "";
+            case NO_VOTE -> " (a connection is down)";
+            case DISKLESS -> " (no disk)";
+        };
     }
 }

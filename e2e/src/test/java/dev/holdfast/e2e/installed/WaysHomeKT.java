@@ -15,6 +15,7 @@ import dev.holdfast.view.StorkKey;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -162,7 +163,21 @@ final class WaysHomeKT {
         assertThat(holdfast.run("move", "--to-copies", "-n", namespace).err())
                 .contains("add --yes");
 
-        var moved = holdfast.run("move", "--to-copies", "-n", namespace, "--yes", "--timeout=90s");
+        var moving =
+                CompletableFuture.supplyAsync(
+                        () ->
+                                holdfast.run(
+                                        "move",
+                                        "--to-copies",
+                                        "-n",
+                                        namespace,
+                                        "--yes",
+                                        "--timeout=90s"),
+                        Thread::startVirtualThread);
+        var lease = cluster.client().leases().inNamespace("kube-system").withName("holdfast-drain");
+        cluster.await(() -> lease.get() != null, "the move holds the drain's Lease");
+        var moved = moving.join();
+        assertThat(lease.get()).isNull();
 
         assertThat(moved.out()).as(moved.err()).contains("Who pauses", "Done: 4 of 4 pods");
         assertThat(moved.exitCode()).isZero();

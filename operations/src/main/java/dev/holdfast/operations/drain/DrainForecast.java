@@ -69,7 +69,7 @@ final class DrainForecast {
         blocked.forEach(one -> going.remove(one.node()));
         LostCopy.warnings(
                         new DrainAssessor(state.situation(), state.databases(), options.replaces())
-                                .of(going, List.of())
+                                .of(going)
                                 .lostCopies())
                 .stream()
                 .filter(foretold::add)

@@ -29,11 +29,8 @@ final class DrainPermissions {
                                         Permission.to("watch", "", "nodes"),
                                         Permission.to("patch", "", "nodes"),
                                         Permission.to("watch", "", "pods"),
-                                        evict,
-                                        lease("create"),
-                                        lease("get").named(LeaseJournal.NAME),
-                                        lease("update").named(LeaseJournal.NAME),
-                                        lease("delete").named(LeaseJournal.NAME))));
+                                        evict)));
+        missing.addAll(missingForLease(api));
         if (missing.remove(evict)) {
             missing.addAll(missing(api, namespaces.stream().sorted().map(evict::in).toList()));
         }
@@ -44,6 +41,17 @@ final class DrainPermissions {
                             + Permission.text(missing)
                             + "; no node was cordoned. docs/reference/drain.md lists the permissions that a drain needs");
         }
+    }
+
+    /** Returns what the user lacks to take and release the drain's Lease. */
+    static List<Permission> missingForLease(PatientApi api) throws CommandFailed {
+        return missing(
+                api,
+                List.of(
+                        lease("create"),
+                        lease("get").named(LeaseJournal.NAME),
+                        lease("update").named(LeaseJournal.NAME),
+                        lease("delete").named(LeaseJournal.NAME)));
     }
 
     private static Permission lease(String verb) {

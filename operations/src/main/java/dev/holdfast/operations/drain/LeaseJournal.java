@@ -110,8 +110,8 @@ final class LeaseJournal implements DrainJournal, AutoCloseable {
                         .isPresent()) {
             throw new CommandFailed(
                     ExitCode.NO,
-                    "a drain runs on %s; run this again when it has ended"
-                            .formatted(place(holder)));
+                    "a %s runs on %s; run this again when it has ended"
+                            .formatted(command(holder), place(holder)));
         }
         return wiped(answer.body()).orElse(List.of());
     }
@@ -170,16 +170,21 @@ final class LeaseJournal implements DrainJournal, AutoCloseable {
             } else if (Instant.now().isAfter(start.plus(timeout))) {
                 throw new CommandFailed(
                         ExitCode.NO,
-                        "another drain runs on %s, and holds the Lease %s/%s; this one cordoned no node. Run it again when the other has ended"
-                                .formatted(place(holder), NAMESPACE, NAME));
+                        "another %s runs on %s, and holds the Lease %s/%s; this command has changed nothing. Run it again when the other has ended"
+                                .formatted(command(holder), place(holder), NAMESPACE, NAME));
             } else {
                 progress.waiting(
                         List.of(),
-                        "Waiting for the drain on %s. If it has crashed, this takes %s"
-                                .formatted(place(holder), DrainProgress.text(LASTS)));
+                        "Waiting for the %s on %s. If it has crashed, this takes %s"
+                                .formatted(
+                                        command(holder), place(holder), DrainProgress.text(LASTS)));
             }
             PatientApi.sleep(Duration.ofMillis(500));
         }
+    }
+
+    private static String command(String holder) {
+        return holder.contains(" " + RestartLock.RUN_PREFIX) ? "move" : "drain";
     }
 
     private static String place(String holder) {
@@ -246,8 +251,8 @@ final class LeaseJournal implements DrainJournal, AutoCloseable {
                 held = false;
                 throw new CommandFailed(
                         ExitCode.NO,
-                        "this drain no longer holds the Lease %s/%s; another one may have taken over"
-                                .formatted(NAMESPACE, NAME));
+                        "this %s no longer holds the Lease %s/%s; another one may have taken over"
+                                .formatted(command(identity), NAMESPACE, NAME));
             }
             PatientApi.Answer answer =
                     api.send("PUT", LEASE, lease(identity, version(found.body())));

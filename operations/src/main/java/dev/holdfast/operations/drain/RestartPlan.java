@@ -11,9 +11,11 @@ import dev.holdfast.dryrun.locality.LocalityText;
 import dev.holdfast.dryrun.text.Lines;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.EvictionResult;
+import dev.holdfast.eviction.StorageDrain;
 import dev.holdfast.exit.ExitCode;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.reason.Reason;
+import dev.holdfast.status.Wording;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import dev.holdfast.whatif.WayHome;
@@ -144,7 +146,36 @@ public record RestartPlan(List<Step> steps, Map<String, String> skipped, boolean
         }
         return answer(cluster, pod, check).allowed()
                 ? check.budgets().stream().findFirst().map(BudgetHold::text)
-                : Optional.of(Reason.withFixes(check.answer().reasons()));
+                : Optional.of(
+                        Reason.withFixes(check.answer().reasons())
+                                + guessedDatabase(cluster, pod, check));
+    }
+
+    /** Names the workloads that were taken for one database only because they are alike. */
+    private static String guessedDatabase(Questions cluster, PodState pod, DrainCheck check) {
+        return check.annotations().size() < 2
+                ? ""
+                : ". %s are alike, so they count as one database. If each has data of its own, annotate each with %s=one-copy"
+                        .formatted(
+                                Wording.names(
+                                        cluster
+                                                .databases()
+                                                .view()
+                                                .policiesOf(
+                                                        requireNonNull(
+                                                                cluster.databases()
+                                                                        .view()
+                                                                        .pod(
+                                                                                pod.namespace(),
+                                                                                pod.name())))
+                                                .stream()
+                                                .flatMap(policy ->
+                                                        StorageDrain.members(policy).stream())
+                                                .map(PodState::workload)
+                                                .distinct()
+                                                .sorted()
+                                                .toList()),
+                                WellKnown.DATA);
     }
 
     /** What the command ends with if all steps succeed. */

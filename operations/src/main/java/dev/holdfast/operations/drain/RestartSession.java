@@ -51,7 +51,8 @@ public record RestartSession(
         PatientApi api = new PatientApi(client, timeout, progress);
         DrainListener listener = new DrainListener();
         ClusterReader.Watched watched = reader.watch(listener, DrainConsent.NONE, warnings.notes);
-        try (CommandView view = watched.view()) {
+        try (CommandView view = watched.view();
+                RestartLock lock = new RestartLock(api)) {
             // Whoever begins rather hears at once that the cluster cannot be read.
             view.refresh();
             DrainCluster cluster =
@@ -65,7 +66,7 @@ public record RestartSession(
                                             reader.asked(
                                                     watched.questions(), about, warnings.notes),
                                             view,
-                                            api);
+                                            lock);
                                 } finally {
                                     warnings.say();
                                 }
@@ -80,6 +81,7 @@ public record RestartSession(
                 if (!yes && !Terminal.agrees("this restarts " + pods, "Restart " + pods + "?")) {
                     throw new CommandFailed(ExitCode.NO, "you did not agree; no pod was evicted");
                 }
+                lock.acquire(progress);
                 int home = new RestartsInTurn(cluster, first, progress, timeout, absence).run(plan);
                 progress.say(
                         DrainProgress.Event.done,
@@ -97,12 +99,11 @@ public record RestartSession(
     /**
      * With what the watch lacks: the labels of namespaces, and the copies that drains have wiped.
      */
-    private Questions completed(Questions state, CommandView view, PatientApi api)
+    private Questions completed(Questions state, CommandView view, RestartLock lock)
             throws CommandFailed {
         List<Change> changes =
                 new ArrayList<>(
-                        WipedNode.corrections(
-                                state.situation().view(), LeaseJournal.wipedWhileIdle(api)));
+                        WipedNode.corrections(state.situation().view(), lock.wipedCopies()));
         if (view.objects(Kinds.NAMESPACE, "") instanceof ResourceList.Found(var namespaces)) {
             for (Map<?, ?> namespace : namespaces) {
                 Field.root(namespace)

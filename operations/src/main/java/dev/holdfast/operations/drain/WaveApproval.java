@@ -157,8 +157,15 @@ final class WaveApproval {
 
     private Optional<EvictionAnswer> objection(Questions state, List<String> nodes) {
         return assess(state, nodes)
-                .map(DrainAssessor.Assessment::answer)
-                .filter(answer -> !answer.allowed());
+                .map(DrainAssessor.Assessment::verdict)
+                .flatMap(verdict ->
+                        switch (verdict.kind()) {
+                            case DATA_AT_RISK, NODES_UNREAD, CLUSTER_UNREAD ->
+                                    Optional.of(verdict.answer());
+                            // Successors were judged before the wave. While it runs, their spread
+                            // is uneven.
+                            case POD_STAYS_PENDING, ALLOWED -> Optional.empty();
+                        });
     }
 
     /** About those of some nodes that are there; empty when none is. */

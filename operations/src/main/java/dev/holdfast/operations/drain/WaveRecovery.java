@@ -160,7 +160,9 @@ final class WaveRecovery {
                     List.of(
                             "%s are not back after %s: %s"
                                     .formatted(what, DrainProgress.text(limit), text),
-                            "With --skip-recovery the drain goes on without them, as far as their databases allow it."));
+                            mayDegrade()
+                                    ? "Run the drain again to wait longer, or to go on as far as their databases allow it."
+                                    : "With --skip-recovery the drain goes on without them, as far as their databases allow it."));
         }
         if (context.isOver(start, QUIET)) {
             context.progress()

@@ -86,6 +86,7 @@ final class CopiesTest extends Drains {
                         "serves-",
                         Map.of(),
                         Set.of(StorageHabit.MOVES_LAST),
+                        Optional.empty(),
                         Optional.empty());
         state.put(
                 new Change.StorageSystemPut(

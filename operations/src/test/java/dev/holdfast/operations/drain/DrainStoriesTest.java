@@ -144,4 +144,19 @@ final class DrainStoriesTest extends Drains {
         assertThat(longhorn.model.volumes())
                 .noneMatch(volume -> longhorn.model.withLastWrite(volume).isEmpty());
     }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void aDiskThatComesBackWithEmptyReplicasDoesNotLetTheLastWriteGo(long seed) {
+        LateLonghorn longhorn = setUp(seed);
+        longhorn.disksKeepTheirIdentity = true;
+
+        for (String node : longhorn.model.nodes()) {
+            endsWell(List.of(node), List.of());
+            cluster.pause(Duration.ofSeconds(random.nextInt(60)));
+        }
+
+        assertThat(longhorn.model.volumes())
+                .noneMatch(volume -> longhorn.model.withLastWrite(volume).isEmpty());
+    }
 }

@@ -31,6 +31,10 @@ final class LateLonghorn {
 
     final FakeCluster cluster;
     final LonghornModel model;
+
+    /** Whether a wiped disk comes back as the same disk, and not as a new one. */
+    boolean disksKeepTheirIdentity;
+
     private final ViewAssembly assembly;
     private Map<ObjectId, Map<String, Object>> published = Map.of();
 
@@ -78,7 +82,11 @@ final class LateLonghorn {
     /** A command that empties the disk at once. Longhorn gets it back a minute later. */
     void wipe(String node) {
         model.loseDisk(node);
-        cluster.after(60, () -> model.addDiskAnew(node));
+        cluster.after(
+                60,
+                disksKeepTheirIdentity
+                        ? () -> model.restoreDiskIdentity(node)
+                        : () -> model.addDiskAnew(node));
     }
 
     private void second() {

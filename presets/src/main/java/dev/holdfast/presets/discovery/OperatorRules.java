@@ -37,18 +37,21 @@ public final class OperatorRules {
         return databaseOf(pod)
                 .flatMap(database ->
                         database.preset().budgets().orElseThrow().lifts().stream()
-                                .filter(lift -> fits(lift, budget, database))
+                                .filter(lift -> fits(lift, budget, database, pod))
                                 .findFirst());
     }
 
-    private boolean fits(Preset.Lift lift, DisruptionBudget budget, RecognisedDatabase database) {
+    private boolean fits(
+            Preset.Lift lift, DisruptionBudget budget, RecognisedDatabase database, PodState pod) {
+        DatabaseSettings settings = new DatabaseSettings(view, resources, database);
         return lift.name().map(name -> name.matcher(budget.name()).matches()).orElse(true)
                 && lift.label()
                         .map(key ->
                                 budget.selector().keys().stream().anyMatch(key.asMatchPredicate()))
                         .orElse(true)
-                && lift.when()
-                        .map(when -> when.holds(new DatabaseSettings(view, resources, database)))
+                && lift.when().map(when -> when.holds(settings)).orElse(true)
+                && lift.members()
+                        .map(members -> members.holds(settings.of(List.of(pod))))
                         .orElse(true);
     }
 

@@ -13,6 +13,9 @@ import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.DatabaseFacts;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -22,7 +25,11 @@ import java.util.function.Predicate;
 
 /** Reads what pods and operators' resources say is wrong with the databases of one namespace. */
 public final class HealthSigns {
+    /** A status may not know of a member that has stopped less than this time before. */
+    private static final Duration NOTICED = Duration.ofMinutes(10);
+
     private final ClusterView view;
+    private final Map<String, Long> out = new HashMap<>();
     private final Map<String, DatabaseFacts.Down> down = new HashMap<>();
     private final Map<String, Map<String, Uncertainty>> doubts = new HashMap<>();
 
@@ -63,26 +70,31 @@ public final class HealthSigns {
                 pods.stream().filter(pod -> annotations.keepsData(pod).orElse(true)).toList();
         HealthSigns signs = new HealthSigns(whole);
         signs.down.putAll(before.signs().down());
+        signs.out.putAll(before.signs().out());
         for (RecognisedDatabase database : Recognition.of(whole, possible, presets, resources)) {
             if (database.pods().stream().anyMatch(policy::selects)) {
                 database.pods().forEach(pod -> signs.down.remove(pod.name()));
+                database.pods().forEach(pod -> signs.out.remove(pod.name()));
                 signs.add(database, new DatabaseSettings(whole, resources, database));
             }
         }
         String key = policy.policy().key();
         Map<String, Map<String, Uncertainty>> doubts = new HashMap<>(before.signs().doubts());
         doubts.compute(key, (_, _) -> signs.doubts.get(key));
-        return before.with(new DatabaseFacts.Signs(signs.down, doubts));
+        return before.with(new DatabaseFacts.Signs(signs.down, doubts, signs.out));
     }
 
     DatabaseFacts.Signs signs() {
-        return new DatabaseFacts.Signs(down, doubts);
+        return new DatabaseFacts.Signs(down, doubts, out);
     }
 
     void add(RecognisedDatabase database, DatabaseSettings settings) {
         Preset preset = database.preset();
         for (PodState pod : database.pods()) {
             DatabaseSettings its = settings.of(List.of(pod));
+            if (preset.out().filter(sign -> isOut(sign, pod, its)).isPresent()) {
+                out.put(pod.name(), pod.unreadySince());
+            }
             preset.down().stream()
                     .filter(sign -> pod.ready() && sign.when().holds(its))
                     .max(Comparator.comparing(Preset.Down::despiteReport))
@@ -119,6 +131,21 @@ public final class HealthSigns {
                     }
                 }
             }
+        }
+    }
+
+    private static boolean isOut(Preset.Out sign, PodState pod, DatabaseSettings settings) {
+        try {
+            return pod.unreadySince() > 0
+                    && sign.when().holds(settings)
+                    && sign.at()
+                            .value(settings)
+                            .map(time -> Instant.parse(time.toString()))
+                            .filter(time ->
+                                    time.minus(NOTICED).getEpochSecond() >= pod.unreadySince())
+                            .isPresent();
+        } catch (DateTimeParseException _) {
+            return false;
         }
     }
 }

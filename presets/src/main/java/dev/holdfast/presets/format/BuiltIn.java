@@ -95,6 +95,7 @@ public final class BuiltIn {
                     "foundationdb",
                     "argocd",
                     "controllers",
+                    "kafka-connect",
                     "zookeeper-image",
                     "etcd-image",
                     "rabbitmq-image",

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
  * @param keepsData in place of roles: whether the general rules apply to the pods
  * @param unneeded a condition on each pod: no answer depends on its volumes
  * @param down members that are Ready and do not serve
+ * @param out members that are down, and whose data the others have taken over
  * @param doubts what is wrong at the moment, so that no answer is yes
  * @param needs other databases that it does not work without
  * @param report how a reporter asks it
@@ -46,6 +47,7 @@ public record Preset(
         Optional<Boolean> keepsData,
         Optional<Expression> unneeded,
         List<Down> down,
+        Optional<Out> out,
         List<Doubt> doubts,
         List<Need> needs,
         Optional<ReportSection> report,
@@ -214,6 +216,14 @@ public record Preset(
     }
 
     /**
+     * How a database says that all its data has enough copies without the members that are down.
+     *
+     * @param when a condition on each pod that is not Ready
+     * @param at the time at which the database said so
+     */
+    public record Out(Expression when, Expression at) {}
+
+    /**
      * What an operator does with its PodDisruptionBudgets.
      *
      * @param off for people: the setting that removes them
@@ -231,6 +241,7 @@ public record Preset(
      * @param name a regular expression for its name
      * @param label a regular expression for one key of its selector
      * @param when a condition on the database
+     * @param members a condition on the pod that the budget keeps
      * @param needs all must hold
      * @param wholeNode whether the other pods of a node may go once the first has gone
      */
@@ -238,6 +249,7 @@ public record Preset(
             Optional<Pattern> name,
             Optional<Pattern> label,
             Optional<Expression> when,
+            Optional<Expression> members,
             List<BudgetCondition> needs,
             @Schema.Default("false") boolean wholeNode) {
         public Lift {
@@ -277,6 +289,7 @@ public record Preset(
                 keepsData,
                 unneeded,
                 down,
+                out,
                 doubts,
                 needs,
                 report,

@@ -235,6 +235,16 @@ public final class LonghornModel {
         }
     }
 
+    /** A wiped disk gets its longhorn-disk.cfg back. It turns Ready, and its replicas are empty. */
+    public void restoreDiskIdentity(String node) {
+        if (!host(node).diskWorks) {
+            volumes.values().stream()
+                    .flatMap(volume -> Stream.ofNullable(volume.replicas.get(node)))
+                    .forEach(replica -> replica.write = -1);
+            host(node).diskWorks = true;
+        }
+    }
+
     /** Sets allowScheduling of a node to false. */
     public void close(String node) {
         host(node).closed = true;
@@ -413,7 +423,10 @@ public final class LonghornModel {
         for (Volume volume : volumes.values()) {
             Collection<Replica> replicas = volume.replicas.values();
             if (volume.isServed()) {
-                replicas.stream().filter(replica -> !replica.canRun()).forEach(this::fail);
+                replicas.stream()
+                        .filter(replica ->
+                                !replica.canRun() || (replica.isHealthy() && replica.write < 0))
+                        .forEach(this::fail);
             }
             if (replicas.stream().noneMatch(Replica::isHealthy)) {
                 volume.engine = null;

@@ -4,8 +4,8 @@ import dev.holdfast.dryrun.Questions;
 import dev.holdfast.dryrun.situation.NamespaceScope;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.eviction.DisruptionBudgets;
-import dev.holdfast.eviction.WipedNode;
 import dev.holdfast.presets.discovery.Evidence;
+import dev.holdfast.view.Change;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
@@ -80,13 +80,10 @@ public record Snapshot(Questions questions, String about, NamespaceScope coverag
         return new Snapshot(questions.requiring(required), about, coverage);
     }
 
-    /** The same cluster with these PodDisruptionBudgets. */
-    public Snapshot with(DisruptionBudgets budgets, List<WipedNode> wiped) {
+    /** Returns this cluster with what no watch follows: budgets, and corrections of its copies. */
+    public Snapshot with(DisruptionBudgets budgets, List<Change> corrections) {
         Situation read = questions.situation();
-        return new Snapshot(
-                questions.about(read.with(budgets).with(WipedNode.corrections(read.view(), wiped))),
-                about,
-                coverage);
+        return new Snapshot(questions.about(read.with(budgets).with(corrections)), about, coverage);
     }
 
     /** When it was read, for people. */

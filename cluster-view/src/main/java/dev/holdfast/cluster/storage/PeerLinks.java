@@ -1,0 +1,118 @@
+package dev.holdfast.cluster.storage;
+
+import dev.holdfast.cluster.object.ListedCopy;
+import dev.holdfast.view.VolumeState.Copy;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Corrects what each copy of one volume says about itself by the connections between the copies.
+ * After a split brain, for example, both sides call themselves current.
+ */
+final class PeerLinks {
+    private final List<ListedCopy> all;
+    private final List<ListedCopy> writers;
+    private final List<ListedCopy> current;
+    private final boolean needsQuorum;
+
+    /**
+     * @param needsQuorum whether a copy stops writing when it has lost all its peers
+     */
+    PeerLinks(List<ListedCopy> all, boolean needsQuorum) {
+        this.all = all;
+        this.needsQuorum = needsQuorum;
+        this.writers = all.stream().filter(PeerLinks::writesNow).toList();
+        this.current =
+                all.stream().filter(one -> one.copy().serves() && !mayLackWrites(one)).toList();
+    }
+
+    /** Whether the volume is in use on a host that still reports. */
+    static boolean writesNow(ListedCopy one) {
+        return one.links().writer()
+                && (one.copy().serves() || one.copy().state() == Copy.State.TieBreaker);
+    }
+
+    /** Returns a copy with the state and the standing that its connections leave it. */
+    Copy judge(ListedCopy one) {
+        Copy copy = one.copy();
+        if (!copy.hasData()) {
+            return current.stream().anyMatch(other -> areCutOff(one, other))
+                    ? copy.as(Copy.State.TieBreaker).with(Copy.Standing.NO_VOTE)
+                    : copy;
+        }
+        if (current.contains(one)) {
+            return losesVote(one) ? copy.with(Copy.Standing.NO_VOTE) : copy;
+        }
+        if (copy.serves() || copy.state() == Copy.State.Unknown) {
+            return copy.as(Copy.State.Unknown)
+                    .with(mayBeAhead(one) ? Copy.Standing.MAY_BE_AHEAD : Copy.Standing.USUAL);
+        }
+        // DRBD's calc_quorum counts each connected disk, whatever is on it.
+        boolean votes =
+                copy.state() == Copy.State.Rebuilding
+                        && !current.isEmpty()
+                        && current.stream().allMatch(other -> areConnected(one, other));
+        return votes ? copy.with(Copy.Standing.VOTES) : copy;
+    }
+
+    /** The side that is in use has the newest writes. If no side is, each may have them. */
+    private boolean mayLackWrites(ListedCopy one) {
+        if (withData()
+                .anyMatch(other ->
+                        other.copy().state() == Copy.State.Unknown && areSplit(one, other))) {
+            return true;
+        }
+        Stream<ListedCopy> newest =
+                writers.isEmpty()
+                        ? all.stream()
+                                .filter(other ->
+                                        other.copy().serves()
+                                                || (other.links().writer()
+                                                        && other.links()
+                                                                .cutOff()
+                                                                .contains(one.node())))
+                        : writers.stream();
+        return newest.anyMatch(other -> areCutOff(one, other));
+    }
+
+    /** Two copies that reach only the writer are no quorum without it, so only the first counts. */
+    private boolean losesVote(ListedCopy one) {
+        return current.stream()
+                .anyMatch(other -> other.node().compareTo(one.node()) < 0 && areCutOff(one, other));
+    }
+
+    /**
+     * A copy in doubt has no writes of its own if it is connected, or its peers went on without it.
+     */
+    private boolean mayBeAhead(ListedCopy one) {
+        if (withData().anyMatch(other -> areSplit(one, other))) {
+            return true;
+        }
+        boolean peersWentOn = needsQuorum || (!writers.isEmpty() && !one.links().writer());
+        return !peersWentOn && current.stream().noneMatch(other -> areConnected(one, other));
+    }
+
+    private Stream<ListedCopy> withData() {
+        return all.stream().filter(one -> one.copy().hasData());
+    }
+
+    private static boolean areConnected(ListedCopy one, ListedCopy other) {
+        return eitherNames(one, other, ListedCopy.Links::connected) && !areCutOff(one, other);
+    }
+
+    private static boolean areCutOff(ListedCopy one, ListedCopy other) {
+        return eitherNames(one, other, ListedCopy.Links::cutOff);
+    }
+
+    private static boolean areSplit(ListedCopy one, ListedCopy other) {
+        return eitherNames(one, other, ListedCopy.Links::split);
+    }
+
+    private static boolean eitherNames(
+            ListedCopy one, ListedCopy other, Function<ListedCopy.Links, Set<String>> peers) {
+        return peers.apply(one.links()).contains(other.node())
+                || peers.apply(other.links()).contains(one.node());
+    }
+}

@@ -1,0 +1,61 @@
+package dev.holdfast.operations.drain;
+
+import dev.holdfast.eviction.WipedNode;
+import dev.holdfast.exit.CommandFailed;
+import dev.holdfast.kube.Permission;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+
+/**
+ * Keeps {@code move --to-copies} apart from drains and from other moves, with the drain's Lease.
+ */
+final class RestartLock implements AutoCloseable {
+    /** Marks a move in the name of the holder. */
+    static final String RUN_PREFIX = "move-";
+
+    /** Long enough for the Lease of a crashed holder to run out. */
+    private static final Duration MAX_WAIT = Duration.ofSeconds(30);
+
+    private final PatientApi api;
+    private final LeaseJournal journal;
+    private boolean held;
+
+    RestartLock(PatientApi api) {
+        this.api = api;
+        this.journal = new LeaseJournal(api, RUN_PREFIX + UUID.randomUUID());
+    }
+
+    /** Takes the Lease, or says that the user may not. */
+    void acquire(DrainProgress progress) throws CommandFailed {
+        List<Permission> missing = DrainPermissions.missingForLease(api);
+        if (missing.isEmpty()) {
+            journal.acquire(MAX_WAIT, progress);
+            held = true;
+        } else {
+            progress.say(
+                    DrainProgress.Event.note,
+                    List.of(),
+                    "Warning: this runs without a lock, because you may not %s. Start no other move or drain until it has ended"
+                            .formatted(Permission.text(missing)));
+        }
+    }
+
+    /**
+     * Returns the copies that drains have wiped.
+     *
+     * @throws CommandFailed when somebody else holds the Lease
+     */
+    List<WipedNode> wipedCopies() throws CommandFailed {
+        if (!held) {
+            return LeaseJournal.wipedWhileIdle(api);
+        }
+        journal.confirm();
+        return journal.wiped().orElse(List.of());
+    }
+
+    @Override
+    public void close() {
+        journal.close();
+    }
+}

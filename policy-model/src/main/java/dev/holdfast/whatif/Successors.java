@@ -1,0 +1,187 @@
+package dev.holdfast.whatif;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.holdfast.eviction.AcceptedPauses;
+import dev.holdfast.eviction.NodeDrain;
+import dev.holdfast.fit.NodeFit;
+import dev.holdfast.fit.Obstacle;
+import dev.holdfast.reason.Reason;
+import dev.holdfast.reason.ReasonCode;
+import dev.holdfast.reason.Remedy;
+import dev.holdfast.reason.RiskRemedy;
+import dev.holdfast.view.Change;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.ListedFact;
+import dev.holdfast.view.NodeState;
+import dev.holdfast.view.PodNeeds;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.StatefulSetState;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells what becomes of the pods that replace those which a drain evicts. kube-scheduler checks its
+ * rules only when it binds a pod, so a pod may run where its successor cannot. For one thread.
+ */
+public final class Successors {
+    /** The obstacles that outlast a drain. A successor gets its room and its volumes back. */
+    private static final Set<Obstacle.Kind> RULES =
+            EnumSet.of(
+                    Obstacle.Kind.NodeAffinity,
+                    Obstacle.Kind.Taint,
+                    Obstacle.Kind.TopologySpread,
+                    Obstacle.Kind.PodAffinity,
+                    Obstacle.Kind.PodAntiAffinity);
+
+    /** The cluster after the drain: no node is cordoned. */
+    private final ClusterView view;
+
+    private final NodeFit fit;
+    private final Predicate<PodState> getsNewNode;
+
+    /** The namespaces whose pending pods count as placed. */
+    private final Set<String> settled = new HashSet<>();
+
+    /**
+     * @param getsNewNode tests whether an autoscaler adds a node for a pod
+     */
+    public Successors(ClusterView now, Predicate<PodState> getsNewNode) {
+        ClusterView after = now;
+        for (NodeState node : now.nodes()) {
+            List<NodeState.Taint> lasting =
+                    node.taints().stream().filter(NodeState.Taint::lasts).toList();
+            if (!node.schedulable() || !lasting.equals(node.taints())) {
+                after = after.apply(new Change.NodePut(WhatIf.uncordoned(node, lasting)));
+            }
+        }
+        this.view = after;
+        this.fit = new NodeFit(after);
+        this.getsNewNode = getsNewNode;
+    }
+
+    /**
+     * Whether something recreates an evicted pod. Longhorn makes one instance manager for each
+     * node.
+     */
+    public static boolean exists(PodState pod) {
+        return pod.owner().isPresent() && !pod.isOwnedBy("InstanceManager");
+    }
+
+    /** Returns why a bound pod's successor would stay Pending although its node is back. */
+    public Optional<Reason> staysPending(PodState pod) {
+        @Nullable NodeState home = pod.node().map(view::node).orElse(null);
+        if (home == null
+                || !exists(pod)
+                || NodeDrain.leaves(pod)
+                || pod.terminating()
+                || (!dependsOnOtherPods(pod) && NodeFit.admits(view, pod, home))) {
+            return Optional.empty();
+        }
+        settlePendingPods(pod.namespace());
+        return excludingRule(pod, home)
+                .flatMap(_ -> excludingRule(successorOf(pod), home))
+                .map(rule ->
+                        Reason.of(
+                                ReasonCode.STAYS_PENDING,
+                                "%s would stay Pending even when %s is back: %s, and no other node takes it"
+                                        .formatted(pod.key(), home.name(), rule.message()),
+                                List.of(
+                                        new Remedy.InWords(fix(rule, home)),
+                                        new RiskRemedy.AcceptPending(
+                                                AcceptedPauses.remedy(view, pod)))));
+    }
+
+    private Optional<Obstacle> excludingRule(PodState pod, NodeState home) {
+        return fit.obstacle(pod, home)
+                .filter(rule -> RULES.contains(rule.kind()) && !getsAnotherNode(pod, rule));
+    }
+
+    private static String fix(Obstacle rule, NodeState home) {
+        return rule.kind() == Obstacle.Kind.TopologySpread && rule.subject().isEmpty()
+                ? "relax the topologySpreadConstraints in the pod template, or run more of its pods in the domain with the fewest"
+                : rule.fix(home.name());
+    }
+
+    private static boolean dependsOnOtherPods(PodState pod) {
+        PodNeeds needs = pod.needs();
+        return !needs.spread().isEmpty() || !needs.apart().isEmpty() || !needs.near().isEmpty();
+    }
+
+    /** A pod that only waits for a cordoned node will even out the spread again. */
+    private void settlePendingPods(String namespace) {
+        if (settled.add(namespace) && !view.pendingPods(namespace).isEmpty()) {
+            fit.settle(view.pendingPods(namespace), view.nodes());
+        }
+    }
+
+    /** The template of a StatefulSet may have been corrected since the pod was made. */
+    private PodState successorOf(PodState pod) {
+        @Nullable String revision = pod.labels().get("controller-revision-hash");
+        return pod.owner()
+                .filter(_ -> revision != null && pod.isOwnedBy("StatefulSet"))
+                .filter(owner ->
+                        view.listed()
+                                .about(
+                                        ListedFact.SetStatus.class,
+                                        pod.namespace() + "/" + owner.name())
+                                .noneMatch(status -> status.revision().equals(revision)))
+                .map(owner -> view.owner(pod.namespace(), owner.name()))
+                .map(StatefulSetState::template)
+                .map(template ->
+                        pod.with(next -> {
+                            next.needs = template.needs();
+                            next.constraints = template.constraints();
+                        }))
+                .orElse(pod);
+    }
+
+    private boolean getsAnotherNode(PodState pod, Obstacle atHome) {
+        boolean autoscaled = getsNewNode.test(pod);
+        if (autoscaled && (atHome.kind() == Obstacle.Kind.Taint || pod.claims().isEmpty())) {
+            return true;
+        }
+        boolean getsRoom = autoscaled || pod.needs().mayPreempt();
+        return view.nodes().stream()
+                .anyMatch(node ->
+                        fit.obstacle(pod, node)
+                                .map(obstacle -> getsRoom && obstacle.kind() == Obstacle.Kind.Full)
+                                .orElse(true));
+    }
+
+    /**
+     * Returns the keys of the members that have no node while these nodes are cordoned, sorted.
+     * They are placed as {@code plan --drain} places them. This looks at all pods and nodes.
+     */
+    public static List<String> waitingMembers(ClusterView view, List<String> nodes, Instant now) {
+        List<NodeState> drained =
+                nodes.stream().map(node -> requireNonNull(view.node(node), node)).toList();
+        Map<Boolean, List<PodState>> byMembership =
+                WhatIf.leaving(view, drained).stream()
+                        .collect(Collectors.partitioningBy(pod -> !view.policiesOf(pod).isEmpty()));
+        ClusterView after = WhatIf.drained(view, drained);
+        NodeFit room = new NodeFit(after);
+        room.settle(byMembership.getOrDefault(false, List.of()), after.nodes());
+        List<String> stranded = new ArrayList<>();
+        for (PodState member : byMembership.getOrDefault(true, List.of())) {
+            PodState waiting = WhatIf.waiting(member);
+            Optional<NodeState> next = PodPlaces.of(after, room, waiting, now).likely();
+            if (next.isPresent()) {
+                room.take(waiting, next.get());
+                after = after.apply(new Change.PodPut(waiting.runningOn(next.get().name())));
+            } else {
+                stranded.add(member.key());
+            }
+        }
+        return stranded;
+    }
+}

@@ -1,0 +1,73 @@
+package dev.holdfast.presets.facts;
+
+import dev.holdfast.presets.format.PresetResources;
+import dev.holdfast.presets.recognition.AutoscalerStatus;
+import dev.holdfast.replica.UsableNodes;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.ControlPlaneNodes;
+import dev.holdfast.view.NodeState;
+import dev.holdfast.view.PodState;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Tells whether Karpenter or cluster-autoscaler adds a node for a pending pod. For one thread. */
+public final class NodeAutoscalers {
+    private static final List<String> KARPENTER =
+            List.of("karpenter.sh/nodepool", "karpenter.sh/provisioner-name");
+
+    private final ClusterView view;
+    private final PresetResources resources;
+    private @Nullable Boolean clusterAutoscaler;
+
+    public NodeAutoscalers(ClusterView view, PresetResources resources) {
+        this.view = view;
+        this.resources = resources;
+    }
+
+    /**
+     * Whether a new node like the pod's own would come, and suit it. cluster-autoscaler cannot make
+     * one for itself.
+     */
+    public boolean addNodeFor(PodState pod) {
+        @Nullable NodeState node = pod.node().map(view::node).orElse(null);
+        if (node == null
+                || isClusterAutoscaler(pod)
+                || !(KARPENTER.stream().anyMatch(node.labels()::containsKey)
+                        || (!ControlPlaneNodes.includes(node) && hasClusterAutoscaler()))) {
+            return false;
+        }
+        Map<String, String> labels = new HashMap<>(node.labels());
+        String host = labels.getOrDefault("kubernetes.io/hostname", node.name());
+        labels.values().removeIf(value -> value.equals(host) || value.equals(node.name()));
+        NodeState twin = NodeState.ready("", labels);
+        return pod.constraints().affinity().matches(twin)
+                && UsableNodes.volumeAffinities(view, pod).stream()
+                        .allMatch(affinity -> affinity.matches(twin));
+    }
+
+    /** A provider may run it outside the cluster. Then only its taints and its ConfigMap tell. */
+    private boolean hasClusterAutoscaler() {
+        if (clusterAutoscaler == null) {
+            List<PodState> own = new ArrayList<>();
+            view.forEachPod(pod -> {
+                if (pod.ready() && isClusterAutoscaler(pod)) {
+                    own.add(pod);
+                }
+            });
+            clusterAutoscaler =
+                    !own.isEmpty()
+                            || view.nodes().stream()
+                                    .flatMap(node -> node.taints().stream())
+                                    .anyMatch(taint -> taint.key().endsWith("ClusterAutoscaler"))
+                            || AutoscalerStatus.in(resources).isPresent();
+        }
+        return clusterAutoscaler;
+    }
+
+    private static boolean isClusterAutoscaler(PodState pod) {
+        return pod.name().contains("cluster-autoscaler") && !pod.name().contains("operator");
+    }
+}
