@@ -77,6 +77,7 @@ final class DrainsThatEndTest {
                     2026-02-10T08:00:00Z | 2026-03-02T09:45:00Z | 0
                     2026-02-10T08:00:00Z | 2026-03-02T09:59:00Z | 1
                     lastChecked | other | 1
+                    (?s)(name: n4\\n.*?type: Ready, status: ).True. | $1Unknown | 1
                     HEALTH_OK | HEALTH_WARN | 1
                     HEALTH_OK | HEALTH_WARN, details: {RECENT_CRASH: {message: 1 daemon}} | 0
                     HEALTH_OK | HEALTH_OK, details: {PG_DEGRADED: {message: muted}} | 1
@@ -99,5 +100,29 @@ final class DrainsThatEndTest {
 
         assertThat(words(run)).contains("PodDisruptionBudget db/mine never allows");
         assertThat(run.exitCode()).isEqualTo(ExitCode.NO);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2000, 1", "0, 0"})
+    void aFullNodeTakesTheSuccessorOnlyIfItHasAVictim(int otherPriority, int exit)
+            throws IOException {
+        String nodeAndPod =
+                """
+                ---
+                {apiVersion: v1, kind: Node, metadata: {name: %1$s}, spec: {taints: [%2$s]},
+                 status: {allocatable: {cpu: '1', pods: '9'}, conditions: [{type: Ready, status: 'True'}]}}
+                ---
+                {apiVersion: v1, kind: Pod, metadata: {name: %1$s-web, namespace: kube-system, ownerReferences: [{kind: ReplicaSet, name: %1$s, controller: true}]},
+                 spec: {nodeName: %1$s, priority: %3$d, containers: [{name: web, image: web, resources: {requests: {cpu: '1'}}}]}}
+                """;
+        Path state =
+                Files.writeString(
+                        folder.resolve("state.yaml"),
+                        nodeAndPod.formatted("n1", "{key: gpu, effect: NoSchedule}", 1000)
+                                + nodeAndPod.formatted("n2", "", otherPriority));
+
+        Run run = Run.of("drain-check", "n1", "--state=" + state);
+
+        assertThat(run.exitCode()).as(run.out() + run.err()).isEqualTo(exit);
     }
 }

@@ -94,9 +94,7 @@ final class RecordedLinstorTest {
                 .putObject("props")
                 .put("DrbdOptions/Resource/quorum", quorum);
         Files.writeString(folder.resolve("definitions.json"), answer.toString());
-        for (String file : List.of("cluster.yaml", "nodes.json")) {
-            Files.copy(recorded.resolve(file), folder.resolve(file));
-        }
+        copyTheRestOf(recorded);
 
         assertThat(FieldCase.survived(Run.of("survive", "-o=json", "--state=" + folder), "node"))
                 .isEqualTo(survived);
@@ -129,5 +127,35 @@ final class RecordedLinstorTest {
                                 .replaceAll("\\s+", " "))
                 .contains("a copy is there that may be current")
                 .doesNotContain("a current copy");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"UpToDate, Unknown", "Outdated, Stale"})
+    void aStandbyThatHasSplitOffMayBeDrainedButNotDestroyed(String disk, String state)
+            throws IOException {
+        Path recorded = STATES.resolve("three");
+        JsonNode answer = JsonMapper.shared().readTree(recorded.resolve("resources.json"));
+        JsonNode standby = answer.at("/answer/2");
+        standby.withObject("/volumes/0/state").put("disk_state", disk);
+        for (JsonNode link :
+                standby.withObject("/layer_object/drbd")
+                        .put("promotion_score", 0)
+                        .path("connections")) {
+            ((ObjectNode) link).put("connected", false).put("message", "StandAlone");
+        }
+        Files.writeString(folder.resolve("resources.json"), answer.toString());
+        copyTheRestOf(recorded);
+
+        assertThat(Run.of("why", "db/shop-0", "--state=" + folder).out())
+                .contains("n1 Current, n2 Current, n3 " + state);
+        assertThat(Run.of("drain-check", "n3", "--state=" + folder).exitCode()).isZero();
+        assertThat(Run.of("drain-check", "n3", "--replace", "--state=" + folder).exitCode())
+                .isEqualTo(1);
+    }
+
+    private void copyTheRestOf(Path recorded) throws IOException {
+        for (String file : List.of("cluster.yaml", "nodes.json")) {
+            Files.copy(recorded.resolve(file), folder.resolve(file));
+        }
     }
 }

@@ -452,4 +452,33 @@ public interface Remedy {
                 ? names.getFirst()
                 : String.join(", ", names.subList(0, names.size() - 1)) + " and " + names.getLast();
     }
+
+    /** Whether the obstacle may end without this remedy, or while a drain waits for it. */
+    default boolean mayEndByItself() {
+        return switch (this) {
+            case OnlyClaims left -> !left.scaledAway();
+            case StorageRemedy.OpenNode none -> none.closed().containsValue(NodeClosure.UNREADY);
+            case WaitForMembers _,
+                    WaitForHealth _,
+                    WaitToSettle _,
+                    WaitToCatchUp _,
+                    WaitForReport _,
+                    RenewReport _,
+                    WaitForCopies _,
+                    StorageRemedy.AwaitMove _,
+                    StorageRemedy.AwaitRebuild _,
+                    StorageRemedy.RepairStorage _,
+                    StorageRemedy.ChooseCopy _,
+                    StorageRemedy.RestoreVolumes _,
+                    StorageRemedy.DeleteLostCopy _,
+                    StorageRemedy.SkipDelay _,
+                    StorageRemedy.CheckVolumes _,
+                    WaitForNodes _,
+                    ReadAgain _,
+                    BudgetRemedy.AwaitRecovery _,
+                    BudgetRemedy.WaitForBudget _ ->
+                    true;
+            default -> false;
+        };
+    }
 }

@@ -57,7 +57,13 @@ public final class RoleHealth {
     /** Whether the database has given all data of a member that is down to other members. */
     boolean isOut(PodState pod) {
         return context.role().replication().sharing() == Replication.By.Any
-                && signs.out().getOrDefault(pod.name(), -1L) == pod.unreadySince();
+                && signs.out().getOrDefault(pod.name(), -1L) == pod.unreadySince()
+                // Beside a dead kubelet the member may still run, which would explain the good
+                // health.
+                && pod.node()
+                        .map(context.view()::node)
+                        .map(node -> node.ready() || node.isOutOfService())
+                        .orElse(true);
     }
 
     /** Why the role gets no yes now. */

@@ -147,15 +147,19 @@ public final class Successors {
 
     private boolean getsAnotherNode(PodState pod, Obstacle atHome) {
         boolean autoscaled = getsNewNode.test(pod);
-        if (autoscaled && (atHome.kind() == Obstacle.Kind.Taint || pod.claims().isEmpty())) {
-            return true;
-        }
-        boolean getsRoom = autoscaled || pod.needs().mayPreempt();
-        return view.nodes().stream()
-                .anyMatch(node ->
-                        fit.obstacle(pod, node)
-                                .map(obstacle -> getsRoom && obstacle.kind() == Obstacle.Kind.Full)
-                                .orElse(true));
+        boolean newNodeHelps =
+                atHome.kind() == Obstacle.Kind.Taint
+                        || (pod.claims().isEmpty() && atHome.kind() != Obstacle.Kind.PodAffinity);
+        return (autoscaled && newNodeHelps)
+                || view.nodes().stream().anyMatch(node -> takes(node, pod, autoscaled));
+    }
+
+    private boolean takes(NodeState node, PodState pod, boolean autoscaled) {
+        return fit.obstacle(pod, node)
+                .map(obstacle ->
+                        obstacle.kind() == Obstacle.Kind.Full
+                                && (autoscaled || !fit.victims(pod, node, _ -> true).isEmpty()))
+                .orElse(true);
     }
 
     /**

@@ -49,6 +49,9 @@ final class PeerLinks {
             return copy.as(Copy.State.Unknown)
                     .with(mayBeAhead(one) ? Copy.Standing.MAY_BE_AHEAD : Copy.Standing.USUAL);
         }
+        if (isSplit(one)) {
+            return copy.with(Copy.Standing.MAY_BE_AHEAD);
+        }
         // DRBD's calc_quorum counts each connected disk, whatever is on it.
         boolean votes =
                 copy.state() == Copy.State.Rebuilding
@@ -59,9 +62,12 @@ final class PeerLinks {
 
     /** The side that is in use has the newest writes. If no side is, each may have them. */
     private boolean mayLackWrites(ListedCopy one) {
-        if (withData()
-                .anyMatch(other ->
-                        other.copy().state() == Copy.State.Unknown && areSplit(one, other))) {
+        boolean aMajorityWrites = needsQuorum && !writers.isEmpty();
+        if (!aMajorityWrites
+                && withData()
+                        .anyMatch(other ->
+                                other.copy().state() == Copy.State.Unknown
+                                        && areSplit(one, other))) {
             return true;
         }
         Stream<ListedCopy> newest =
@@ -87,11 +93,15 @@ final class PeerLinks {
      * A copy in doubt has no writes of its own if it is connected, or its peers went on without it.
      */
     private boolean mayBeAhead(ListedCopy one) {
-        if (withData().anyMatch(other -> areSplit(one, other))) {
+        if (isSplit(one)) {
             return true;
         }
         boolean peersWentOn = needsQuorum || (!writers.isEmpty() && !one.links().writer());
         return !peersWentOn && current.stream().noneMatch(other -> areConnected(one, other));
+    }
+
+    private boolean isSplit(ListedCopy one) {
+        return withData().anyMatch(other -> areSplit(one, other));
     }
 
     private Stream<ListedCopy> withData() {

@@ -64,8 +64,7 @@ public final class OperatorBudgets {
         for (StorageSystemState system : view.storageSystems()) {
             if (system.budgets()
                     .filter(kept ->
-                            pod.key().startsWith(kept.prefix())
-                                    && (budget.owned() || budget.key().startsWith(kept.prefix())))
+                            pod.key().startsWith(kept.prefix()) && isOfStorage(budget, kept))
                     .isPresent()) {
                 return Optional.of(
                         new Rule(system.name(), system.budgets().get().needs(), false, List.of()));
@@ -91,6 +90,11 @@ public final class OperatorBudgets {
                                     .filter(other -> !other.name().equals(pod.name()))
                                     .toList());
                 });
+    }
+
+    private boolean isOfStorage(DisruptionBudget budget, StorageSystemState.Budgets kept) {
+        return budget.key().startsWith(kept.prefix())
+                || (budget.owned() && budget.count(view).expected() == 1);
     }
 
     /** With its smart upgrade, the operator keeps one budget for each node. */

@@ -4,8 +4,6 @@ import dev.holdfast.dryrun.drain.BudgetHold;
 import dev.holdfast.dryrun.drain.LostCopy;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.EvictionResult;
-import dev.holdfast.reason.BudgetRemedy;
-import dev.holdfast.reason.NodeClosure;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.reason.Remedy;
@@ -38,32 +36,7 @@ public sealed interface WaveBlocker {
 
     /** Whether it may end by itself. */
     default boolean passes() {
-        return remedies().stream().anyMatch(WaveBlocker::isWait);
-    }
-
-    private static boolean isWait(Remedy remedy) {
-        return remedy instanceof Remedy.WaitForMembers
-                || (remedy instanceof Remedy.OnlyClaims left && !left.scaledAway())
-                || remedy instanceof Remedy.WaitForHealth
-                || remedy instanceof Remedy.WaitToSettle
-                || remedy instanceof Remedy.WaitToCatchUp
-                || remedy instanceof Remedy.WaitForReport
-                || remedy instanceof Remedy.RenewReport
-                || remedy instanceof Remedy.WaitForCopies
-                || remedy instanceof StorageRemedy.AwaitMove
-                || remedy instanceof StorageRemedy.AwaitRebuild
-                || remedy instanceof StorageRemedy.RepairStorage
-                || remedy instanceof StorageRemedy.ChooseCopy
-                || remedy instanceof StorageRemedy.RestoreVolumes
-                || remedy instanceof StorageRemedy.DeleteLostCopy
-                || remedy instanceof StorageRemedy.SkipDelay
-                || (remedy instanceof StorageRemedy.OpenNode none
-                        && none.closed().containsValue(NodeClosure.UNREADY))
-                || remedy instanceof StorageRemedy.CheckVolumes
-                || remedy instanceof Remedy.WaitForNodes
-                || remedy instanceof Remedy.ReadAgain
-                || remedy instanceof BudgetRemedy.AwaitRecovery
-                || remedy instanceof BudgetRemedy.WaitForBudget;
+        return remedies().stream().anyMatch(Remedy::mayEndByItself);
     }
 
     /** The wave has as many nodes as were asked for. */
@@ -167,7 +140,7 @@ public sealed interface WaveBlocker {
 
         @Override
         public boolean passes() {
-            return holds.stream().map(BudgetHold::remedy).allMatch(WaveBlocker::isWait);
+            return holds.stream().map(BudgetHold::remedy).allMatch(Remedy::mayEndByItself);
         }
     }
 
