@@ -125,8 +125,10 @@ final class DrainAccessKT extends DrainFixture {
         return cluster.logs("kube-apiserver")
                 .lines()
                 .filter(line -> line.startsWith("{\"kind\":\"Event\""))
+                // A watch asks for one object to see that the API server answers.
+                .filter(line -> !line.contains("?limit=1\""))
                 .map(line -> JsonMapper.shared().readTree(line).path("objectRef"))
-                .filter(object -> !object.has("namespace"))
+                .filter(object -> !object.has("namespace") && !object.has("name"))
                 .collect(
                         Collectors.groupingBy(
                                 object -> object.path("resource").asString(),

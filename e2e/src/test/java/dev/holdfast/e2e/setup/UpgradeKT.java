@@ -18,12 +18,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -127,18 +127,12 @@ class UpgradeKT {
     }
 
     private static String policiesOfGuides(Path sources) throws IOException {
-        List<String> policies = new ArrayList<>();
-        try (var guides = Files.newDirectoryStream(sources.resolve("docs/how-to/databases"))) {
-            for (Path guide : guides) {
-                YAML_BLOCK
-                        .matcher(Files.readString(guide))
-                        .results()
-                        .map(block -> block.group(1))
-                        .filter(yaml -> yaml.contains("kind: DataPlacementPolicy"))
-                        .forEach(policies::add);
-            }
-        }
-        return String.join("---\n", policies);
+        return YAML_BLOCK
+                .matcher(Files.readString(sources.resolve("docs/how-to/databases.md")))
+                .results()
+                .map(block -> block.group(1))
+                .filter(yaml -> yaml.contains("kind: DataPlacementPolicy"))
+                .collect(Collectors.joining("---\n"));
     }
 
     private void eachRefusesWhatTheOtherHasPromised(HookCaller old, HookCaller upgraded) {
