@@ -6,14 +6,16 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A request of admission.k8s.io/v1, as far as the webhooks read it.
+ * The fields that the webhooks need from an <a
+ * href="https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/#request">AdmissionReview
+ * request</a>.
  *
- * @param uid which the answer repeats
- * @param name empty while the API server has not made it from generateName
+ * @param uid identifies the request, and is repeated in the response
+ * @param name the object's name, or its {@code generateName} while it has no name
  * @param object the new object; the old one for a DELETE
  * @param oldObject the object before an UPDATE
  * @param user who asks the API server
- * @param dryRun nothing is to be written for it
+ * @param dryRun whether the request must have no side effects
  */
 record AdmissionReview(
         String uid,

@@ -9,8 +9,10 @@ import dev.holdfast.view.Schedulers;
 import dev.holdfast.view.StatefulSetState;
 import dev.holdfast.view.ViewState;
 import java.io.IOException;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,12 +23,12 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The mutating webhook for new pods in protected namespaces: marks those that may get a policy, so
- * that they {@linkplain PolicyWait wait for it}. It refuses nothing. Where the API server already
- * asks about the pod's policy, {@link PodWebhook} comes next and takes the mark away.
+ * The mutating webhook for new pods in namespaces where Holdfast generates policies. A database's
+ * first pods are created before its policy, so this marks them to {@linkplain PolicyWait wait for
+ * it}. If the policy exists already, {@link PodWebhook} is called next and removes the mark.
  *
- * <p>The entry's selector says which namespaces are protected: the view may not have seen one that
- * was made with the pod. A call may block for one read.
+ * <p>It refuses nothing, and may block for one read. The webhook's namespaceSelector chooses the
+ * namespaces, because the view may not have seen a new one.
  */
 public final class FirstPodWebhook {
     static final Pattern NAME = Pattern.compile("[a-z0-9][-a-z0-9.]*");
@@ -39,9 +41,9 @@ public final class FirstPodWebhook {
     private final InstantSource time;
 
     /**
-     * @param reader as that of {@link PodWebhook}, and reads what the pod runs
+     * @param reader reads a Pod from its JSON tree, with its images and settings
      * @param owners is asked for a StatefulSet that the view lacks
-     * @param mayGetPolicy about a pod and its StatefulSet
+     * @param mayGetPolicy tests whether a policy may be generated for a pod with this StatefulSet
      */
     public FirstPodWebhook(
             Supplier<ViewState> views,
@@ -58,69 +60,69 @@ public final class FirstPodWebhook {
         this.time = time;
     }
 
-    /** From the body of an AdmissionReview to the answer. */
+    /** Answers the AdmissionReview of a new pod. */
     public WebhookAnswer review(byte[] body) {
         return PodWebhook.answer(body, views, reader, this::review);
     }
 
     private WebhookAnswer review(AdmissionReview review, PodState pod, ClusterView view)
             throws BadReview {
-        Schedulers now = schedulers.get();
+        Schedulers current = schedulers.get();
         // Holdfast that cannot list namespaces makes no policies.
-        boolean blind =
+        boolean makesNoPolicies =
                 view.isHalfRead(pod.namespace()) && view.protection(pod.namespace()).isEmpty();
-        if (blind
-                || now.state() == Schedulers.State.MISSING
+        if (makesNoPolicies
+                || current.state() == Schedulers.State.MISSING
                 || !pod.isPending()
                 || !mayGetPolicy.test(pod, owner(view, pod))) {
             return WebhookAnswer.untouched(review);
         }
-        PreparedPod prepared = new PreparedPod(review.object(), now);
-        return held(review, pod, prepared, now).orElseGet(() -> WebhookAnswer.untouched(review));
+        return holdForPolicy(review, pod, List.of(), current)
+                .orElseGet(() -> WebhookAnswer.untouched(review));
     }
 
     /**
-     * The webhook for a restored member in any namespace. It waits only where its policy is likely
-     * to come.
+     * Answers for a member that is restored from a backup, in any namespace. The pod waits only if
+     * its policy is likely to come.
      */
     public WebhookAnswer reviewRestored(byte[] body) {
-        return PodWebhook.answer(
-                body,
-                views,
-                reader,
-                (review, pod, view) -> {
-                    Schedulers now = schedulers.get();
-                    PreparedPod prepared = new PreparedPod(review.object(), now);
-                    prepared.forgetFormerPlace(node -> view.node(node) != null);
-                    prepared.forgetFormerRoutes();
-                    WebhookAnswer cleaned = patched(review, prepared);
-                    boolean waits =
-                            pod.isPending()
-                                    && PolicyWait.awaitsOwner(pod)
-                                    && now.state() != Schedulers.State.MISSING
-                                    && (pod.labels().containsKey(WellKnown.VELERO_RESTORE)
-                                            || view.protection(pod.namespace()).isPresent());
-                    return waits ? held(review, pod, prepared, now).orElse(cleaned) : cleaned;
-                });
+        return PodWebhook.answer(body, views, reader, this::reviewRestored);
     }
 
-    private static WebhookAnswer patched(AdmissionReview review, PreparedPod prepared) {
-        return WebhookAnswer.allowed(
-                review, JsonPatch.between(review.object(), prepared.tree()), List.of());
-    }
-
-    private Optional<WebhookAnswer> held(
-            AdmissionReview review, PodState pod, PreparedPod prepared, Schedulers now)
+    private WebhookAnswer reviewRestored(AdmissionReview review, PodState pod, ClusterView view)
             throws BadReview {
-        prepared.awaitPolicy(
-                time.instant().plus(PolicyWait.longest(pod)).truncatedTo(ChronoUnit.SECONDS));
+        Schedulers current = schedulers.get();
+        List<PodEdit> cleanup =
+                List.of(PodEdits.withoutFormerPlacement(view), PodEdits.withoutRoutingLabels());
+        WebhookAnswer cleaned = PodDraft.edited(review, cleanup).toAnswer();
+        boolean waits =
+                pod.isPending()
+                        && PolicyWait.awaitsOwner(pod)
+                        && current.state() != Schedulers.State.MISSING
+                        && (pod.labels().containsKey(WellKnown.VELERO_RESTORE)
+                                || view.protection(pod.namespace()).isPresent());
+        return waits ? holdForPolicy(review, pod, cleanup, current).orElse(cleaned) : cleaned;
+    }
+
+    private Optional<WebhookAnswer> holdForPolicy(
+            AdmissionReview review, PodState pod, List<PodEdit> earlierEdits, Schedulers current)
+            throws BadReview {
+        Instant until =
+                time.instant().plus(PolicyWait.longest(pod)).truncatedTo(ChronoUnit.SECONDS);
+        List<PodEdit> edits = new ArrayList<>(earlierEdits);
+        edits.add(PodEdits.schedulerName(current, false));
+        edits.add(PodEdits.memberResource(current));
+        edits.add(PodEdits.annotation(WellKnown.AWAITS_POLICY, until.toString()));
+        // A restored pod has the annotation of the pod that was saved.
+        edits.add(PodEdits.withoutAnnotations(WellKnown.PLACED_BY));
+        PodDraft draft = PodDraft.edited(review, edits);
         // Nothing would hold the pod of a scheduler that does not ask.
-        return now.asksAbout(PodWebhook.pod(review, prepared.tree(), reader))
-                ? Optional.of(patched(review, prepared))
+        return current.asksAbout(PodWebhook.pod(review, draft.tree(), reader))
+                ? Optional.of(draft.toAnswer())
                 : Optional.empty();
     }
 
-    /** Without it the pod speaks for itself. */
+    /** Returns the pod's StatefulSet. If that cannot be read, the pod is judged alone. */
     private Optional<StatefulSetState> owner(ClusterView view, PodState pod) {
         // Tenants write owner references, so nothing else than a name goes into a request.
         Optional<String> name =

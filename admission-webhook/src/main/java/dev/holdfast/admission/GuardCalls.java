@@ -19,12 +19,12 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What the webhooks that ask the guard have in common: from a body to a question, and from its
- * verdict to the answer. A caller that gives up cancels the answer, which drops its call in the
- * guard.
+ * Shared steps of the webhooks that ask the guard: decode the AdmissionReview, take a snapshot of
+ * the cluster, and turn the guard's verdict into a response. Cancelling a response also removes its
+ * call from the guard's queue.
  */
 public final class GuardCalls {
-    /** kubectl drain tries again after this status only. */
+    /** The only status after which {@code kubectl drain} retries an eviction. */
     static final int TOO_MANY_REQUESTS = 429;
 
     static final int FORBIDDEN = 403;
@@ -33,9 +33,9 @@ public final class GuardCalls {
     private final Consumer<Refusal> refusals;
 
     /**
-     * Asks about the cluster as it is known when a call comes.
+     * Creates the shared steps for all webhooks of the guard.
      *
-     * @param refusals is told of pods that are not let go; must not block
+     * @param refusals is told of each refused eviction, restart or scale-down; must not block
      */
     public GuardCalls(Supplier<ViewState> views, Consumer<Refusal> refusals) {
         this.views = views;
@@ -84,7 +84,9 @@ public final class GuardCalls {
                 review, "the API server does not answer Holdfast: " + failure.getMessage());
     }
 
-    /** The answer, once there is a verdict. */
+    /**
+     * Maps a future verdict to a response. A failed read from the API server becomes status 503.
+     */
     static CompletableFuture<WebhookAnswer> then(
             AdmissionReview review,
             CompletableFuture<Verdict> verdict,
@@ -100,29 +102,32 @@ public final class GuardCalls {
     }
 
     /**
-     * The answer about a pod that is to go. A webhook that does not answer ends a drain, so the
-     * caller is told in time to ask again.
+     * Asks about an eviction or a restart. A webhook that times out aborts {@code kubectl drain},
+     * so a verdict that takes too long becomes a refusal that the caller retries.
      *
-     * @param patience how long the API server waits from now
+     * @param timeout how long the API server waits from now
      */
     CompletableFuture<WebhookAnswer> departure(
             AdmissionReview review,
             Refusal.Action action,
             boolean dryRun,
             Asking asking,
-            Duration patience,
+            Duration timeout,
             int code)
             throws IOException {
         long begun = System.nanoTime();
         CompletableFuture<Verdict> verdict = asking.verdict();
-        long left = patience.toNanos() - (System.nanoTime() - begun);
+        long left = timeout.toNanos() - (System.nanoTime() - begun);
         return then(
                 review,
                 verdict.completeOnTimeout(new Verdict.Busy(), left, TimeUnit.NANOSECONDS),
                 said -> departure(review, action, dryRun, said, code));
     }
 
-    /** The same for a verdict that is there. */
+    /**
+     * Turns the verdict on an eviction, restart or scale-down into a response, and reports a
+     * refusal.
+     */
     WebhookAnswer departure(
             AdmissionReview review,
             Refusal.Action action,
@@ -153,9 +158,7 @@ public final class GuardCalls {
     static WebhookAnswer answer(
             AdmissionReview review, ObjectNode changed, Verdict verdict, int code) {
         return switch (verdict) {
-            case Verdict.NotAsked() ->
-                    WebhookAnswer.allowed(
-                            review, AdmissionJson.MAPPER.createArrayNode(), List.of());
+            case Verdict.NotAsked() -> WebhookAnswer.untouched(review);
             case Verdict.Allowed(PodState _, String _, List<String> warnings) ->
                     WebhookAnswer.allowed(
                             review, JsonPatch.between(review.object(), changed), warnings);

@@ -20,11 +20,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The webhooks for bindings, for the choice of a volume's place, and for evictions: from the body
- * of an AdmissionReview to the answer. A call may block for one read.
- *
- * <p>The API server does not validate the labels of a Binding, and a pod with an invalid one can
- * never be changed again: so only valid ones are written.
+ * The webhooks that ask the {@link Guard} before a member is bound, before a node or a
+ * PersistentVolume is selected for its claim, and before it is evicted. Each method takes the body
+ * of an AdmissionReview, and may block for one read.
  */
 public final class GuardWebhooks {
     static final AdmissionReview.Rule BINDING =
@@ -39,33 +37,36 @@ public final class GuardWebhooks {
     private final GuardCalls calls;
     private final Guard guard;
 
-    /** Asks this guard. */
     public GuardWebhooks(GuardCalls calls, Guard guard) {
         this.calls = calls;
         this.guard = guard;
     }
 
-    /** For CREATE of pods/binding. */
+    /**
+     * Reviews a CREATE of {@code pods/binding}. An allowed Binding is made conditional on the
+     * version of the pod that the guard has checked.
+     */
     public CompletableFuture<WebhookAnswer> binding(byte[] body) {
         return calls.ask(body, BINDING, this::binding);
     }
 
-    /** For UPDATE of a claim that gets a selected node. */
+    /** Reviews an UPDATE in which kube-scheduler selects a node for a PersistentVolumeClaim. */
     public CompletableFuture<WebhookAnswer> claim(byte[] body) {
         return calls.ask(body, CLAIM, (review, view) -> choice(review, view, ofNode(review)));
     }
 
-    /** For UPDATE of a PersistentVolume that gets a claim. */
+    /** Reviews an UPDATE in which kube-scheduler reserves a PersistentVolume for a claim. */
     public CompletableFuture<WebhookAnswer> volume(byte[] body) {
         return calls.ask(body, VOLUME, (review, view) -> choice(review, view, ofVolume(review)));
     }
 
     /**
-     * For CREATE of pods/eviction.
+     * Reviews a CREATE of {@code pods/eviction}. A refusal has status 429, as that of a
+     * PodDisruptionBudget.
      *
-     * @param patience how long the API server waits from now
+     * @param timeout how long the API server waits from now
      */
-    public CompletableFuture<WebhookAnswer> eviction(byte[] body, Duration patience) {
+    public CompletableFuture<WebhookAnswer> eviction(byte[] body, Duration timeout) {
         return calls.ask(
                 body,
                 EVICTION,
@@ -79,7 +80,7 @@ public final class GuardWebhooks {
                             Refusal.Action.EVICTION,
                             dryRun,
                             () -> guard.evict(view, review.namespace(), review.name(), uid, dryRun),
-                            patience,
+                            timeout,
                             GuardCalls.TOO_MANY_REQUESTS);
                 });
     }
@@ -147,7 +148,10 @@ public final class GuardWebhooks {
                                 version(review)));
     }
 
-    /** A person reserves a volume by the name of a claim. A scheduler also writes its uid. */
+    /**
+     * Returns the scheduler's choice of this volume. A {@code claimRef} without a uid is a user's,
+     * and is not checked.
+     */
     private static Optional<VolumeChoice> ofVolume(AdmissionReview review) {
         JsonNode claim = review.object().path("spec").path("claimRef");
         String uid = claim.path("uid").asString("");
@@ -162,7 +166,10 @@ public final class GuardWebhooks {
                                 version(review)));
     }
 
-    /** If the object has another version by the time of the write, the API server asks again. */
+    /**
+     * Returns the resourceVersion that is updated. If it changes before the write, the API server
+     * calls the webhook again.
+     */
     private static String version(AdmissionReview review) {
         return review.oldObject()
                 .orElse(review.object())
@@ -172,8 +179,10 @@ public final class GuardWebhooks {
     }
 
     /**
-     * Says on the pod in which domains of its policies it runs. Before Kubernetes 1.35 only the
-     * annotations reach the pod.
+     * Writes the node's zone and other domains on the Binding, from which the API server copies
+     * them to the pod. Before Kubernetes 1.35 it copies only annotations. It does not validate the
+     * labels, and a pod with an invalid label can never be changed again, so only valid ones are
+     * written.
      */
     private static void label(ObjectNode binding, ClusterView view, PodState pod, String name) {
         ObjectNode metadata = binding.withObjectProperty("metadata");

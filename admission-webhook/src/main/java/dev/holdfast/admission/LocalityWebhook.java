@@ -1,6 +1,7 @@
 package dev.holdfast.admission;
 
 import dev.holdfast.policy.DataLocality;
+import dev.holdfast.policy.WellKnown;
 import dev.holdfast.replica.PodLocality;
 import dev.holdfast.replica.VolumeInUse;
 import dev.holdfast.view.ClaimState;
@@ -22,16 +23,16 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The mutating webhook for new pods without a policy: has the extender asked about those with a
- * replicated volume, or one in use. It refuses nothing.
+ * The mutating webhook for new pods without a policy. If a pod has a replicated volume, or a volume
+ * that another pod uses, it is given to a scheduler that calls the extender.
  *
- * <p>The entry's selector says where locality is on: the view may not have seen a namespace that
- * was made with the pod. A call may block for a few reads.
+ * <p>It refuses nothing, and may block for a few reads. The webhook's namespaceSelector chooses the
+ * namespaces, because the view may not have seen a new one.
  */
 public final class LocalityWebhook {
 
-    /** So many claims that the view lacks are read for one pod. */
-    private static final int MOST_READS = 4;
+    /** Limits the API requests for one pod whose claims the watch has not delivered yet. */
+    private static final int MAX_CLAIM_READS = 4;
 
     private final Supplier<ViewState> views;
     private final Function<Map<?, ?>, PodState> reader;
@@ -49,8 +50,8 @@ public final class LocalityWebhook {
     }
 
     /**
-     * @param reader as that of {@link PodWebhook}
-     * @param drivers those of the storage systems that list replicated copies
+     * @param reader reads a Pod from its JSON tree
+     * @param drivers the CSI drivers of the storage systems that replicate volumes
      */
     public LocalityWebhook(
             Supplier<ViewState> views,
@@ -65,7 +66,7 @@ public final class LocalityWebhook {
         this.claims = claims;
     }
 
-    /** From the body of an AdmissionReview to the answer. */
+    /** Answers the AdmissionReview of a new pod. */
     public WebhookAnswer review(byte[] body) {
         return PodWebhook.answer(
                 body,
@@ -81,7 +82,7 @@ public final class LocalityWebhook {
                                         .orElse(DataLocality.Mode.Preferred)));
     }
 
-    /** The same for the entry of the namespaces with the label Required. */
+    /** Answers for a pod in a namespace whose locality label is {@code Required}. */
     public WebhookAnswer reviewRequired(byte[] body) {
         return PodWebhook.answer(
                 body,
@@ -91,12 +92,12 @@ public final class LocalityWebhook {
     }
 
     private WebhookAnswer review(
-            AdmissionReview review, PodState pod, ClusterView view, DataLocality.Mode ofNamespace)
+            AdmissionReview review, PodState pod, ClusterView view, DataLocality.Mode namespaceMode)
             throws BadReview {
-        DataLocality.Mode mode = PodLocality.given(view, pod, ofNamespace);
-        Schedulers now = schedulers.get();
-        if (now.state() == Schedulers.State.MISSING
-                || !now.willAskAbout(pod)
+        DataLocality.Mode mode = PodLocality.given(view, pod, namespaceMode);
+        Schedulers current = schedulers.get();
+        if (current.state() == Schedulers.State.MISSING
+                || !current.willAskAbout(pod)
                 || !pod.isPending()
                 || !PodLocality.mayHave(pod)
                 || mode == DataLocality.Mode.Off
@@ -105,12 +106,18 @@ public final class LocalityWebhook {
                         && !hasReplicatedVolume(view, pod.namespace(), review.object()))) {
             return WebhookAnswer.untouched(review);
         }
-        PreparedPod prepared = new PreparedPod(review.object(), now);
-        prepared.preferCopies(
-                pod, mode, mode != PodLocality.given(view, pod, DataLocality.Mode.Preferred));
-        return now.asksAbout(PodWebhook.pod(review, prepared.tree(), reader))
-                ? WebhookAnswer.allowed(
-                        review, JsonPatch.between(review.object(), prepared.tree()), List.of())
+        List<PodEdit> edits = new ArrayList<>();
+        edits.add(PodEdits.schedulerName(current, false));
+        edits.add(PodEdits.memberResource(current));
+        if (!PodLocality.label(pod).equals(Optional.of(mode))) {
+            edits.add(PodEdits.label(WellKnown.LOCALITY, mode.name()));
+        }
+        if (mode != PodLocality.given(view, pod, DataLocality.Mode.Preferred)) {
+            edits.add(PodEdits.annotation(WellKnown.LOCALITY_FROM, "namespace"));
+        }
+        PodDraft draft = PodDraft.edited(review, edits);
+        return current.asksAbout(PodWebhook.pod(review, draft.tree(), reader))
+                ? draft.toAnswer()
                 : WebhookAnswer.untouched(review);
     }
 
@@ -130,7 +137,7 @@ public final class LocalityWebhook {
             }
         }
         return unseen.stream()
-                .limit(MOST_READS)
+                .limit(MAX_CLAIM_READS)
                 .anyMatch(name -> isReplicatedNow(view, namespace, name));
     }
 

@@ -8,7 +8,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Required node affinity that names nodes, in the spec of a pod. */
+/**
+ * Pins a pod to named nodes, by adding {@code matchFields} on {@code metadata.name} to its required
+ * node affinity.
+ */
 final class NodePins {
     private static final String REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
     private static final String TERMS = "nodeSelectorTerms";
@@ -17,8 +20,8 @@ final class NodePins {
     private NodePins() {}
 
     /**
-     * Allows these nodes only, besides what the pod asks for: one term for each node and each term
-     * of the pod, because a term may name one node.
+     * Restricts a pod to these nodes, in addition to its own affinity. A term can name only one
+     * node, so each term of the pod is repeated for each node.
      */
     static void add(ObjectNode spec, List<String> nodes) {
         if (nodes.isEmpty()) {
@@ -68,7 +71,10 @@ final class NodePins {
         ((ObjectNode) affinity.path(REQUIRED)).putArray(TERMS).addAll(own);
     }
 
-    /** As Kubernetes has it; with a name in it, it would match that node. */
+    /**
+     * Whether a term is empty. In Kubernetes such a term matches no node, so adding a pin would
+     * widen it.
+     */
     private static boolean matchesNothing(JsonNode term) {
         return term.path("matchExpressions").isEmpty() && term.path(FIELDS).isEmpty();
     }

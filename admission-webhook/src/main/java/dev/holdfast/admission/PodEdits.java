@@ -1,70 +1,162 @@
 package dev.holdfast.admission;
 
-import java.util.Comparator;
-import java.util.Set;
+import dev.holdfast.policy.Domain;
+import dev.holdfast.policy.WellKnown;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.Schedulers;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
-/**
- * How much may be written on a pod, by its owner. An operator that makes pods itself compares the
- * live pod with the one that it wants, and replaces it again and again if a webhook changed what it
- * compares. The module's README says what each operator compares.
- */
-enum PodEdits {
-    /** The member label and schedulerName: for owners that are not in the list. */
-    LEAST,
-    /** Also the member resource and topologySpreadConstraints. */
-    COMMON,
-    /** Also the variables of {@code expose} and the role's overrides. */
-    CONTAINERS,
+/** The edits that the webhooks make to new pods, each named for what it writes. */
+final class PodEdits {
+    private static final String POD_NAME_LABEL = "statefulset.kubernetes.io/pod-name";
+
+    private PodEdits() {}
+
+    static PodEdit label(String key, String value) {
+        return pod -> pod.labels().put(key, value);
+    }
+
+    static PodEdit annotation(String key, String value) {
+        return pod -> pod.annotations().put(key, value);
+    }
+
+    static PodEdit withoutAnnotations(String... keys) {
+        return pod -> pod.remove("annotations", List.of(keys)::contains);
+    }
+
+    static PodEdit warning(String text) {
+        return pod -> pod.warnings().add(text);
+    }
+
     /**
-     * Also node affinity. It becomes wrong when copies move, and the leader replaces such a pod
-     * only for a StatefulSet of Kubernetes itself.
+     * Gives the pod to Holdfast's kube-scheduler, unless it names a scheduler of its own.
+     *
+     * @param enforced whether the pod should wait for that scheduler while it does not run
      */
-    ALL;
-
-    private static final String STATEFUL_SET = "StatefulSet";
-
-    /** API groups of owners that compare neither resources that they do not set nor constraints. */
-    static final Set<String> KNOWN =
-            Set.of(
-                    "core",
-                    "apps",
-                    "batch",
-                    "apps.kruise.io",
-                    "postgresql.cnpg.io",
-                    "planetscale.com",
-                    "workloads.kubeblocks.io",
-                    "core.strimzi.io",
-                    "core.pingcap.com",
-                    "apps.foundationdb.org",
-                    "database.arangodb.com",
-                    "oceanbase.oceanbase.com");
-
-    /** What may be written on this pod. */
-    static PodEdits of(JsonNode pod) {
-        return pod.path("metadata")
-                .path("ownerReferences")
-                .valueStream()
-                .map(PodEdits::ofOwner)
-                .min(Comparator.naturalOrder())
-                .orElse(COMMON);
+    static PodEdit schedulerName(Schedulers schedulers, boolean enforced) {
+        return pod -> {
+            String named = pod.spec().path("schedulerName").asString("");
+            String given = named.isEmpty() ? Schedulers.DEFAULT : named;
+            if (!schedulers.replaces(given)) {
+                return;
+            }
+            if (enforced || schedulers.state() != Schedulers.State.MISSING) {
+                pod.spec().put("schedulerName", schedulers.own());
+            } else {
+                pod.warnings()
+                        .add(
+                                "%s does not run, so %s places this pod without asking Holdfast"
+                                        .formatted(schedulers.own(), given));
+            }
+        };
     }
 
-    private static PodEdits ofOwner(JsonNode owner) {
-        String version = owner.path("apiVersion").asString("");
-        int slash = version.indexOf('/');
-        String group = slash < 0 ? "core" : version.substring(0, slash);
-        if (!KNOWN.contains(group)) {
-            return LEAST;
-        }
-        if (!owner.path("kind").asString("").equals(STATEFUL_SET)) {
-            return COMMON;
-        }
-        return group.equals("apps") ? ALL : CONTAINERS;
+    /**
+     * Requests the resource in the extender's {@code managedResources}, if the pod's scheduler
+     * needs that to call the extender. It is left out elsewhere: an operator that resizes a pod in
+     * place may drop it, and Kubernetes refuses that.
+     */
+    static PodEdit memberResource(Schedulers schedulers) {
+        return pod -> {
+            JsonNode containers = pod.spec().path("containers");
+            if (EditScope.of(pod.tree()).allows(EditScope.COMMON)
+                    && schedulers.mayNeedMarker(pod.spec().path("schedulerName").asString(""))
+                    && containers
+                            .valueStream()
+                            .noneMatch(each -> each.at("/resources/requests").has(WellKnown.MEMBER))
+                    && containers.path(0) instanceof ObjectNode first) {
+                ObjectNode resources = first.withObjectProperty("resources");
+                resources.withObjectProperty("requests").put(WellKnown.MEMBER, "0");
+                resources.withObjectProperty("limits").put(WellKnown.MEMBER, "0");
+            }
+        };
     }
 
-    /** Whether this allows all that the other does. */
-    boolean allows(PodEdits other) {
-        return compareTo(other) >= 0;
+    /** Adds constraints by their topologyKey. The pod's own constraint for a key comes first. */
+    static PodEdit topologySpreadConstraints(Map<String, ObjectNode> wanted) {
+        return pod ->
+                wanted.forEach((key, constraint) -> {
+                    ArrayNode given = pod.spec().withArrayProperty("topologySpreadConstraints");
+                    if (given.valueStream()
+                            .noneMatch(each -> each.path("topologyKey").asString("").equals(key))) {
+                        given.add(constraint);
+                    }
+                });
+    }
+
+    /** Allows the pod only these nodes. With no nodes, it changes nothing. */
+    static PodEdit nodeAffinity(List<String> nodes) {
+        return pod -> NodePins.add(pod.spec(), nodes);
+    }
+
+    static PodEdit schedulingGate(String name) {
+        return pod -> {
+            ArrayNode gates = pod.spec().withArrayProperty("schedulingGates");
+            if (PodDraft.findByName(gates, name).isEmpty()) {
+                gates.addObject().put("name", name);
+            }
+        };
+    }
+
+    /**
+     * Gives all containers a variable such as HOLDFAST_ZONE. The binding webhook writes its value
+     * before any container starts.
+     *
+     * @param source usually {@code annotations}: before Kubernetes 1.35 the API server drops the
+     *     {@code labels} of a Binding
+     */
+    static PodEdit domainVariable(Domain domain, String source) {
+        String variable = "HOLDFAST_" + domain.name().replace('-', '_').toUpperCase(Locale.ROOT);
+        String field =
+                domain.name().equals(Domain.NODE_NAME)
+                        ? "spec.nodeName"
+                        : "metadata.%s['%s']".formatted(source, WellKnown.DOMAIN + domain.name());
+        return pod ->
+                Stream.of("initContainers", "containers")
+                        .flatMap(kind -> pod.spec().path(kind).valueStream())
+                        .forEach(container -> addVariable((ObjectNode) container, variable, field));
+    }
+
+    private static void addVariable(ObjectNode container, String variable, String field) {
+        ArrayNode env = container.withArrayProperty("env");
+        if (PodDraft.findByName(env, variable).isEmpty()) {
+            ObjectNode source = env.addObject().put("name", variable).putObject("valueFrom");
+            source.putObject("fieldRef").put("apiVersion", "v1").put("fieldPath", field);
+        }
+    }
+
+    /**
+     * Removes what a pod from a backup has of the saved pod: its zone, and an affinity to nodes
+     * that are gone.
+     */
+    static PodEdit withoutFormerPlacement(ClusterView view) {
+        return pod -> {
+            if (!pod.spec().path("nodeName").asString("").isEmpty()) {
+                return;
+            }
+            pod.remove("labels", key -> key.startsWith(WellKnown.DOMAIN));
+            pod.remove("annotations", key -> key.startsWith(WellKnown.DOMAIN));
+            // A StatefulSet makes no pod without an owner, and the affinity of its template must
+            // stay.
+            JsonNode metadata = pod.tree().path("metadata");
+            if (metadata.path("labels").has(POD_NAME_LABEL)
+                    && metadata.path("ownerReferences").isEmpty()) {
+                NodePins.dropIfNone(pod.spec(), node -> view.node(node) != null);
+            }
+        };
+    }
+
+    /**
+     * Removes the labels by which Services find a leader, because no report has confirmed the new
+     * pod.
+     */
+    static PodEdit withoutRoutingLabels() {
+        return pod -> pod.remove("labels", WellKnown.ROUTING::contains);
     }
 }

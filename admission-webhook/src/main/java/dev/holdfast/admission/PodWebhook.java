@@ -1,17 +1,14 @@
 package dev.holdfast.admission;
 
-import dev.holdfast.placement.Placement;
 import dev.holdfast.policy.DataPlacementPolicy;
+import dev.holdfast.policy.WellKnown;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
-import dev.holdfast.view.DomainLabels;
-import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.PolicyWait;
 import dev.holdfast.view.Schedulers;
-import dev.holdfast.view.StatefulSetState;
 import dev.holdfast.view.ViewState;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,11 +16,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The mutating webhook for pods that are created: prepares the members of a policy. */
+/**
+ * The mutating webhook for new pods that a policy selects. It applies the {@link MemberEdits}, and
+ * refuses a pod that two policies select if one of them is enforced.
+ */
 public final class PodWebhook {
     static final AdmissionReview.Rule RULE = new AdmissionReview.Rule("Pod", Set.of("CREATE"));
     private static final TypeReference<Map<String, Object>> TREE = new TypeReference<>() {};
@@ -47,7 +46,7 @@ public final class PodWebhook {
         this.schedulers = schedulers;
     }
 
-    /** From the body of an AdmissionReview to the answer. */
+    /** Answers the AdmissionReview of a new pod. */
     public WebhookAnswer review(byte[] body) {
         return answer(body, views, reader, this::review);
     }
@@ -112,43 +111,53 @@ public final class PodWebhook {
                     ? WebhookAnswer.notReady(review, ReasonCode.POLICY_PENDING.text())
                     : WebhookAnswer.untouched(review);
         }
-        PreparedPod prepared = new PreparedPod(review.object(), schedulers.get());
-        // This call shows that the API server has the entries of the pod's policy.
+        List<PodEdit> edits = new ArrayList<>();
+        // This call proves that the policy's webhooks are in force, so the pod need not wait for
+        // them.
         List<PolicyMembers> placing = PolicyWait.policies(known, pod);
         if (!placing.isEmpty() && !PolicyWait.mayGetBetterPolicy(pod, placing)) {
-            prepared.endWait();
+            edits.add(PodEdits.withoutAnnotations(WellKnown.AWAITS_POLICY, WellKnown.PLACED_BY));
         }
         if (policies.size() > 1) {
             String overlap = overlap(policies);
             if (policies.stream().anyMatch(PolicyMembers::isEnforced)) {
                 return WebhookAnswer.denied(review, overlap);
             }
-            prepared.warnings().add(overlap);
+            edits.add(PodEdits.warning(overlap));
         }
+        EditScope scope = EditScope.of(review.object());
         if (!policies.isEmpty() && !policies.getFirst().rolesOf(pod).isEmpty()) {
-            prepared.forgetFormerPlace(node -> view.node(node) != null);
-            prepared.forgetFormerRoutes();
-            prepared.join(
-                    policies.getFirst(),
-                    view,
-                    pod,
-                    member -> dataNodes(view, member),
-                    DomainLabels.siblingHasLabelsOnly(view, pod));
-            if (StatefulSetState.parks(view, pod)) {
-                prepared.park();
-            }
+            edits.addAll(
+                    new MemberEdits(view, policies.getFirst(), schedulers.get(), scope).of(pod));
         } else if (!initialized.isEmpty()) {
-            prepared.schedule(initialized.stream().anyMatch(PolicyMembers::isEnforced));
-            prepared.initialize(
-                    initialized.getFirst(), view.topology(initialized.getFirst().policy()), pod);
+            edits.addAll(initializerEdits(view, initialized, pod, scope));
         } else {
-            prepared.warnings()
-                    .add(
+            edits.add(
+                    PodEdits.warning(
                             "policy %s selects this pod, but none of its roles does; it is not protected"
-                                    .formatted(policies.getFirst().policy().key()));
+                                    .formatted(policies.getFirst().policy().key())));
         }
-        return WebhookAnswer.allowed(
-                review, JsonPatch.between(review.object(), prepared.tree()), prepared.warnings());
+        return PodDraft.edited(review, edits).toAnswer();
+    }
+
+    /**
+     * A pod that fills a member's claim is placed like the member, because its node decides where
+     * the volume is made.
+     */
+    private List<PodEdit> initializerEdits(
+            ClusterView view, List<PolicyMembers> policies, PodState pod, EditScope scope) {
+        Schedulers current = schedulers.get();
+        PolicyMembers policy = policies.getFirst();
+        Map<String, ObjectNode> spread =
+                scope.allows(EditScope.COMMON)
+                        ? SpreadConstraints.ofInitializer(
+                                view.topology(policy.policy()), policy, pod)
+                        : Map.of();
+        return List.of(
+                PodEdits.schedulerName(
+                        current, policies.stream().anyMatch(PolicyMembers::isEnforced)),
+                PodEdits.memberResource(current),
+                PodEdits.topologySpreadConstraints(spread));
     }
 
     /**
@@ -170,16 +179,5 @@ public final class PodWebhook {
                 + String.join(
                         " and ", policies.stream().map(policy -> policy.policy().key()).toList())
                 + "; add a label to one selector that tells their pods apart";
-    }
-
-    private static List<String> dataNodes(ClusterView view, PodState member) {
-        List<String> names = new ArrayList<>();
-        for (int id : Placement.dataNodes(view, member)) {
-            @Nullable NodeState node = view.node(id);
-            if (node != null) {
-                names.add(node.name());
-            }
-        }
-        return names;
     }
 }

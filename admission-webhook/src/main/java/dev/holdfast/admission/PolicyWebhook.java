@@ -41,7 +41,7 @@ public final class PolicyWebhook {
         this.views = views;
     }
 
-    /** From the body of an AdmissionReview to the answer. */
+    /** Answers the AdmissionReview of a DataPlacementPolicy. */
     public WebhookAnswer review(byte[] body) {
         try {
             return review(AdmissionReview.read(body, RULE));
@@ -50,15 +50,17 @@ public final class PolicyWebhook {
         }
     }
 
-    /** A policy that is stored already may keep the errors that it has. */
+    /** Denies only new errors, so that a stored policy with an error can still be edited. */
     private WebhookAnswer review(AdmissionReview review) {
         List<PolicyFinding> before = review.oldObject().map(this::findings).orElse(List.of());
-        boolean onlyShows = onlyShows(review.object());
+        boolean isGeneratedForWarnings = isGeneratedForWarnings(review.object());
         List<String> errors = new ArrayList<>();
         List<String> warnings = new ArrayList<>();
         for (PolicyFinding finding : findings(review.object())) {
             boolean isNew = before.stream().noneMatch(old -> isSame(old, finding));
-            (finding.severity() == Severity.Refused && isNew && !onlyShows ? errors : warnings)
+            (finding.severity() == Severity.Refused && isNew && !isGeneratedForWarnings
+                            ? errors
+                            : warnings)
                     .add(finding.toString());
         }
         if (!(views.get() instanceof ViewState.Ready)) {
@@ -70,8 +72,11 @@ public final class PolicyWebhook {
                 : WebhookAnswer.denied(review, String.join("\n", errors));
     }
 
-    /** The leader's policy for a database with odd settings refuses nothing, and shows them. */
-    private static boolean onlyShows(ObjectNode object) {
+    /**
+     * Whether Holdfast generated this policy with enforcement {@code Warn}. It is admitted despite
+     * errors, so that its status can show the database's unusual settings.
+     */
+    private static boolean isGeneratedForWarnings(ObjectNode object) {
         return PolicyDecoder.decode(AdmissionJson.MAPPER.convertValue(object, TREE))
                         instanceof DecodedPolicy.Ok(DataPlacementPolicy policy)
                 && policy.kept().isPresent()

@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Set;
 import tools.jackson.databind.node.ArrayNode;
 
-/** Marks the leader's dry run, which shows the leader that the API server reaches the webhooks. */
+/**
+ * Lets Holdfast's leader check that the API server reaches the webhooks. The leader creates a
+ * PlacementLedger as a dry run, and looks for the label that this webhook adds.
+ */
 public final class ProbeWebhook {
     private static final AdmissionReview.Rule RULE =
             new AdmissionReview.Rule(
@@ -14,7 +17,7 @@ public final class ProbeWebhook {
 
     private ProbeWebhook() {}
 
-    /** From the body of an AdmissionReview to the answer. */
+    /** Answers the probe's AdmissionReview with a patch that adds the label. */
     public static WebhookAnswer review(byte[] body) {
         try {
             ArrayNode patch = AdmissionJson.MAPPER.createArrayNode();

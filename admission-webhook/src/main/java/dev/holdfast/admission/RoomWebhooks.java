@@ -11,23 +11,26 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
- * The webhooks by which our kube-scheduler shares nodes with others. None blocks its caller's
- * thread, and each allows what it cannot judge in time.
+ * The webhooks that keep Holdfast's kube-scheduler ("ours") and other schedulers from taking the
+ * same room on a node. {@link SharedNodes} decides. No method blocks, and a binding that cannot be
+ * judged in time is allowed.
  */
 public final class RoomWebhooks {
     private static final AdmissionReview.Rule DELETION =
             new AdmissionReview.Rule("Pod", Set.of("DELETE"));
 
-    /** The leader needs a moment to have the API server ask about the victim's node. */
-    private static final Duration VICTIM_WAITS = Duration.ofSeconds(1);
+    /**
+     * The time that the leader needs to add the victim's node to the webhook for other schedulers'
+     * bindings.
+     */
+    private static final Duration VICTIM_DELAY = Duration.ofSeconds(1);
 
-    private static final Duration PATIENCE = Duration.ofMillis(4500);
+    private static final Duration MAX_DECISION_TIME = Duration.ofMillis(4500);
 
     /** kube-scheduler repeats a failed preemption without a pause of its own. */
-    private static final Duration PREEMPTOR_WAITS = Duration.ofMillis(250);
+    private static final Duration PREEMPTOR_DELAY = Duration.ofMillis(250);
 
     private static final AdmissionReview.Rule STATUS =
             new AdmissionReview.Rule("Pod", "status", Set.of("UPDATE"));
@@ -46,23 +49,25 @@ public final class RoomWebhooks {
         return binding(body, true, RoomWebhooks::allow);
     }
 
-    /** The same before another webhook, which answers unless the binding is refused here. */
+    /**
+     * Checks a binding of Holdfast's scheduler for room, and then lets the guard's webhook answer.
+     */
     public CompletableFuture<WebhookAnswer> ours(
             byte[] body, Supplier<CompletableFuture<WebhookAnswer>> next) {
         return binding(body, true, _ -> next.get());
     }
 
-    /** For CREATE of pods/binding by another scheduler, to a node that ours has cleared. */
+    /** Checks another scheduler's binding to a node on which a pod of ours has preempted pods. */
     public CompletableFuture<WebhookAnswer> others(byte[] body) {
         return binding(body, false, RoomWebhooks::allow);
     }
 
     /**
-     * For DELETE of a pod that our scheduler preempts. It refuses nothing. Without its delay, the
-     * replacement of a pod that stops at once would be bound before anybody is asked.
+     * Delays the DELETE of a pod that our scheduler preempts, and then allows it. Otherwise its
+     * replacement could take the freed room before the reservation is in force.
      */
     public static CompletableFuture<WebhookAnswer> victim(byte[] body) {
-        return delayed(body, DELETION, VICTIM_WAITS, WebhookAnswer::untouched);
+        return delayed(body, DELETION, VICTIM_DELAY, WebhookAnswer::untouched);
     }
 
     /**
@@ -74,7 +79,7 @@ public final class RoomWebhooks {
         return delayed(
                 body,
                 STATUS,
-                PREEMPTOR_WAITS,
+                PREEMPTOR_DELAY,
                 review ->
                         WebhookAnswer.denied(
                                 review,
@@ -108,7 +113,7 @@ public final class RoomWebhooks {
             Function<AdmissionReview, CompletableFuture<WebhookAnswer>> next) {
         try {
             AdmissionReview review = AdmissionReview.read(body, GuardWebhooks.BINDING);
-            return asked(review, ours)
+            return bindingOf(review, ours)
                     .filter(nodes::concerns)
                     .map(binding -> judge(review, binding, () -> next.apply(review)))
                     .orElseGet(() -> next.apply(review));
@@ -117,12 +122,9 @@ public final class RoomWebhooks {
         }
     }
 
-    /** Nothing else than names goes into a request. */
-    private Optional<SharedNodes.Binding> asked(AdmissionReview review, boolean ours) {
-        if (review.dryRun()
-                || !(views.get() instanceof ViewState.Ready(ClusterView view))
-                || !Stream.of(review.namespace(), review.name())
-                        .allMatch(FirstPodWebhook.NAME.asMatchPredicate())) {
+    /** Returns the binding of a review, or empty if it is a dry run or its node is not known. */
+    private Optional<SharedNodes.Binding> bindingOf(AdmissionReview review, boolean ours) {
+        if (review.dryRun() || !(views.get() instanceof ViewState.Ready(ClusterView view))) {
             return Optional.empty();
         }
         String uid = review.object().at("/metadata/uid").asString("");
@@ -142,7 +144,9 @@ public final class RoomWebhooks {
                                 () -> nodes.refusal(binding), Thread::startVirtualThread)
                         .exceptionally(_ -> Optional.empty())
                         .completeOnTimeout(
-                                Optional.empty(), PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
+                                Optional.empty(),
+                                MAX_DECISION_TIME.toMillis(),
+                                TimeUnit.MILLISECONDS)
                         .thenApplyAsync(
                                 refusal ->
                                         refusal.map(code -> deny(review, binding, code))

@@ -23,8 +23,10 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The spread of a member's roles as topologySpreadConstraints, at most one for each node label.
- * What labels cannot say is left out: the extender knows it.
+ * Translates the spread rules of a member's policy into <a
+ * href="https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/">topologySpreadConstraints</a>,
+ * at most one per topology key. kube-scheduler and autoscalers obey those without calling Holdfast.
+ * A rule that a label selector cannot express is left to the extender.
  */
 final class SpreadConstraints {
     /**
@@ -33,8 +35,8 @@ final class SpreadConstraints {
      */
     private static final int MIN_DOMAINS = 1_000_000;
 
-    /** A selector with more ordinals would be longer than the pod. */
-    private static final int MOST_ORDINALS = 100;
+    /** Limits the size of a selector that lists StatefulSet ordinals. */
+    private static final int MAX_ORDINALS = 100;
 
     private static final String WHEN_UNSATISFIABLE = "whenUnsatisfiable";
     private static final String TEMPLATE_HASH = "pod-template-hash";
@@ -53,12 +55,13 @@ final class SpreadConstraints {
     }
 
     /**
-     * The constraints by topologyKey.
+     * Returns the constraints of a member, by topologyKey.
      *
      * @param pod a member, with the labels that it will have
      */
     static Map<String, ObjectNode> of(ClusterView view, PolicyMembers policy, PodState pod) {
-        // Its node is decided, and a constraint could only keep it away.
+        // A volume that the pod shares decides its node, and a constraint could only keep it
+        // Pending.
         if (!VolumeInUse.of(view, pod).isEmpty()
                 || VolumeInUse.sharers(view, pod).stream()
                         .anyMatch(other -> view.policiesOf(other).contains(policy))) {
@@ -70,42 +73,30 @@ final class SpreadConstraints {
             constraints.leaveOutReplicas();
         }
         for (int index : policy.rolesOf(pod)) {
-            Role role = policy.roles().get(index).role();
-            Optional<ObjectNode> counted = constraints.counted(role);
-            if (counted.isPresent()) {
-                role.spread()
-                        .forEach(spread ->
-                                constraints.add(
-                                        spread, counted.get(), policy.enforcesAny(List.of(index))));
+            constraints.add(policy.roles().get(index).role(), policy.enforcesAny(List.of(index)));
+        }
+        return constraints.byKey;
+    }
+
+    /**
+     * Returns the constraints of a pod that prepares a member's volume, such as an operator's Job.
+     * They are all {@code ScheduleAnyway}, because their selector does not count this pod.
+     */
+    static Map<String, ObjectNode> ofInitializer(
+            Topology topology, PolicyMembers policy, PodState pod) {
+        SpreadConstraints constraints = new SpreadConstraints(topology, policy, pod);
+        for (RoleMembers members : policy.roles()) {
+            if (members.role().initializers().filter(it -> it.matches(pod.labels())).isPresent()) {
+                constraints.add(members.role(), false);
             }
         }
         return constraints.byKey;
     }
 
     /**
-     * The same for a pod that initializes a member. They only rank nodes: the pod is not among
-     * those that they count, and the extender knows the rest.
+     * Excludes the pods of the same ReplicaSet from the count, since a shared volume ties them to
+     * one node. They are selected by hash, because the view may not have them yet.
      */
-    static Map<String, ObjectNode> ofInitializer(
-            Topology topology, PolicyMembers policy, PodState pod) {
-        SpreadConstraints constraints = new SpreadConstraints(topology, policy, pod);
-        policy.roles().stream()
-                .map(RoleMembers::role)
-                .filter(role ->
-                        role.initializers()
-                                .filter(selector -> selector.matches(pod.labels()))
-                                .isPresent())
-                .forEach(role ->
-                        constraints
-                                .counted(role)
-                                .ifPresent(counted ->
-                                        role.spread()
-                                                .forEach(spread ->
-                                                        constraints.add(spread, counted, false))));
-        return constraints.byKey;
-    }
-
-    /** The pods of a ReplicaSet are created together, so the view may have none of the others. */
     private void leaveOutReplicas() {
         @Nullable String hash = pod.labels().get(TEMPLATE_HASH);
         if (hash != null) {
@@ -115,7 +106,12 @@ final class SpreadConstraints {
         }
     }
 
-    private void add(Spread spread, ObjectNode counted, boolean enforced) {
+    private void add(Role role, boolean enforced) {
+        peerSelector(role)
+                .ifPresent(peers -> role.spread().forEach(spread -> add(spread, peers, enforced)));
+    }
+
+    private void add(Spread spread, ObjectNode peerSelector, boolean enforced) {
         List<Domain> domains = policy.policy().spec().domains();
         int index = policy.policy().spec().domainIndex(spread.domain()).orElse(-1);
         // kube-scheduler refuses nodes without the label of a constraint, or does not score them.
@@ -126,8 +122,9 @@ final class SpreadConstraints {
         boolean hard =
                 spread.mode() == Spread.Mode.Required
                         && enforced
-                        && isSaidByItsLabel(domain, index);
+                        && isDefinedByLabelAlone(domain, index);
         @Nullable ObjectNode other = byKey.get(domain.key());
+        // The first constraint for a key stays, unless a hard one replaces a soft one.
         if (other != null && (!hard || other.path(WHEN_UNSATISFIABLE).asString("").equals(HARD))) {
             return;
         }
@@ -137,7 +134,7 @@ final class SpreadConstraints {
                         .put("maxSkew", spread.mode() == Spread.Mode.Auto ? 1 : spread.max())
                         .put("topologyKey", domain.key())
                         .put(WHEN_UNSATISFIABLE, hard ? HARD : "ScheduleAnyway");
-        constraint.set("labelSelector", counted);
+        constraint.set("labelSelector", peerSelector);
         // Members count where they are, also on nodes that this pod may not use.
         constraint.put("nodeAffinityPolicy", "Ignore");
         if (hard) {
@@ -147,17 +144,20 @@ final class SpreadConstraints {
     }
 
     /**
-     * Whether two nodes are in one domain exactly when they have the same value of its label. Inner
-     * domains are qualified by the outer ones, and a node without the label may be a domain of its
-     * own.
+     * Whether two nodes share a domain exactly if they have the same value of its label. That is
+     * not so for racks, since two zones may each have a rack {@code r1}, or if a node without the
+     * label counts as a domain of its own.
      */
-    private static boolean isSaidByItsLabel(Domain domain, int index) {
+    private static boolean isDefinedByLabelAlone(Domain domain, int index) {
         return domain.name().equals(Domain.NODE_NAME)
                 || (index == 0 && domain.onMissing() == Domain.OnMissing.Deny);
     }
 
-    /** Selects the members that count together with the pod; empty when labels cannot. */
-    private Optional<ObjectNode> counted(Role role) {
+    /**
+     * Returns a label selector for the members that hold the same data as the pod, or empty if
+     * labels cannot select them.
+     */
+    private Optional<ObjectNode> peerSelector(Role role) {
         Map<String, String> labels = new TreeMap<>();
         List<LabelSelector.Requirement> expressions = new ArrayList<>(leftOut);
         role.selector()
@@ -192,14 +192,16 @@ final class SpreadConstraints {
         return Optional.of(selector(labels, expressions));
     }
 
-    /** Every ordinal; none when there are too many. */
+    /**
+     * Expands ranges such as {@code 0-2,5}. Returns an empty list if there are too many ordinals.
+     */
     private static List<String> ordinals(Role.Members members) {
         List<String> ordinals = new ArrayList<>();
         for (String part : members.ordinals().split(",", -1)) {
             String[] ends = part.split("-", -1);
             int last = Integer.parseInt(ends[ends.length - 1]);
             for (int ordinal = Integer.parseInt(ends[0]); ordinal <= last; ordinal++) {
-                if (ordinals.size() == MOST_ORDINALS) {
+                if (ordinals.size() == MAX_ORDINALS) {
                     return List.of();
                 }
                 ordinals.add(String.valueOf(ordinal));

@@ -6,7 +6,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What a webhook answers.
+ * The HTTP response of a webhook, with the facts that metrics and logs need.
  *
  * @param status the HTTP status: 200 with an AdmissionReview, or another one with one line of text
  * @param body owned by the receiver
@@ -28,7 +28,7 @@ public record WebhookAnswer(
     private static final int LONGEST_WARNING = 199;
 
     /**
-     * Allowed.
+     * Allows a request, with an optional patch and warnings.
      *
      * @param patch JSON Patch operations; none when nothing is to change
      */
@@ -49,20 +49,20 @@ public record WebhookAnswer(
                 String.join("; ", warnings));
     }
 
-    /** Allowed although the policy says no. */
+    /** Allows a request that the policy refuses, because a user has exempted the pod. */
     static WebhookAnswer exempted(AdmissionReview review, String message) {
         ObjectNode response = response(review, true);
         response.putArray("warnings").add(shortened(message));
         return answer(review, response, WebhookOutcome.EXEMPTED, message);
     }
 
-    /** Denied; people read the message behind the webhook's name. */
+    /** Denies a request with status 403. kubectl prints the message after the webhook's name. */
     static WebhookAnswer denied(AdmissionReview review, String message) {
         return denied(review, 403, message);
     }
 
     /**
-     * Denied.
+     * Denies a request with a chosen status.
      *
      * @param code the HTTP status that the API server answers
      */
@@ -72,7 +72,7 @@ public record WebhookAnswer(
         return answer(review, response, WebhookOutcome.DENIED, message);
     }
 
-    /** No answer: the webhook's failurePolicy decides. */
+    /** Fails the call with status 503, so that the webhook's failurePolicy decides. */
     static WebhookAnswer notReady(AdmissionReview review, String message) {
         return new WebhookAnswer(
                 503, line(message), WebhookOutcome.NOT_READY, "", review.key(), message);

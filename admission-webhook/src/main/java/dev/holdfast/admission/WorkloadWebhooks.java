@@ -20,8 +20,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The webhooks for what the owners of members do: restarts, scale-downs and parking. Each goes from
- * the body of an AdmissionReview to the answer, and may block.
+ * The webhooks that keep a change of a workload from breaking a quorum: a rolling restart, a
+ * scale-down, and parking, which keeps chosen members of a StatefulSet from starting. Each method
+ * takes the body of an AdmissionReview, and may block.
  */
 public final class WorkloadWebhooks {
     private static final AdmissionReview.Rule RESTART =
@@ -39,7 +40,7 @@ public final class WorkloadWebhooks {
     private final InstantSource time;
 
     /**
-     * Asks these.
+     * Creates the webhooks.
      *
      * @param operators the users that the installation names as operators of all policies
      */
@@ -59,12 +60,13 @@ public final class WorkloadWebhooks {
     }
 
     /**
-     * For DELETE of pods by the StatefulSet controller or an operator. Each of them shows a 403 to
-     * people and backs off; ECK would take a 409 for its own stale cache, and say nothing.
+     * Reviews a DELETE of a pod by the StatefulSet controller or an operator. A refusal has status
+     * 403, which they all report and retry. Elastic's operator would take a 409 for its own stale
+     * cache, and report nothing.
      *
-     * @param patience how long the API server waits from now
+     * @param timeout how long the API server waits from now
      */
-    public CompletableFuture<WebhookAnswer> restart(byte[] body, Duration patience) {
+    public CompletableFuture<WebhookAnswer> restart(byte[] body, Duration timeout) {
         return calls.ask(
                 body,
                 RESTART,
@@ -80,11 +82,11 @@ public final class WorkloadWebhooks {
                                                 review.name(),
                                                 caller(review),
                                                 review.dryRun()),
-                                patience,
+                                timeout,
                                 GuardCalls.FORBIDDEN));
     }
 
-    /** For UPDATE of statefulsets/scale with fewer replicas. */
+    /** Reviews an UPDATE of {@code statefulsets/scale} that lowers the replicas. */
     public CompletableFuture<WebhookAnswer> scale(byte[] body) {
         return calls.ask(
                 body,
@@ -93,7 +95,7 @@ public final class WorkloadWebhooks {
                         scaleDown(review, view, stored -> stored.withReplicas(replicas(review))));
     }
 
-    /** For UPDATE of StatefulSets that lose ordinals. */
+    /** Reviews an UPDATE of a StatefulSet that removes ordinals. */
     public CompletableFuture<WebhookAnswer> statefulSet(byte[] body) {
         return calls.ask(
                 body,
@@ -101,7 +103,7 @@ public final class WorkloadWebhooks {
                 (review, view) -> scaleDown(review, view, stored -> edited(stored, review)));
     }
 
-    /** For UPDATE of StatefulSets whose annotation says that other members are to stay away. */
+    /** Reviews an UPDATE of a StatefulSet that changes the annotation {@link WellKnown#PARKED}. */
     public CompletableFuture<WebhookAnswer> parking(byte[] body) {
         return calls.ask(
                 body,

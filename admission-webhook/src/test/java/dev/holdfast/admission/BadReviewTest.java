@@ -118,7 +118,7 @@ final class BadReviewTest {
     }
 
     @Test
-    void aPolicyIsNoPod() {
+    void rejectsAnObjectOfAnotherKind() {
         PolicyWebhook policies = new PolicyWebhook(() -> new ViewState.Ready(VIEW));
 
         WebhookAnswer answer =

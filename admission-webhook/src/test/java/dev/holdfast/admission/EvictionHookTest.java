@@ -60,7 +60,7 @@ final class EvictionHookTest {
     }
 
     @Test
-    void theSecondOfThreeIsToldToWaitAndWhatFor() {
+    void refusesToEvictASecondMemberOfThree() {
         Memory state = new Memory(three());
         assertThat(allowed(state.evict("db-0"))).isTrue();
 
@@ -117,7 +117,7 @@ final class EvictionHookTest {
     }
 
     @Test
-    void whoParksAMemberHearsAtOnceIfItMayNotGo() {
+    void refusesToParkAMemberThatMayNotBeEvicted() {
         SmallCluster cluster = three().owner("db", 3, Map.of("app", "db"));
         Memory state = new Memory(cluster);
         assertThat(allowed(state.park("1", "Parallel"))).isTrue();
@@ -134,7 +134,7 @@ final class EvictionHookTest {
     }
 
     @Test
-    void aMemberIsNotParkedThatTheOthersNeedThoughItMayMove() {
+    void refusesToParkANeededMemberEvenIfItMayBeEvicted() {
         SmallCluster cluster =
                 new SmallCluster()
                         .nodes("a1", "a2")
@@ -150,17 +150,23 @@ final class EvictionHookTest {
     }
 
     @Test
-    void aMemberIsNotParkedWhereOthersWaitForItOrWhereItIsNone() {
+    void refusesToParkAMemberOfAnOrderedStatefulSet() {
         Memory state = new Memory(three().owner("db", 3, Map.of("app", "db")));
 
         assertThat(state.park("1", "OrderedReady").answer().message())
                 .contains("HF4008: db starts its pods in order");
+    }
+
+    @Test
+    void refusesAParkingAnnotationWithoutOrdinals() {
+        Memory state = new Memory(three().owner("db", 3, Map.of("app", "db")));
+
         assertThat(state.park("db-1", "Parallel").answer().message())
                 .contains("HF4008: \"db-1\" names no members of db");
     }
 
     @Test
-    void whoParksTooManyIsToldWhichMayBeParkedAndNotToWait() {
+    void aRefusalToParkTooManyNamesTheMembersThatMayBeParked() {
         Memory state = new Memory(three().owner("db", 3, SmallCluster.DB));
 
         assertThat(state.park("0,1", "Parallel").answer().message())
@@ -175,7 +181,7 @@ final class EvictionHookTest {
     }
 
     @Test
-    void whoParksAnOrdinalThatIsNotThereIsWarned() {
+    void warnsOfParkingAnOrdinalThatDoesNotExist() {
         Reviewed review = new Memory(three().owner("db", 3, SmallCluster.DB)).park("7", "Parallel");
 
         assertThat(allowed(review)).isTrue();
@@ -185,7 +191,7 @@ final class EvictionHookTest {
     }
 
     @Test
-    void whoParksUnderAPolicyThatWarnsHearsWhatWouldBeRefused() {
+    void onlyWarnsOfUnsafeParkingUnderWarn() {
         String policy =
                 "{selector: {matchLabels: {app: db}}, roles: [{name: db, replication: {factor: 3}}]}";
         Memory state = new Memory(three().policy("p", policy).owner("db", 3, SmallCluster.DB));
@@ -214,7 +220,7 @@ final class EvictionHookTest {
     }
 
     @Test
-    void whoParksWithoutAPolicyHearsThatNothingHappens() {
+    void warnsThatParkingHasNoEffectWithoutAPolicy() {
         SmallCluster cluster =
                 new SmallCluster().nodes("a1").db("db-0@a1").owner("db", 1, SmallCluster.DB);
 

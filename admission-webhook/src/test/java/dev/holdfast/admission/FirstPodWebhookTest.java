@@ -81,7 +81,7 @@ final class FirstPodWebhookTest extends PodReviews {
     }
 
     @Test
-    void aSchedulerThatWasThereBeforeStaysAndAsksByTheResource() {
+    void aPodOfTheClustersOwnSchedulerGetsOnlyTheManagedResource() {
         Reviewed pod =
                 first(
                         ClusterView.EMPTY,
@@ -110,7 +110,7 @@ final class FirstPodWebhookTest extends PodReviews {
     }
 
     @Test
-    void theHookOfItsPolicyTakesTheMarkAway() {
+    void thePolicysWebhookRemovesTheWaitAnnotation() {
         ObjectNode review = Reviewed.db0("{}");
         ObjectNode marked = first(enforced(THREE), OWN, review).again(review);
 

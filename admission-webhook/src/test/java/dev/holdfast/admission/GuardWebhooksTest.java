@@ -206,7 +206,7 @@ final class GuardWebhooksTest {
     }
 
     @Test
-    void aSchedulerGetsAVolumeOnlyWhereItsMemberMayRunAndAPersonAnywhere() {
+    void checksOnlyASchedulersChoiceOfAVolume() {
         MemoryState state = thirdWaits();
 
         assertThat(reserve(state, "on-a1", "u").message()).contains("HF1007: zone c");

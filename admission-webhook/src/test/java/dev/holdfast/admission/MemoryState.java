@@ -34,7 +34,7 @@ class MemoryState implements CurrentState, MemberOwners {
     static final Instant NOW = Instant.parse("2026-12-17T12:00:00Z");
     static final Duration PATIENCE = Duration.ofSeconds(29);
 
-    /** Those of every pod. */
+    /** The annotations that every pod has. */
     final Map<String, String> annotations = new HashMap<>();
 
     final List<Refusal> refusals = new ArrayList<>();

@@ -193,7 +193,7 @@ final class OperatorsTest {
     void everyKnownOwnerIsOnThePage() throws IOException {
         List<String> page = Files.readAllLines(Path.of("README.md"));
 
-        assertThat(PodEdits.KNOWN)
+        assertThat(EditScope.KNOWN)
                 .allSatisfy(group ->
                         assertThat(page).anyMatch(line -> line.contains("`" + group + "`")));
     }

@@ -156,7 +156,7 @@ final class PodHookMembersTest extends PodReviews {
     }
 
     @Test
-    void anUnknownClusterIsNoAnswer() {
+    void failsTheCallWhileTheViewIsIncomplete() {
         for (ViewState state :
                 List.of(
                         new ViewState.Incomplete("pods are not listed yet"),

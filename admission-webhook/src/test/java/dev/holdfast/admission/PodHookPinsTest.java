@@ -126,7 +126,7 @@ final class PodHookPinsTest extends PodReviews {
     }
 
     @Test
-    void aRestoredPodDoesNotSayThatItLeads() {
+    void aRestoredPodLosesItsLeaderMark() {
         String labels = "{holdfast.dev/role: leader, holdfast.dev/current: 'true', other: y}";
 
         Reviewed pod =
@@ -139,7 +139,7 @@ final class PodHookPinsTest extends PodReviews {
     }
 
     @Test
-    void aRestoredPodDoesNotSayThatItRunsWhereItRan() {
+    void aRestoredPodLosesItsFormerDomains() {
         String zone = "{topology.holdfast.dev/zone: x, other: y}";
 
         Reviewed pod =

@@ -53,7 +53,7 @@ record Reviewed(WebhookAnswer answer, JsonNode response, ObjectNode object) {
         return review;
     }
 
-    /** The same with an object in YAML merged into the pod's tree, field by field. */
+    /** Returns a copy with a YAML object merged into the pod, field by field. */
     static ObjectNode db0(String yaml) {
         return db0(pod -> merge(pod, AdmissionJson.MAPPER.valueToTree(Documents.yaml(yaml))));
     }

@@ -1,5 +1,6 @@
 package dev.holdfast.benchmarks;
 
+import dev.holdfast.placement.NodeFilter;
 import dev.holdfast.placement.Placement;
 import dev.holdfast.placement.PlacementDecision;
 import dev.holdfast.status.Survival;
@@ -137,10 +138,10 @@ public class ChangeBenchmark {
     private int refused(ClusterView view, int some) {
         PlacementDecision decision = Placement.decide(view, scene.pending(), Instant.EPOCH);
         byte[] verdicts = new byte[some];
-        decision.verdicts(IntStream.range(0, some).toArray(), verdicts);
+        decision.objections().verdicts(IntStream.range(0, some).toArray(), verdicts);
         int refused = 0;
         for (byte verdict : verdicts) {
-            refused += verdict == PlacementDecision.ALLOWED ? 0 : 1;
+            refused += verdict == NodeFilter.ALLOWED ? 0 : 1;
         }
         return refused;
     }

@@ -1,5 +1,6 @@
 package dev.holdfast.benchmarks;
 
+import dev.holdfast.placement.NodeFilter;
 import dev.holdfast.placement.Placement;
 import dev.holdfast.placement.PlacementDecision;
 import java.time.Instant;
@@ -49,10 +50,10 @@ public class DecisionBenchmark {
     public int refusedNodes() {
         PlacementDecision decision = Placement.decide(scene.view(), scene.pending(), Instant.EPOCH);
         byte[] verdicts = new byte[nodes];
-        decision.verdicts(IntStream.range(0, nodes).toArray(), verdicts);
+        decision.objections().verdicts(IntStream.range(0, nodes).toArray(), verdicts);
         int refused = 0;
         for (byte verdict : verdicts) {
-            refused += verdict == PlacementDecision.ALLOWED ? 0 : 1;
+            refused += verdict == NodeFilter.ALLOWED ? 0 : 1;
         }
         return refused;
     }
@@ -62,7 +63,7 @@ public class DecisionBenchmark {
     public int scores() {
         PlacementDecision decision = Placement.decide(scene.view(), scene.pending(), Instant.EPOCH);
         byte[] scores = new byte[nodes];
-        decision.scores(IntStream.range(0, nodes).toArray(), scores);
+        decision.scorer().scores(IntStream.range(0, nodes).toArray(), scores);
         int sum = 0;
         for (byte score : scores) {
             sum += score;

@@ -48,7 +48,8 @@ public class FilterBenchmark {
         Scene scene = Scene.of(nodes, zones, database);
         ViewState ready = new ViewState.Ready(scene.view());
         extender =
-                new Extender(() -> ready, InstantSource.fixed(Instant.EPOCH), FailurePolicy.Fail);
+                Extender.offline(
+                        () -> ready, InstantSource.fixed(Instant.EPOCH), FailurePolicy.Fail);
         body = Request.body(scene);
         ExtenderAnswer answer = filter();
         if (answer.outcome() != ExtenderOutcome.OK || answer.refused().isEmpty()) {

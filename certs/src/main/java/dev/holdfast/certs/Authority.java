@@ -12,10 +12,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Our certificate authority: one root that signs, and the next one, which is trusted long before it
- * signs.
+ * Holdfast's certificate authority. The current root signs certificates. The next root is already
+ * in the trust bundle, so that a rotation interrupts no caller.
  *
- * @param epoch one more with each root that begins to sign
+ * @param epoch grows by one whenever another root begins to sign
  * @param previous roots that signed before, while certificates of theirs may be in use
  */
 public record Authority(
@@ -28,7 +28,7 @@ public record Authority(
         previous = List.copyOf(previous);
     }
 
-    /** Whom to trust: all roots, as PEM. */
+    /** Returns all roots as PEM, for a {@code caBundle}. */
     public String bundle() {
         return current.certificatePem() + next.certificatePem() + pem(previous);
     }
@@ -37,7 +37,7 @@ public record Authority(
         return certificates.stream().map(CertifiedKey::pem).collect(Collectors.joining());
     }
 
-    /** As a Secret holds it. */
+    /** Returns the data of the Secret that stores this authority. */
     public Map<String, String> data() {
         Map<String, String> data = new LinkedHashMap<>();
         data.put(EPOCH, String.valueOf(epoch));
@@ -97,7 +97,7 @@ public record Authority(
         return value;
     }
 
-    /** All roots. */
+    /** Returns the current, the next and the previous roots. */
     public List<X509Certificate> roots() {
         List<X509Certificate> roots = new ArrayList<>();
         Stream.of(current, next).map(CertifiedKey::certificate).forEach(roots::add);
@@ -105,15 +105,15 @@ public record Authority(
         return roots;
     }
 
-    /** Since when the current root signs: the next one was made at that moment. */
-    public Instant since(CertificateLifetimes terms) {
-        return terms.made(next.certificate());
+    /** Returns since when the current root signs, which is when the next root was created. */
+    public Instant since(CertificateLifetimes lifetimes) {
+        return lifetimes.made(next.certificate());
     }
 
     /** When the next root is to take over. */
-    public Instant signsUntil(CertificateLifetimes terms) {
-        Instant period = since(terms).plus(terms.signing());
-        Instant last = current.certificate().getNotAfter().toInstant().minus(terms.reserve());
+    public Instant signsUntil(CertificateLifetimes lifetimes) {
+        Instant period = since(lifetimes).plus(lifetimes.signing());
+        Instant last = current.certificate().getNotAfter().toInstant().minus(lifetimes.reserve());
         return period.isBefore(last) ? period : last;
     }
 }

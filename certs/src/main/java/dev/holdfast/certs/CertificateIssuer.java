@@ -33,8 +33,8 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.bouncycastle.util.IPAddress;
 
 /**
- * Makes certificates. A root permits a few names and no others, also no addresses; what it signs is
- * for those names.
+ * Issues X.509 certificates with BouncyCastle. A root has name constraints (RFC 5280, 4.2.1.10) for
+ * Holdfast's own DNS names and addresses, so its key cannot vouch for another service.
  */
 final class CertificateIssuer {
     static final String ALGORITHM = "SHA256withECDSA";
@@ -49,7 +49,7 @@ final class CertificateIssuer {
     /** When a certificate is valid. */
     record Validity(Instant from, Instant to) {}
 
-    /** DNS names and IP addresses as certificates have them. */
+    /** Converts DNS names and IP addresses to their form in a certificate. */
     static List<GeneralName> names(List<String> names) {
         return names.stream()
                 .map(name ->
@@ -61,7 +61,10 @@ final class CertificateIssuer {
                 .toList();
     }
 
-    /** The names that a root permits; empty when it is no root of ours. */
+    /**
+     * Returns the names that a root's name constraints permit. A root without any is not
+     * Holdfast's.
+     */
     static List<GeneralName> permitted(X509Certificate root) {
         byte[] value = root.getExtensionValue(Extension.nameConstraints.getId());
         if (value == null) {
@@ -123,7 +126,7 @@ final class CertificateIssuer {
         }
     }
 
-    /** A certificate for these names; see {@link #subjects}. */
+    /** Issues a server or client certificate. {@link #subjects} gives the names for it. */
     static CertifiedKey leaf(
             CertifiedKey root, CertificateUsage use, List<GeneralName> names, Validity validity) {
         KeyPair keys = keys();
@@ -157,7 +160,10 @@ final class CertificateIssuer {
         };
     }
 
-    /** The names that the root permits; for a client one below them, which no server has. */
+    /**
+     * Returns the subject alternative names of a new certificate. A server gets all names that the
+     * root permits, and a client gets {@code client.} before the first DNS name.
+     */
     static List<GeneralName> subjects(CertifiedKey root, CertificateUsage use) {
         List<GeneralName> names = permitted(root.certificate());
         return switch (use) {
@@ -214,7 +220,7 @@ final class CertificateIssuer {
         }
     }
 
-    /** 128 bits, the first of them set, so that all are as long. */
+    /** Returns a random serial number of exactly 128 bits. */
     private static BigInteger serial() {
         return new BigInteger(127, RANDOM).setBit(127);
     }

@@ -5,14 +5,15 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * How long certificates live, and when they are renewed.
+ * How long certificates are valid, and when they are renewed. A root is first only trusted, then
+ * signs, and then stays valid for the certificates that it has signed.
  *
- * @param signing how long a root signs; it is made so long before it signs
- * @param reserve how long a root is valid after it has signed
- * @param settling how old a root must be before it signs, so that all who trust us have it
- * @param early how long before it is made a certificate is valid, for callers whose clock is behind
- * @param server certificates of listeners
- * @param client certificates of callers
+ * @param signing how long a root signs, and also how long before that it is created
+ * @param reserve how long a root stays valid after it has stopped signing
+ * @param settling how old a root must be before it signs, so that it has reached all callers
+ * @param early how far {@code notBefore} is backdated, for callers whose clock is behind
+ * @param server the lifetime of Holdfast's serving certificates
+ * @param client the lifetime of client certificates, such as kube-scheduler's
  */
 public record CertificateLifetimes(
         Duration signing,
@@ -22,10 +23,10 @@ public record CertificateLifetimes(
         Leaf server,
         Leaf client) {
     /**
-     * One kind of certificate that a root signs.
+     * The lifetime of a certificate that a root signs.
      *
-     * @param valid how long, from when it is made
-     * @param renewed after so long
+     * @param valid the age at which it expires
+     * @param renewed the age at which it is replaced
      */
     public record Leaf(Duration valid, Duration renewed) {}
 
@@ -49,12 +50,12 @@ public record CertificateLifetimes(
         };
     }
 
-    /** When a certificate was made. */
+    /** Returns when a certificate was issued, without the backdating. */
     Instant made(X509Certificate certificate) {
         return certificate.getNotBefore().toInstant().plus(early);
     }
 
-    /** From when a root is made. */
+    /** Returns the age at which a root expires. */
     Duration rootValid() {
         return signing.multipliedBy(2).plus(reserve);
     }

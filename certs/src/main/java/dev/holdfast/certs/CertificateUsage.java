@@ -1,9 +1,9 @@
 package dev.holdfast.certs;
 
-/** What a certificate is good for; never for both. */
+/** The extended key usage of a certificate. No certificate serves both a server and a client. */
 public enum CertificateUsage {
-    /** Of a listener. */
+    /** For Holdfast's HTTPS listeners. */
     SERVER,
-    /** Of a caller. */
+    /** For a caller of Holdfast, such as kube-scheduler. */
     CLIENT
 }

@@ -25,7 +25,7 @@ public record CertifiedKey(X509Certificate certificate, PrivateKey key) {
     private static final String END_KEY = "-----END PRIVATE KEY-----";
 
     /**
-     * Reads both from PEM.
+     * Reads a certificate and its PKCS#8 key from PEM.
      *
      * @throws GeneralSecurityException when one of them is none, or they do not belong together
      */
@@ -105,8 +105,8 @@ public record CertifiedKey(X509Certificate certificate, PrivateKey key) {
     }
 
     /**
-     * A secret that only those can derive who have the private key: HMAC-SHA256 (RFC 2104) of the
-     * purpose, 128 bits of it as 32 hexadecimal digits.
+     * Derives a secret from the private key: the first 128 bits of HMAC-SHA256 (RFC 2104) of the
+     * purpose, as 32 hexadecimal digits.
      */
     public String secretFor(String purpose) {
         try {
@@ -133,7 +133,7 @@ public record CertifiedKey(X509Certificate certificate, PrivateKey key) {
         return Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(encoded);
     }
 
-    /** Without the key. */
+    /** Names the certificate's subject. The key is left out, so that it cannot reach a log. */
     @Override
     public String toString() {
         return "CertifiedKey[" + certificate.getSubjectX500Principal() + "]";

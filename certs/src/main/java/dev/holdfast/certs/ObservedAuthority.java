@@ -5,18 +5,21 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What one instance knows of the authority.
+ * What one instance of Holdfast has read from the Secret of the certificate authority. It remembers
+ * the last usable authority, so that a deleted or damaged Secret can be restored.
  *
- * @param stored what it read last
- * @param since when it first read something of that kind
+ * @param stored the content of the Secret at the last read
+ * @param since since when the Secret has been sound, absent or damaged
  * @param good the last authority that it could use
  */
 public record ObservedAuthority(StoredAuthority stored, Instant since, Optional<Authority> good) {
-    /** Of an instance that has read nothing yet. */
+    /** The state of an instance that has not read the Secret yet. */
     public static final ObservedAuthority NOTHING =
             new ObservedAuthority(new StoredAuthority.Absent(), Instant.EPOCH, Optional.empty());
 
-    /** After the data of the Secret was read; empty data when there is no Secret. */
+    /**
+     * Returns the state after a read of the Secret. Pass empty data if the Secret does not exist.
+     */
     public ObservedAuthority read(Map<String, String> data, Instant now) {
         StoredAuthority read = StoredAuthority.of(data);
         return new ObservedAuthority(

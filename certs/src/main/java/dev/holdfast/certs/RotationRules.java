@@ -9,19 +9,22 @@ import java.util.List;
 import java.util.Optional;
 import org.bouncycastle.asn1.x509.GeneralName;
 
-/** When which certificate is made. All of it depends on arguments only, but for the random keys. */
+/**
+ * Decides when the roots of the certificate authority rotate, and when server and client
+ * certificates are renewed. It has no clock and does no I/O: the leader stores the result.
+ */
 public final class RotationRules {
-    /** For so long nobody touches a damaged Secret: its owner may be at work on it. */
+    /** How long a damaged Secret is left alone, because a user may be editing it. */
     static final Duration HANDS_OFF = Duration.ofMinutes(10);
 
-    private final CertificateLifetimes terms;
+    private final CertificateLifetimes lifetimes;
     private final List<GeneralName> names;
 
     /**
-     * @param names DNS names and IP addresses by which we are called, a DNS name first
+     * @param names the DNS names and IP addresses under which Holdfast is called, a DNS name first
      */
-    public RotationRules(CertificateLifetimes terms, List<String> names) {
-        this.terms = terms;
+    public RotationRules(CertificateLifetimes lifetimes, List<String> names) {
+        this.lifetimes = lifetimes;
         this.names = CertificateIssuer.names(names);
         if (names.isEmpty() || this.names.getFirst().getTagNo() != GeneralName.dNSName) {
             throw new IllegalArgumentException("a DNS name must come first in " + names);
@@ -29,9 +32,9 @@ public final class RotationRules {
     }
 
     /**
-     * What the leader is to do now.
+     * Returns what the leader must do now with the authority's Secret.
      *
-     * @param trusted the roots that our callers were last seen to trust, PEM
+     * @param trusted the {@code caBundle} of the webhook configurations, as PEM
      */
     public RotationStep next(ObservedAuthority seen, Instant now, Optional<String> trusted) {
         return switch (seen.stored()) {
@@ -55,29 +58,31 @@ public final class RotationRules {
     }
 
     private RotationStep restored(
-            ObservedAuthority seen, Instant now, String known, String unknown) {
+            ObservedAuthority seen, Instant now, String whyRestored, String whyCreated) {
         return seen.good()
-                .map(good -> new RotationStep.Write(good, known + "; this is the same authority"))
-                .orElseGet(() -> new RotationStep.Write(created(seen.good(), now), unknown));
+                .map(good ->
+                        new RotationStep.Write(good, whyRestored + "; this is the same authority"))
+                .orElseGet(() -> new RotationStep.Write(created(seen.good(), now), whyCreated));
     }
 
     private Authority created(Optional<Authority> before, Instant now) {
         return created(before.map(Authority::epoch).orElse(0) + 1, now);
     }
 
-    /** A new authority, which nobody trusts yet. */
+    /** Creates an authority with two new roots, which no caller trusts yet. */
     public Authority created(int epoch, Instant now) {
         return new Authority(
                 epoch,
-                // As if it had been the next one for as long as any other.
-                root(now.minus(terms.signing())),
+                // Backdated, so that the first root expires on the same schedule as later ones.
+                root(now.minus(lifetimes.signing())),
                 root(now),
                 List.of());
     }
 
     private CertifiedKey root(Instant made) {
         return CertificateIssuer.root(
-                names, new Validity(made.minus(terms.early()), made.plus(terms.rootValid())));
+                names,
+                new Validity(made.minus(lifetimes.early()), made.plus(lifetimes.rootValid())));
     }
 
     private RotationStep next(
@@ -107,17 +112,17 @@ public final class RotationRules {
         if (!now.isBefore(end(current))) {
             return promoted(authority, now, "the root had expired");
         }
-        if (urgent || !now.isBefore(authority.signsUntil(terms))) {
+        if (urgent || !now.isBefore(authority.signsUntil(lifetimes))) {
             if (trusted.filter(pem -> CertifiedKey.holds(pem, next)).isEmpty()) {
                 return new RotationStep.Wait(
                         "the next root cannot sign yet: the webhook configurations do not have it");
             }
-            Instant settled = made(next).plus(terms.settling());
+            Instant settled = made(next).plus(lifetimes.settling());
             return urgent || !now.isBefore(settled)
                     ? promoted(authority, now, "it was time for the next root")
                     : new RotationStep.Wait("the next root cannot sign before " + settled);
         }
-        return authority.previous().isEmpty() || now.isBefore(forgets(authority))
+        return authority.previous().isEmpty() || now.isBefore(previousRootsExpire(authority))
                 ? new RotationStep.Nothing()
                 : new RotationStep.Write(
                         new Authority(
@@ -135,9 +140,15 @@ public final class RotationRules {
                 new Authority(authority.epoch() + 1, authority.next(), root(now), previous), why);
     }
 
-    /** When the last certificate of previous roots has ended; an instance may sign a bit longer. */
-    private Instant forgets(Authority authority) {
-        return authority.since(terms).plus(terms.client().valid()).plus(terms.settling());
+    /**
+     * Returns when the previous roots can leave the bundle, because all that they signed has
+     * expired. The margin is for an instance that saw the rotation late.
+     */
+    private Instant previousRootsExpire(Authority authority) {
+        return authority
+                .since(lifetimes)
+                .plus(lifetimes.client().valid())
+                .plus(lifetimes.settling());
     }
 
     private boolean permits(X509Certificate root) {
@@ -145,21 +156,21 @@ public final class RotationRules {
     }
 
     /**
-     * The certificate to use now: the one from before while it is good, else a new one of the
-     * current root.
+     * Returns the certificate to use now: {@code before} unless it is due for renewal or from
+     * another root, and otherwise a new certificate.
      */
     public CertifiedKey leaf(
             CertificateUsage use, Optional<CertifiedKey> before, Authority authority, Instant now) {
         X509Certificate root = authority.current().certificate();
         return before.filter(leaf -> isGood(leaf.certificate(), use, root, now))
                 .orElseGet(() -> {
-                    Instant end = now.plus(terms.of(use).valid());
+                    Instant end = now.plus(lifetimes.of(use).valid());
                     return CertificateIssuer.leaf(
                             authority.current(),
                             use,
                             CertificateIssuer.subjects(authority.current(), use),
                             new Validity(
-                                    now.minus(terms.early()),
+                                    now.minus(lifetimes.early()),
                                     end.isBefore(end(root)) ? end : end(root)));
                 });
     }
@@ -168,11 +179,11 @@ public final class RotationRules {
             X509Certificate leaf, CertificateUsage use, X509Certificate root, Instant now) {
         return leaf.getIssuerX500Principal().equals(root.getSubjectX500Principal())
                 && !now.isBefore(begin(leaf))
-                && now.isBefore(made(leaf).plus(terms.of(use).renewed()));
+                && now.isBefore(made(leaf).plus(lifetimes.of(use).renewed()));
     }
 
     private Instant made(X509Certificate certificate) {
-        return terms.made(certificate);
+        return lifetimes.made(certificate);
     }
 
     private static Instant begin(X509Certificate certificate) {

@@ -1,13 +1,13 @@
 package dev.holdfast.certs;
 
-/** What is to be done for the authority now. */
+/** What the leader must do next with the Secret of the certificate authority. */
 public sealed interface RotationStep {
-    /** This is to be stored, on condition that nobody has stored anything since it was read. */
+    /** Store this authority, provided that the Secret has not changed since it was read. */
     record Write(Authority authority, String why) implements RotationStep {}
 
-    /** Something is wrong or due, and cannot be done yet. */
+    /** A rotation or a repair is due, but is not safe yet. */
     record Wait(String why) implements RotationStep {}
 
-    /** Everything is as it should be. */
+    /** The authority needs no change. */
     record Nothing() implements RotationStep {}
 }

@@ -4,28 +4,31 @@ import java.security.GeneralSecurityException;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What was found where the authority is kept. */
+/** The content of the Secret that stores Holdfast's certificate authority. */
 public sealed interface StoredAuthority {
-    /** The key by which people ask the leader for something; gone with the next write. */
+    /**
+     * The key of the Secret under which a user asks the leader for a change. The leader's next
+     * write removes it.
+     */
     String REQUEST = "request";
 
-    /** Value of {@link #REQUEST}: the next root is to sign as soon as it is trusted. */
+    /** A value of {@link #REQUEST}: sign with the next root as soon as callers trust it. */
     String ROTATE = "rotate";
 
-    /** Value of {@link #REQUEST}: the authority is to be given up for a new one. */
+    /** A value of {@link #REQUEST}: replace the authority with a new one. */
     String REPAIR = "repair";
 
     /**
-     * An authority.
+     * The Secret holds a usable authority.
      *
      * @param rotate whether somebody asked for {@link #ROTATE}
      */
     record Sound(Authority authority, boolean rotate) implements StoredAuthority {}
 
-    /** Nothing yet, or nothing any more. */
+    /** The Secret does not exist, or is empty. */
     record Absent() implements StoredAuthority {}
 
-    /** Something that cannot be used. */
+    /** The Secret has data that cannot be read as an authority. */
     record Damaged(String why) implements StoredAuthority {}
 
     /** Somebody asked for {@link #REPAIR}. */

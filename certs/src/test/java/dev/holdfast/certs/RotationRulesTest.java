@@ -199,7 +199,7 @@ final class RotationRulesTest {
     }
 
     @Test
-    void aServersCertificateIsNoClients() {
+    void aServerCertificateIsRejectedForAClient() {
         CertifiedKey server =
                 rules.leaf(CertificateUsage.SERVER, Optional.empty(), authority, START);
         Tls.End listener = new Tls.End(server, authority.bundle(), START);

@@ -84,7 +84,7 @@ final class RequeueHints {
     /** Whether the policies allow a pod some node now that they refused it before. */
     static boolean gains(ClusterView before, ClusterView now, PodState pod, Instant time) {
         PlacementDecision was = Placement.decide(before, pod, time);
-        if (!was.enforced()) {
+        if (!(was instanceof PlacementDecision.ScoresAndRefusals)) {
             return false;
         }
         PlacementDecision is = Placement.decide(now, pod, time);
@@ -105,7 +105,8 @@ final class RequeueHints {
     }
 
     private static boolean allows(PlacementDecision decision, int node) {
-        return !decision.enforced() || decision.refusal(node).isEmpty();
+        return !(decision instanceof PlacementDecision.ScoresAndRefusals)
+                || decision.objections().refusal(node).isEmpty();
     }
 
     private static List<Object> policies(ClusterView view, String namespace) {

@@ -4,6 +4,7 @@ import dev.holdfast.eviction.Eviction;
 import dev.holdfast.guard.CurrentState.CurrentClaim;
 import dev.holdfast.guard.CurrentState.CurrentPod;
 import dev.holdfast.placement.AbsentMembers;
+import dev.holdfast.placement.NodeFilter;
 import dev.holdfast.placement.Placement;
 import dev.holdfast.placement.PlacementDecision;
 import dev.holdfast.reason.Reason;
@@ -26,13 +27,17 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Decides the bindings and the choices of volumes' places of one turn. */
+/**
+ * Decides a batch of pod bindings and {@link VolumeChoice}s in one {@link GuardTurn}. Each is
+ * checked against the placement rules with the latest state. What is allowed goes into the ledger
+ * drafts and the view, so that the next call of the batch counts it.
+ */
 final class BindingDecisions implements GuardTurn.Judge {
     private final CurrentState current;
     private final LatestView latest;
     private final LatestClaims claims;
 
-    /** The pods that are asked about, by name; not those that are gone. */
+    /** The pods that the calls are about, by name. Deleted pods are missing. */
     private final Map<String, CurrentPod> asked;
 
     private BindingDecisions(
@@ -47,9 +52,9 @@ final class BindingDecisions implements GuardTurn.Judge {
     }
 
     /**
-     * Reads what these calls need.
+     * Reads the pods and claims of the calls from the API server.
      *
-     * @param asked the pods that earlier attempts have read; gets the others
+     * @param asked the pods that earlier attempts of this turn have read; this method adds the rest
      */
     static BindingDecisions read(
             CurrentState current,
@@ -106,11 +111,12 @@ final class BindingDecisions implements GuardTurn.Judge {
             return new Verdict.Busy();
         }
         Optional<Reason> refusal =
-                noRoom(ledger -> ledger.hasRoomFor(pod.name())).or(() -> refusal(pod, bind.node()));
+                refusalIfLedgerIsFull(ledger -> ledger.hasRoomFor(pod.name()))
+                        .or(() -> refusal(pod, bind.node()));
         if (refusal.isPresent()) {
             return new Verdict.Refused(List.of(refusal.get()));
         }
-        // A binding to another node may still come.
+        // An earlier binding to another node was allowed, and must be made to fail first.
         if (entries(latest, pod)
                 .anyMatch(entry ->
                         entry.uid().equals(pod.uid()) && !entry.node().equals(bind.node()))) {
@@ -121,11 +127,11 @@ final class BindingDecisions implements GuardTurn.Judge {
             found = touched.get();
             asked.put(pod.name(), found);
         }
-        Ledger.Entry let =
+        Ledger.Entry allowed =
                 new Ledger.Entry(pod.uid(), bind.node(), latest.now().getEpochSecond(), 0);
-        latest.ledgers().forEach(ledger -> ledger.put(pod.name(), let));
+        latest.ledgers().forEach(ledger -> ledger.put(pod.name(), allowed));
         latest.place(pod, bind.node());
-        latest.addNews(pod.namespace(), pod.name());
+        latest.markRecentlyPlaced(pod.namespace(), pod.name());
         return new Verdict.Allowed(pod, found.version(), List.of());
     }
 
@@ -156,7 +162,7 @@ final class BindingDecisions implements GuardTurn.Judge {
                 earlier(choice)
                         .or(() -> orphan(pod))
                         .or(() ->
-                                noRoom(ledger ->
+                                refusalIfLedgerIsFull(ledger ->
                                         ledger.stored().claims().containsKey(choice.claim())));
         if (waits.isPresent()) {
             return new Verdict.Refused(List.of(waits.get()));
@@ -165,7 +171,8 @@ final class BindingDecisions implements GuardTurn.Judge {
     }
 
     /**
-     * The entry of a choice of an outdated object would look withdrawn, and may replace a live one.
+     * Whether a choice updates the latest version of its claim or volume. An outdated choice will
+     * fail anyway, and its ledger entry could replace that of a valid one.
      */
     private boolean isCurrent(VolumeChoice choice, CurrentClaim claim) throws IOException {
         return choice.target() instanceof VolumeChoice.OfVolume(String name)
@@ -175,10 +182,13 @@ final class BindingDecisions implements GuardTurn.Judge {
                 : choice.version().equals(claim.version());
     }
 
-    /** A volume that exists does not say which of its nodes was chosen: any of them will do. */
+    /**
+     * Allows and records a choice if the pod may run on its node. The choice of an existing
+     * PersistentVolume names no node, so any node that can attach the volume is enough.
+     */
     private Verdict place(PodState pod, ClaimState claim, VolumeChoice choice) {
-        // kube-scheduler nominates all who wait for a volume. Two in one zone would refuse each
-        // other.
+        // kube-scheduler nominates a node for every pod that waits for a volume. Those nominations
+        // are ignored here, or two members in one zone would refuse each other.
         for (PodState other : latest.groupsOf(pod)) {
             if (other.reservedNode().isPresent()) {
                 latest.apply(new Change.PodPut(other.reservedOn(Optional.empty())));
@@ -186,7 +196,7 @@ final class BindingDecisions implements GuardTurn.Judge {
                 latest.apply(new Change.PodPut(other.with(fields -> fields.terminating = false)));
             }
         }
-        ClusterView view = withAsked(pod);
+        ClusterView view = viewWith(pod);
         List<String> nodes = nodes(choice);
         Optional<String> allowed =
                 nodes.stream().filter(node -> refusal(view, pod, node).isEmpty()).findFirst();
@@ -218,7 +228,10 @@ final class BindingDecisions implements GuardTurn.Judge {
         return new Verdict.Allowed(pod, "", List.of());
     }
 
-    /** Nobody knows whether an operator makes a pod again, and a wrong volume stays for ever. */
+    /**
+     * Whether an operator may recreate a terminating pod on its claims. Such a pod still counts,
+     * because a volume in the wrong zone cannot be moved later.
+     */
     private boolean mayReturn(PodState pod) {
         return pod.terminating()
                 && pod.ordinal().isEmpty()
@@ -249,7 +262,10 @@ final class BindingDecisions implements GuardTurn.Judge {
                                 "create the pod first")));
     }
 
-    /** Of two choices for a claim either may arrive. So the first is cancelled before the next. */
+    /**
+     * Cancels a different choice that was allowed for the same claim, and returns why this choice
+     * must be retried. Otherwise either of the two could be stored.
+     */
     private Optional<Reason> earlier(VolumeChoice choice) throws IOException {
         Ledger.@Nullable ClaimEntry entry = claims.coming(choice.claim()).orElse(null);
         if (entry == null
@@ -279,11 +295,11 @@ final class BindingDecisions implements GuardTurn.Judge {
     }
 
     /**
-     * Why the ledgers take no further entry.
+     * Returns a refusal if a ledger is full.
      *
-     * @param replaces whether the entry takes room that is counted already
+     * @param replaces whether the new entry replaces an existing one, and so needs no space
      */
-    private Optional<Reason> noRoom(Predicate<LedgerDraft> replaces) {
+    private Optional<Reason> refusalIfLedgerIsFull(Predicate<LedgerDraft> replaces) {
         return latest.ledgers().stream()
                 .filter(ledger -> ledger.isFull() && !replaces.test(ledger))
                 .findFirst()
@@ -298,20 +314,23 @@ final class BindingDecisions implements GuardTurn.Judge {
                                 "split the policy"));
     }
 
-    /** What the ledgers say of the pod that is asked about does not count. */
-    private ClusterView withAsked(PodState pod) {
+    /**
+     * Returns the view with the pod as the API server has it, so that its own earlier ledger entry
+     * is ignored.
+     */
+    private ClusterView viewWith(PodState pod) {
         return latest.view().apply(new Change.PodPut(pod));
     }
 
     private Optional<Reason> refusal(PodState pod, String node) {
-        return refusal(withAsked(pod), pod, node);
+        return refusal(viewWith(pod), pod, node);
     }
 
     /**
-     * Why a pod may not run on a node. kube-scheduler chose from the nodes that it can use, and
-     * after {@code maxWait} the best of those is enough. If it may not have known where another
-     * member is, the node must be as good as any that is available. It asks again, and by then it
-     * knows.
+     * Returns why a pod may not run on a node. After the policy's {@code maxWait}, a node that is
+     * not the best is normally accepted, since kube-scheduler may have had no better feasible one.
+     * That does not hold if another member was placed so recently that the scheduler may not have
+     * known: the refusal makes it choose again.
      */
     private Optional<Reason> refusal(ClusterView view, PodState pod, String node) {
         int id = view.nodeId(node);
@@ -330,11 +349,14 @@ final class BindingDecisions implements GuardTurn.Judge {
         }
         PlacementDecision decision = Placement.decide(view, pod, latest.now());
         byte[] verdict = new byte[1];
-        decision.verdicts(new int[] {id}, verdict);
+        decision.objections().verdicts(new int[] {id}, verdict);
         boolean allowed =
-                verdict[0] == PlacementDecision.ALLOWED
-                        && (decision.refusal(id).isEmpty()
-                                || latest.groupsOf(pod).stream().noneMatch(latest::isNews));
-        return allowed ? Optional.empty() : Optional.of(decision.reasons(id).getFirst());
+                verdict[0] == NodeFilter.ALLOWED
+                        && (decision.objections().refusal(id).isEmpty()
+                                || latest.groupsOf(pod).stream()
+                                        .noneMatch(latest::wasRecentlyPlaced));
+        return allowed
+                ? Optional.empty()
+                : Optional.of(decision.objections().reasons(id).getFirst());
     }
 }

@@ -20,21 +20,25 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The API server's own state: every call but {@link #recentLedger} reads or writes there, never
- * from a cache. Calls may block, and come from several threads.
+ * The guard's access to the API server. The guard cannot rely on watches, which may lag, so every
+ * method except {@link #recentLedger} bypasses the caches. Methods may block, and are called from
+ * several threads.
  */
 public interface CurrentState {
     /**
-     * A pod as it is now.
+     * A pod that was just read from the API server.
      *
      * @param version its resourceVersion
-     * @param exemption by which it may go although its policy says no
-     * @param drivers whose volumes lose their copies on its node while it is down; none unless it
-     *     is a storage system's
+     * @param exemption a user's annotation that allows its eviction against its policy
+     * @param drivers for a pod of a storage system, the CSI drivers whose copies on its node are
+     *     down while it is; otherwise empty
      */
     record CurrentPod(
             PodState pod, String version, Optional<Exemption> exemption, Set<String> drivers) {
-        /** The node that it serves copies on; empty unless it is a storage system's. */
+        /**
+         * Returns the node on which this pod serves copies of volumes, if it is a storage system's
+         * pod.
+         */
         Optional<StorageNode> storageNode() {
             return drivers.isEmpty()
                     ? Optional.empty()
@@ -58,20 +62,20 @@ public interface CurrentState {
         Optional<T> of(String name) throws IOException;
     }
 
-    /** The ledger of a policy; an empty one when there is none. */
+    /** Reads the ledger of a policy. A policy without a stored ledger gets an empty one. */
     Ledger ledger(String namespace, String policy) throws IOException;
 
     /**
-     * The same from memory, maybe some moments old: for a decision that is written on condition of
-     * its version.
+     * Returns the ledger of a policy from a cache. An outdated ledger does no harm, because {@link
+     * #write} then fails.
      */
     default Ledger recentLedger(String namespace, String policy) throws IOException {
         return ledger(namespace, policy);
     }
 
     /**
-     * Writes a ledger, which gets a new version even if it says the same; false when the stored one
-     * has another version than this.
+     * Writes a ledger, which gets a new resourceVersion even if its content is unchanged. Returns
+     * false if another instance has written it since it was read.
      */
     boolean write(Ledger ledger) throws IOException;
 
@@ -106,8 +110,8 @@ public interface CurrentState {
     }
 
     /**
-     * The facts of a policy's namespace, with what presets read on its members as this view has
-     * them.
+     * Returns what operators say about the databases in a policy's namespace. Facts that come from
+     * the members' pods are read again from the pods in this view.
      */
     default DatabaseFacts facts(ClusterView view, PolicyMembers policy) {
         return view.facts(policy.policy().namespace());
@@ -117,16 +121,17 @@ public interface CurrentState {
     List<DisruptionBudget> budgets(String namespace) throws IOException;
 
     /**
-     * Gives a pod a new version and notes the node, so that a binding on condition of an older
-     * version fails.
+     * Notes the node on a pod, which changes its resourceVersion. A binding to another node that
+     * the guard allowed earlier is conditional on the old version, and now fails.
      *
      * @return the pod with its new version; empty when it had another version than this
      */
     Optional<CurrentPod> touch(CurrentPod pod, String node) throws IOException;
 
     /**
-     * Gives the claim or volume of an entry a new version, so that the choice cannot arrive any
-     * more. Does nothing if the object has another version, or may not be patched.
+     * Changes the resourceVersion of an entry's claim or volume, so that kube-scheduler's update
+     * that the entry allowed fails. Does nothing if the object has already changed, or may not be
+     * patched.
      */
     void cancel(String namespace, String claim, Ledger.ClaimEntry entry) throws IOException;
 }

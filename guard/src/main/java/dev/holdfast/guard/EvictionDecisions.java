@@ -39,26 +39,32 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides the evictions and restarts of one turn. A member that was let go counts as down although
- * it still runs, and so do the copies on a node whose storage system's pod was let go.
+ * Decides a batch of evictions and restarts in one {@link GuardTurn}: each is allowed only if the
+ * database stays available without the pod.
+ *
+ * <p>A member whose eviction was allowed counts as down at once, although it still runs. When a
+ * storage system's pod is evicted, the copies of volumes on its node count as down, too.
  */
 final class EvictionDecisions implements GuardTurn.Judge {
     /**
-     * For at most so long the copies on a node count as down after its storage system's pod was let
-     * go. By then the pod is gone, and the storage system has said which copies are current.
+     * How long after the eviction of its pod a storage system is expected to report which copies
+     * are current. Until then, the copies on that node count as down.
      */
-    private static final Duration STORAGE_KNOWS = Duration.ofMinutes(5);
+    private static final Duration STORAGE_REPORT_DELAY = Duration.ofMinutes(5);
 
-    /** More pods than these are listed, not read one by one. */
-    private static final int MOST_BY_NAME = 16;
+    /** Limits the pods that are read one by one. For more, a single list is cheaper. */
+    private static final int MAX_READS_BY_NAME = 16;
 
     private final CurrentState current;
     private final LatestView latest;
 
-    /** By node and policy, when the storage there came back, or {@link StoppedCopies#NOT_BACK}. */
+    /**
+     * Nodes whose storage pod was evicted. By node and policy key: the second at which its
+     * replacement was created, or {@link StoppedCopies#NOT_BACK} until that is Ready.
+     */
     private final Map<String, Map<String, Long>> drained = new TreeMap<>();
 
-    /** By namespace. No eviction of a turn changes them before the turn has ended. */
+    /** The PodDisruptionBudgets by namespace, read once per turn. */
     private final Map<String, List<DisruptionBudget>> budgets = new HashMap<>();
 
     private NodeLeases.Found silent = NodeLeases.Found.NONE;
@@ -68,7 +74,7 @@ final class EvictionDecisions implements GuardTurn.Judge {
         this.latest = latest;
     }
 
-    /** Reads what these calls need. */
+    /** Reads the members, reports and node Leases on which the calls depend from the API server. */
     static EvictionDecisions read(
             CurrentState current, LatestView latest, List<GuardCall> calls, NodeLeases leases)
             throws IOException {
@@ -93,7 +99,7 @@ final class EvictionDecisions implements GuardTurn.Judge {
         return departures;
     }
 
-    /** The members whose state decides about these pods, as the view has them. */
+    /** Returns the members whose state decides whether these pods may be evicted. */
     private Collection<PodState> concerned(List<CurrentPod> asked) {
         Map<String, PodState> pods = new HashMap<>();
         if (asked.stream().anyMatch(pod -> pod.storageNode().isPresent())) {
@@ -110,12 +116,15 @@ final class EvictionDecisions implements GuardTurn.Judge {
         return pods.values();
     }
 
-    /** A few replica groups of a large policy are read by name, all else with one list. */
+    /**
+     * Reads the concerned members: by name if they are a small part of a large policy, and
+     * otherwise with one list.
+     */
     private void readMembers(List<CurrentPod> asked) throws IOException {
         Collection<PodState> concerned = concerned(asked);
         for (PolicyMembers policy : latest.policies()) {
             int all = policy.roles().stream().mapToInt(role -> role.all().size()).sum();
-            if (concerned.size() > MOST_BY_NAME || all <= MOST_BY_NAME) {
+            if (concerned.size() > MAX_READS_BY_NAME || all <= MAX_READS_BY_NAME) {
                 latest.readAll(policy);
             } else {
                 String namespace = policy.policy().namespace();
@@ -132,7 +141,10 @@ final class EvictionDecisions implements GuardTurn.Judge {
         }
     }
 
-    /** A large one, such as Ceph, counts as the watch has it: no list may grow with the cluster. */
+    /**
+     * Reads the members of the databases that these policies depend on. A large one, such as Ceph,
+     * is taken from the watch, because no request may grow with the cluster.
+     */
     private void readNeeded() throws IOException {
         Set<String> seen = new HashSet<>();
         List<DatabaseNeed> needs =
@@ -147,7 +159,7 @@ final class EvictionDecisions implements GuardTurn.Judge {
                             .flatMap(needed -> StorageDrain.members(needed).stream())
                             .distinct()
                             .toList();
-            if (members.size() <= MOST_BY_NAME) {
+            if (members.size() <= MAX_READS_BY_NAME) {
                 latest.readReports(members);
                 latest.read(need.namespace(), members.stream().map(PodState::name).toList());
                 latest.refreshFacts(latest.view().judging(need), need.policy());
@@ -194,7 +206,7 @@ final class EvictionDecisions implements GuardTurn.Judge {
                 pod.isPresent()
                         ? pod.get().terminating()
                                 || latest.isWithin(Ledger.PENDING, entry.evictedAt())
-                        : latest.isWithin(STORAGE_KNOWS, entry.evictedAt())
+                        : latest.isWithin(STORAGE_REPORT_DELAY, entry.evictedAt())
                                 || (policy != null && StorageDrain.isSilent(latest.view(), policy));
         if (down && policy != null) {
             long back =
@@ -209,20 +221,18 @@ final class EvictionDecisions implements GuardTurn.Judge {
                             .orElse(StoppedCopies.NOT_BACK);
             // The entry stays: the watch of another instance may still show the copies as they were
             // before.
-            hold(entry.node(), policy, back);
+            countStorageAsDown(entry.node(), policy, back);
         } else {
             ledger.forgetMember(key);
         }
     }
 
-    private void hold(String node, PolicyMembers policy, long back) {
+    private void countStorageAsDown(String node, PolicyMembers policy, long back) {
         drained.computeIfAbsent(node, _ -> new HashMap<>())
                 .merge(policy.policy().key(), back, Math::max);
     }
 
-    /**
-     * The Ready nodes that the members of these pods' groups need: for themselves, or for copies.
-     */
+    /** Returns the Ready nodes that run a concerned member, or hold a copy of its volumes. */
     private Set<String> nodes(List<CurrentPod> asked) {
         ClusterView view = latest.view();
         Set<Integer> ids = new HashSet<>();
@@ -244,15 +254,15 @@ final class EvictionDecisions implements GuardTurn.Judge {
         PodState before = leave.pod().pod();
         @Nullable CurrentPod found = latest.pod(before.namespace(), before.name()).orElse(null);
         if (found == null || !found.pod().uid().equals(before.uid())) {
-            // The request may take another pod of that name.
+            // The pod was replaced, and the eviction could hit its successor of the same name.
             return Optional.of(new Verdict.Busy());
         }
         if (latest.policies().stream().anyMatch(latest.view()::awaitsFacts)) {
             return Optional.of(new Verdict.Busy());
         }
         Optional<String> own = found.storageNode().map(StorageNode::name);
-        Set<String> held = new TreeSet<>();
-        ClusterView view = withoutStorage(own, held).apply(new Change.PodPut(found.pod()));
+        Set<String> storageDown = new TreeSet<>();
+        ClusterView view = withoutStorage(own, storageDown).apply(new Change.PodPut(found.pod()));
         Function<ClusterView, EvictionAnswer> ask =
                 state ->
                         Eviction.ofEnforcedRoles(
@@ -276,7 +286,7 @@ final class EvictionDecisions implements GuardTurn.Judge {
                         : Verdict.refusedUnless(
                                 found.exemption(),
                                 found.pod(),
-                                explained(answer.reasons(), found, held),
+                                explained(answer.reasons(), found, storageDown),
                                 latest.now());
         return Optional.of(
                 verdict instanceof Verdict.Refused ? verdict : grant(leave, found, verdict));
@@ -289,11 +299,12 @@ final class EvictionDecisions implements GuardTurn.Judge {
     }
 
     /**
-     * The view without the drained copies, but for those on the node that is asked about.
+     * Returns the view in which the copies are down on each node whose storage pod was evicted,
+     * except on the node {@code asked}.
      *
-     * @param held gets the nodes for which that makes a difference
+     * @param storageDown receives the nodes whose copies were changed
      */
-    private ClusterView withoutStorage(Optional<String> asked, Set<String> held) {
+    private ClusterView withoutStorage(Optional<String> asked, Set<String> storageDown) {
         ClusterView view = latest.view();
         for (Map.Entry<String, Map<String, Long>> node : drained.entrySet()) {
             for (PolicyMembers policy : latest.policies()) {
@@ -302,7 +313,7 @@ final class EvictionDecisions implements GuardTurn.Judge {
                     ClusterView before = view;
                     view = StoppedCopies.withoutPod(view, policy, node.getKey(), back);
                     if (!view.equals(before)) {
-                        held.add(node.getKey());
+                        storageDown.add(node.getKey());
                     }
                 }
             }
@@ -310,27 +321,33 @@ final class EvictionDecisions implements GuardTurn.Judge {
         return view;
     }
 
-    /** Reasons for people, who cannot see that copies count as down. */
+    /**
+     * Adds a reason that names the nodes whose copies count as down, which a user cannot see in the
+     * cluster.
+     */
     private static List<Reason> explained(
-            List<Reason> reasons, CurrentPod asked, Set<String> held) {
+            List<Reason> reasons, CurrentPod asked, Set<String> storageDown) {
         List<Reason> all = new ArrayList<>(reasons);
         if (asked.storageNode().isPresent()) {
             all.replaceAll(reason -> withOverride(reason, asked.pod()));
         }
-        if (!held.isEmpty()) {
+        if (!storageDown.isEmpty()) {
             all.add(
                     Reason.of(
                             ReasonCode.QUORUM_LOST,
                             "the copies of volumes on "
-                                    + String.join(", ", held)
+                                    + String.join(", ", storageDown)
                                     + " count as down: the storage there was drained a moment ago",
                             "wait until the storage system reports them as rebuilt, or %d minutes after that drain"
-                                    .formatted(STORAGE_KNOWS.toMinutes())));
+                                    .formatted(STORAGE_REPORT_DELAY.toMinutes())));
         }
         return all;
     }
 
-    /** The engine judges a storage node, and does not know the pod to exempt. */
+    /**
+     * Adds the advice to exempt the storage pod. The engine cannot give it, since it knows only the
+     * node.
+     */
     private static Reason withOverride(Reason reason, PodState storage) {
         List<Remedy> remedies = new ArrayList<>(reason.remedies());
         if (remedies.stream().anyMatch(StorageRemedy.CheckVolumes.class::isInstance)) {
@@ -339,7 +356,10 @@ final class EvictionDecisions implements GuardTurn.Judge {
         return new Reason(reason.code(), reason.message(), reason.field(), remedies);
     }
 
-    /** Notes that a pod may go, unless a PodDisruptionBudget keeps it. */
+    /**
+     * Records an allowed eviction in the ledgers, unless it is a dry run or a PodDisruptionBudget
+     * refuses it.
+     */
     private Verdict grant(GuardCall.Leave leave, CurrentPod found, Verdict verdict)
             throws IOException {
         PodState pod = found.pod();
@@ -355,22 +375,25 @@ final class EvictionDecisions implements GuardTurn.Judge {
         latest.ledgers().forEach(ledger -> ledger.evict(entry, pod, latest.now().getEpochSecond()));
         storage.ifPresent(node ->
                 latest.policies()
-                        .forEach(policy -> hold(node.name(), policy, StoppedCopies.NOT_BACK)));
+                        .forEach(policy ->
+                                countStorageAsDown(node.name(), policy, StoppedCopies.NOT_BACK)));
         countAsDown(pod.namespace(), pod.name(), pod.uid());
         return verdict;
     }
 
     /**
-     * The API server looks at PodDisruptionBudgets after its webhooks. What it refuses then would
-     * count as down for {@link Ledger#PENDING}, again and again, and no other member could go.
+     * Returns the refusal of a PodDisruptionBudget. The API server <a
+     * href="https://github.com/kubernetes/kubernetes/blob/v1.37.2/pkg/registry/core/pod/storage/eviction.go">checks
+     * budgets</a> after its webhooks. Without this check, each retry of a refused eviction would
+     * count the pod as down for {@link Ledger#PENDING}, and block all other members.
      */
     private Optional<Verdict> budgetAgainst(PodState pod) throws IOException {
-        @Nullable List<DisruptionBudget> there = budgets.get(pod.namespace());
-        if (there == null) {
-            there = current.budgets(pod.namespace());
-            budgets.put(pod.namespace(), there);
+        @Nullable List<DisruptionBudget> inNamespace = budgets.get(pod.namespace());
+        if (inNamespace == null) {
+            inNamespace = current.budgets(pod.namespace());
+            budgets.put(pod.namespace(), inNamespace);
         }
-        return DisruptionBudget.against(pod, there)
+        return DisruptionBudget.against(pod, inNamespace)
                 .map(reason -> new Verdict.Refused(List.of(reason)));
     }
 }

@@ -38,30 +38,31 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the engine about a state that holds what others were allowed just now, and writes what it
- * allows before it says so. Any number of instances may do this at once, with views of any age.
+ * Decides whether a member of an enforced policy may be bound or evicted. Before it says yes, it
+ * writes that decision to the policy's {@link Ledger}, so two calls can never take the same zone or
+ * the last spare copy. Any number of instances may do this at once, with views of any age.
  *
- * <p>A method may block for one read. Then its call waits in the queue of its policy. A caller that
- * gives up cancels or completes the verdict, and no more work is done for it. An {@link
- * IOException}, thrown or as the verdict's failure, says that the API server does not answer; then
- * nothing may be allowed.
+ * <p>A method may block for one read, and then queues its call. A caller that gives up cancels the
+ * future. After an {@link IOException}, thrown or in the future, nothing may be allowed.
  */
 public final class Guard {
-    /** So many callers at a time may list pods to find the one of a claim. */
-    private static final int SEARCHES = 2;
+    /**
+     * Limits the callers that list a namespace's pods at the same time, to find the pod of a claim.
+     */
+    private static final int MAX_SEARCHES = 2;
 
     private final CurrentState current;
     private final InstantSource time;
     private final GuardTurn turn;
     private final PolicyQueues queues;
-    private final Semaphore searches = new Semaphore(SEARCHES);
+    private final Semaphore searches = new Semaphore(MAX_SEARCHES);
 
     /**
-     * Reads and writes there.
+     * Creates a guard that reads and writes through {@code current}.
      *
      * @param newest gives the newest view that can be trusted, else the one that it is given: a
      *     call may have waited for seconds
-     * @param threads run the turns, which block
+     * @param threads run the {@linkplain GuardTurn batches of calls}, which block
      */
     public Guard(
             CurrentState current,
@@ -123,7 +124,7 @@ public final class Guard {
         return pod.node().isEmpty() && (uid.isEmpty() || pod.uid().equals(uid));
     }
 
-    /** Whether the volume of a claim may get a place now. */
+    /** Decides whether a claim may get a selected node, or be bound to a PersistentVolume. */
     public CompletableFuture<Verdict> choose(ClusterView view, VolumeChoice choice)
             throws IOException {
         @Nullable VolumeState volume = view.volume(choice.volume());
@@ -168,7 +169,10 @@ public final class Guard {
                         : new Verdict.NotAsked());
     }
 
-    /** The pods of a claim that the view has, those that wait first; or that it expects. */
+    /**
+     * Returns the pods that mount a claim, pending ones first, or else the pod that a StatefulSet
+     * will create for it.
+     */
     private static List<PodState> podsOf(ClusterView view, VolumeChoice choice) {
         List<PodState> pods =
                 view.podsOf(choice.namespace(), choice.claim()).stream()
@@ -209,7 +213,10 @@ public final class Guard {
         return leave(new Departure.Evicted(), view, found, dryRun, queues::add);
     }
 
-    /** The same for a pod that its owner starts again at once. */
+    /**
+     * Decides whether a pod may be deleted that its controller recreates at once, as in a rolling
+     * update.
+     */
     public CompletableFuture<Verdict> restart(
             ClusterView view, String namespace, String name, boolean dryRun) throws IOException {
         return leave(
@@ -217,8 +224,8 @@ public final class Guard {
     }
 
     /**
-     * Whether an annotation may park members of a StatefulSet. It is decided at once, and leaves no
-     * trace: each member is evicted later, and is asked about again then.
+     * Decides whether an annotation may park members of a StatefulSet, which keeps them stopped. No
+     * ledger is written, because each member's eviction is decided later.
      */
     public Verdict park(ClusterView view, Parking.Request request) throws IOException {
         List<String> warnings = new ArrayList<>(request.warnings(view));
@@ -326,7 +333,9 @@ public final class Guard {
         return List.copyOf(policies.values());
     }
 
-    /** What a policy says that refuses nothing. */
+    /**
+     * Allows the departure of a pod without an enforced policy, with the objections as warnings.
+     */
     private static Verdict warned(
             Departure departure, ClusterView view, PodState pod, Instant now) {
         if (view.awaitsPolicy(pod)) {

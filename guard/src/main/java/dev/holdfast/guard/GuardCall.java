@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A question that waits for the turn of its policies.
+ * One request to the {@link Guard}, while it waits in the queue of its policies.
  *
- * @param came when the question came
- * @param view as it was then
+ * @param came when the request arrived
+ * @param view the cluster at that time
  * @param policies the enforced ones that have a say; a storage system's pod may have none
  * @param verdict once it is done, by the guard or because the caller gave up, the call is dropped
  */
@@ -41,7 +41,7 @@ record GuardCall(
      */
     record Bind(String pod, String uid, String node) implements Placing {}
 
-    /** Whether a volume of a pod may get a place. */
+    /** Whether a pod's claim may get a selected node or a PersistentVolume. */
     record Choose(String pod, VolumeChoice choice) implements Placing {}
 
     /**
@@ -55,7 +55,7 @@ record GuardCall(
         return question instanceof Placing;
     }
 
-    /** Equal for the calls of one queue. */
+    /** Returns the keys of the policies, which identify the call's queue. */
     List<String> key() {
         return keys(policies);
     }

@@ -29,31 +29,31 @@ import java.util.Set;
  */
 final class GuardTurn {
     /** How often the calls are decided again because another instance came first. */
-    private static final int ATTEMPTS = 10;
+    private static final int MAX_ATTEMPTS = 10;
 
     /**
-     * So many of the attempts may begin with a ledger from memory. That saves a read; if it is
+     * Limits the attempts that begin with a cached ledger. That saves a read; if the cache is
      * outdated, the write fails.
      */
-    private static final int GUESSES = 4;
+    private static final int MAX_CACHED_ATTEMPTS = 4;
 
     /** After this time no further call is decided; the rest waits for the next turn. */
-    private static final Duration LONGEST = Duration.ofMillis(300);
+    private static final Duration MAX_DURATION = Duration.ofMillis(300);
 
     /**
-     * A write costs the API server as much as the ledger is long. So from so many entries on, it is
-     * followed by a pause as long as itself. A database of usual size has none.
+     * After writing a ledger with this many entries, an instance pauses for as long as the write
+     * took, so that other instances get their turn.
      */
     private static final int LONG_LEDGER = 32;
 
-    private static final Duration LONGEST_PAUSE = Duration.ofMillis(500);
+    private static final Duration MAX_PAUSE = Duration.ofMillis(500);
 
     private final CurrentState current;
     private final NodeLeases leases;
     private final InstantSource time;
 
     /**
-     * What a turn leaves.
+     * The calls that a turn has not answered.
      *
      * @param next calls that it did not get to, in their order
      * @param later calls that wait for the Lease of a node
@@ -80,18 +80,20 @@ final class GuardTurn {
         try {
             Map<String, CurrentPod> read = new HashMap<>();
             Set<String> tried = new HashSet<>();
-            for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+            for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
                 List<GuardCall> waiting =
                         calls.stream().filter(call -> !call.verdict().isDone()).toList();
                 if (waiting.isEmpty()) {
                     return Rest.NONE;
                 }
-                Optional<Ledger> guess =
-                        attempt < GUESSES ? recent(waiting.getLast()) : Optional.empty();
-                if (guess.isPresent() && !tried.add(guess.get().version())) {
-                    guess = Optional.empty();
+                Optional<Ledger> cached =
+                        attempt < MAX_CACHED_ATTEMPTS
+                                ? recent(waiting.getLast())
+                                : Optional.empty();
+                if (cached.isPresent() && !tried.add(cached.get().version())) {
+                    cached = Optional.empty();
                 }
-                Optional<Rest> rest = attempt(waiting, view, read, guess);
+                Optional<Rest> rest = attempt(waiting, view, read, cached);
                 if (rest.isPresent()) {
                     return rest.get();
                 }
@@ -105,22 +107,22 @@ final class GuardTurn {
     }
 
     /**
-     * Empty when the ledgers were other ones than those that were read.
+     * Decides and writes once. Returns empty if another instance has changed a ledger meanwhile.
      *
      * @param read the pods to be placed that earlier attempts have read
-     * @param guess is taken for the stored ledger
+     * @param cached a cached ledger, which is used instead of a read
      */
     private Optional<Rest> attempt(
             List<GuardCall> calls,
             ClusterView view,
             Map<String, CurrentPod> read,
-            Optional<Ledger> guess)
+            Optional<Ledger> cached)
             throws IOException {
         GuardCall newest = calls.getLast();
         Instant now = time.instant();
         List<LedgerDraft> ledgers =
-                guess.isPresent()
-                        ? List.of(new LedgerDraft(guess.get()))
+                cached.isPresent()
+                        ? List.of(new LedgerDraft(cached.get()))
                         : ledgers(newest.policies());
         LatestView latest = new LatestView(current, view, ledgers, calls.getFirst().came(), now);
         Judge judge =
@@ -128,13 +130,13 @@ final class GuardTurn {
                         ? BindingDecisions.read(current, latest, calls, read)
                         : EvictionDecisions.read(current, latest, calls, leases);
 
-        if (isOvertaken(guess, newest)) {
+        if (isOvertaken(cached, newest)) {
             return Optional.empty();
         }
 
         List<Runnable> answers = new ArrayList<>();
         List<GuardCall> later = new ArrayList<>();
-        Instant end = time.instant().plus(LONGEST);
+        Instant end = time.instant().plus(MAX_DURATION);
         int done = 0;
         do {
             GuardCall call = calls.get(done++);
@@ -146,8 +148,8 @@ final class GuardTurn {
                         ? List.of()
                         : ledgers.stream().filter(LedgerDraft::isChanged).toList();
         Instant writing = time.instant();
-        if ((guess.isPresent() && changed.isEmpty())
-                || isOvertaken(guess, newest)
+        if ((cached.isPresent() && changed.isEmpty())
+                || isOvertaken(cached, newest)
                 || !write(changed)) {
             return Optional.empty();
         }
@@ -165,13 +167,10 @@ final class GuardTurn {
         return Optional.of(current.recentLedger(policy.namespace(), policy.name()));
     }
 
-    /**
-     * Whether another instance has written meanwhile. A write that fails costs the API server as
-     * much as any.
-     */
-    private boolean isOvertaken(Optional<Ledger> guess, GuardCall call) throws IOException {
-        return guess.isPresent()
-                && !recent(call).map(Ledger::version).equals(guess.map(Ledger::version));
+    /** Whether the watch already shows a newer ledger, so that a write would only fail. */
+    private boolean isOvertaken(Optional<Ledger> cached, GuardCall call) throws IOException {
+        return cached.isPresent()
+                && !recent(call).map(Ledger::version).equals(cached.map(Ledger::version));
     }
 
     private List<LedgerDraft> ledgers(List<PolicyMembers> policies) throws IOException {
@@ -216,7 +215,7 @@ final class GuardTurn {
         return written.stream()
                         .anyMatch(ledger ->
                                 ledger.members().size() + ledger.claims().size() >= LONG_LEDGER)
-                ? Duration.ofMillis(Math.clamp(took.toMillis(), 0, LONGEST_PAUSE.toMillis()))
+                ? Duration.ofMillis(Math.clamp(took.toMillis(), 0, MAX_PAUSE.toMillis()))
                 : Duration.ZERO;
     }
 }

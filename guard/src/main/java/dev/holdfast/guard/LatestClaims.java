@@ -17,7 +17,10 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Corrects the claims of a {@link LatestView} by the places that were allowed for their volumes.
+ * Brings the PersistentVolumeClaims of a {@link LatestView} up to date with the ledgers. For a
+ * {@code WaitForFirstConsumer} claim, kube-scheduler selects a node or a PersistentVolume before it
+ * binds the pod. The guard records each such {@link VolumeChoice} that it allows, and this class
+ * applies those that no watch has delivered yet.
  */
 final class LatestClaims {
     private final CurrentState current;
@@ -28,7 +31,10 @@ final class LatestClaims {
     /** Choices that were allowed, and that their claims do not show yet. */
     private final Map<String, Ledger.ClaimEntry> coming = new HashMap<>();
 
-    /** Recent choices whose member nobody knows, and so not its replica group. */
+    /**
+     * Recent choices by claim name, for which no member pod exists, so that their replica group is
+     * unknown.
+     */
     private final Map<String, Ledger.ClaimEntry> orphans = new TreeMap<>();
 
     private LatestClaims(CurrentState current, LatestView latest, String namespace) {
@@ -47,17 +53,17 @@ final class LatestClaims {
             CurrentState current, LatestView latest, String namespace, Set<String> asked)
             throws IOException {
         LatestClaims claims = new LatestClaims(current, latest, namespace);
-        Set<String> unsure = new TreeSet<>(asked);
+        Set<String> toRead = new TreeSet<>(asked);
         for (LedgerDraft ledger : latest.ledgers()) {
             ledger.claims()
                     .forEach((name, entry) -> {
-                        if (!claims.isShown(name, entry)) {
-                            unsure.add(name);
+                        if (!claims.viewAgrees(name, entry)) {
+                            toRead.add(name);
                         }
                     });
         }
-        claims.read.putAll(current.each(unsure, name -> current.claim(namespace, name)));
-        for (String name : unsure) {
+        claims.read.putAll(current.each(toRead, name -> current.claim(namespace, name)));
+        for (String name : toRead) {
             @Nullable CurrentClaim found = claims.read.get(name);
             latest.apply(
                     found == null
@@ -65,12 +71,12 @@ final class LatestClaims {
                             : new Change.ClaimPut(found.claim()));
         }
         for (LedgerDraft ledger : latest.ledgers()) {
-            claims.correct(ledger, unsure);
+            claims.correct(ledger, toRead);
         }
         return claims;
     }
 
-    private boolean isShown(String name, Ledger.ClaimEntry entry) {
+    private boolean viewAgrees(String name, Ledger.ClaimEntry entry) {
         @Nullable ClaimState seen = latest.view().claim(namespace, name);
         return seen != null
                 && seen.uid().equals(entry.uid())
@@ -82,10 +88,10 @@ final class LatestClaims {
         return claim.volume().map(latest.view()::volume).isPresent();
     }
 
-    private void correct(LedgerDraft ledger, Set<String> unsure) throws IOException {
-        for (String name : unsure) {
+    private void correct(LedgerDraft ledger, Set<String> toRead) throws IOException {
+        for (String name : toRead) {
             Ledger.@Nullable ClaimEntry entry = ledger.claims().get(name);
-            if (entry != null && !holds(name, entry)) {
+            if (entry != null && !applyIfValid(name, entry)) {
                 ledger.forgetClaim(name);
             }
         }
@@ -95,12 +101,12 @@ final class LatestClaims {
                 .forEach((name, entry) -> {
                     @Nullable ClaimState claim = latest.view().claim(namespace, name);
                     if (claim == null || !hasVolume(claim)) {
-                        latest.noteLet(namespace, entry.pod(), entry.node(), entry.letAt());
+                        latest.noteUnknownNode(namespace, entry.pod(), entry.node(), entry.letAt());
                     }
-                    if (unsure.contains(name) || latest.isRecent(entry.letAt())) {
-                        latest.addNews(namespace, entry.pod());
+                    if (toRead.contains(name) || latest.isRecent(entry.letAt())) {
+                        latest.markRecentlyPlaced(namespace, entry.pod());
                     }
-                    if ((unsure.contains(name) || latest.isWithin(Ledger.PENDING, entry.letAt()))
+                    if ((toRead.contains(name) || latest.isWithin(Ledger.PENDING, entry.letAt()))
                             && (!hasMember(name) || runsElsewhere(entry.pod()))) {
                         recent.put(name, entry);
                     }
@@ -113,8 +119,11 @@ final class LatestClaims {
         });
     }
 
-    /** Whether an entry still holds a place. If so, the view shows it from now on. */
-    private boolean holds(String name, Ledger.ClaimEntry entry) throws IOException {
+    /**
+     * Whether an entry's choice has been stored, or still can be. In that case it is applied to the
+     * view.
+     */
+    private boolean applyIfValid(String name, Ledger.ClaimEntry entry) throws IOException {
         @Nullable CurrentClaim found = read.get(name);
         if (found == null || !found.claim().uid().equals(entry.uid())) {
             return false;
@@ -126,32 +135,37 @@ final class LatestClaims {
             }
             return true;
         }
-        boolean holds =
+        boolean valid =
                 entry.volume().isEmpty()
-                        ? mayCome(entry, found.version())
+                        ? mayStillBeStored(entry, found.version())
                         : current.volume(entry.volume())
                                 .filter(volume ->
                                         volume.claimUid().equals(entry.uid())
-                                                || mayCome(entry, volume.version()))
+                                                || mayStillBeStored(entry, volume.version()))
                                 .isPresent();
-        if (holds) {
+        if (valid) {
             expect(claim, entry);
         }
-        return holds;
+        return valid;
     }
 
-    private boolean mayCome(Ledger.ClaimEntry entry, String version) {
+    private boolean mayStillBeStored(Ledger.ClaimEntry entry, String version) {
         return entry.version().equals(version) && latest.isWithin(Ledger.PENDING, entry.letAt());
     }
 
-    /** Whether the engine knows whose place a claim is. */
+    /**
+     * Whether a claim belongs to a member, either an existing pod or one that will be recreated.
+     */
     private boolean hasMember(String claim) {
         ClusterView view = latest.view();
         return view.podsOf(namespace, claim).stream().anyMatch(this::isMember)
                 || AbsentMembers.podFor(view, namespace, claim).isPresent();
     }
 
-    /** Whether the view has a pod on a node that its volumes rule out: an earlier pod, then. */
+    /**
+     * Whether the view shows a pod on a node where its volumes cannot attach. The view then still
+     * has an earlier pod of that name.
+     */
     private boolean runsElsewhere(String name) {
         ClusterView view = latest.view();
         @Nullable PodState pod = view.pod(namespace, name);
@@ -181,7 +195,7 @@ final class LatestClaims {
     void allow(ClaimState claim, Ledger.ClaimEntry entry) {
         latest.ledgers().forEach(ledger -> ledger.put(claim.name(), entry));
         expect(claim, entry);
-        latest.addNews(namespace, entry.pod());
+        latest.markRecentlyPlaced(namespace, entry.pod());
         if (!hasMember(claim.name())) {
             orphans.put(claim.name(), entry);
         }
@@ -197,7 +211,10 @@ final class LatestClaims {
         return Optional.ofNullable(coming.get(name));
     }
 
-    /** A claim that is not this pod's, and that has a place for a member that nobody knows. */
+    /**
+     * Returns another pod's claim that just got a node although its member does not exist. That
+     * member might be in this pod's replica group.
+     */
     Optional<String> orphanBeside(PodState pod) {
         return orphans.keySet().stream()
                 .filter(claim ->

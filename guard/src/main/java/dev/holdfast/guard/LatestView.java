@@ -25,19 +25,23 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The view with what the ledgers of some policies know better, for one turn. A member that was let
- * onto a node counts as there although no watch has shown it yet. Every object is read after the
- * ledgers: if another instance allows a change after that, the write of the ledgers fails.
+ * The watched view of the cluster, brought up to date for one {@link GuardTurn} with the policies'
+ * ledgers and with direct reads. For example, a member whose binding was allowed counts on its node
+ * before any watch shows it there.
+ *
+ * <p>Every object is read after the ledgers. If another instance allows a change in the meantime,
+ * this turn's write of the ledgers fails, and the turn is repeated.
  */
 final class LatestView {
     /**
-     * What was allowed so long before a question, or after it, may be new to whoever chose a node.
+     * A placement that was allowed less than this long before a call may have been unknown to the
+     * scheduler that made the call.
      */
     private static final Duration RECENT = Duration.ofSeconds(5);
 
     private static final int LEAST_FOR_A_LIST = 8;
 
-    /** So many pods of a list cost about as much as one read. */
+    /** The number of pods in a list that cost about as much as one read by name. */
     private static final int LISTED_FOR_A_READ = 10;
 
     private final CurrentState current;
@@ -48,10 +52,10 @@ final class LatestView {
     /** The pods that were read, by key; empty for those that are gone. */
     private final Map<String, Optional<CurrentPod>> read = new HashMap<>();
 
-    /** The keys of the pods whose place kube-scheduler may not know yet. */
-    private final Set<String> news = new HashSet<>();
+    /** The keys of the pods that were placed so recently that kube-scheduler may not know it. */
+    private final Set<String> recentlyPlaced = new HashSet<>();
 
-    /** Nodes that the view lacks, by the keys of the pods that were let there a moment ago. */
+    /** By pod key, the node of a recent placement that the watch of nodes has not delivered yet. */
     private final Map<String, String> unknownNodes = new HashMap<>();
 
     private ClusterView view;
@@ -80,7 +84,7 @@ final class LatestView {
         return ledgers;
     }
 
-    /** From before anything was read. */
+    /** Returns the time at which the turn began, before any read. */
     Instant now() {
         return now;
     }
@@ -102,7 +106,7 @@ final class LatestView {
         return read.getOrDefault(namespace + "/" + name, Optional.empty());
     }
 
-    /** Reads those of these pods that were not read yet. */
+    /** Reads pods from the API server into the view, unless this turn has already read them. */
     void read(String namespace, Collection<String> names) throws IOException {
         List<String> unread =
                 names.stream()
@@ -115,8 +119,8 @@ final class LatestView {
     }
 
     /**
-     * The same for pods that probably wait for a node. In a burst, a read for each would outlast
-     * the callers.
+     * Reads pods that are probably pending. In a burst it uses one list, because a read for each
+     * pod would exceed the webhook's timeout.
      */
     void readWaiting(String namespace, Set<String> names) throws IOException {
         if (names.size() >= LEAST_FOR_A_LIST
@@ -198,7 +202,7 @@ final class LatestView {
         }
         PodState pod = found.get().pod();
         if (pod.node().isPresent() && (seen == null || !seen.node().equals(pod.node()))) {
-            news.add(pod.key());
+            recentlyPlaced.add(pod.key());
         }
         boolean going = seen != null && seen.uid().equals(pod.uid()) && seen.terminating();
         PodState known = going ? pod.with(fields -> fields.terminating = true) : pod;
@@ -207,28 +211,31 @@ final class LatestView {
         }
     }
 
-    /** Corrects the view by the entries of members, and forgets those that are over. */
+    /**
+     * Applies the ledgers' entries of members to the view, and removes expired entries from the
+     * ledgers.
+     */
     void correctMembers() throws IOException {
         for (LedgerDraft ledger : ledgers) {
             String namespace = ledger.stored().namespace();
             Map<String, Ledger.Entry> open = new HashMap<>();
-            List<String> unsure = new ArrayList<>();
+            List<String> toRead = new ArrayList<>();
             ledger.members()
                     .forEach((name, entry) -> {
                         if (!Ledger.isOfStorage(name)
                                 && !isSettled(view.pod(namespace, name), entry)) {
                             open.put(name, entry);
-                            if (!isShown(view.pod(namespace, name), entry)) {
-                                unsure.add(name);
+                            if (!viewAgrees(view.pod(namespace, name), entry)) {
+                                toRead.add(name);
                             }
                         }
                     });
-            read(namespace, unsure);
+            read(namespace, toRead);
             open.forEach((name, entry) -> correct(ledger, name, entry));
         }
     }
 
-    /** Most entries say nothing that the view does not. */
+    /** Whether the view already shows all that an entry says, which is the usual case. */
     private boolean isSettled(@Nullable PodState seen, Ledger.Entry entry) {
         return seen != null
                 && seen.uid().equals(entry.uid())
@@ -237,8 +244,8 @@ final class LatestView {
                 && !isRecent(entry.letAt());
     }
 
-    /** Whether an entry can be believed without a look at its pod. */
-    private boolean isShown(@Nullable PodState seen, Ledger.Entry entry) {
+    /** Whether an entry agrees with the view well enough that its pod need not be read. */
+    private boolean viewAgrees(@Nullable PodState seen, Ledger.Entry entry) {
         return seen != null
                 && seen.uid().equals(entry.uid())
                 && (seen.node().isPresent() || isWithin(Ledger.PENDING, entry.letAt()))
@@ -255,9 +262,9 @@ final class LatestView {
             return;
         }
         if (isRecent(entry.letAt())) {
-            news.add(pod.key());
+            recentlyPlaced.add(pod.key());
         }
-        noteLet(pod.namespace(), name, entry.node(), entry.letAt());
+        noteUnknownNode(pod.namespace(), name, entry.node(), entry.letAt());
         boolean mayBeBound = isWithin(Ledger.PENDING, entry.letAt());
         if (pod.node().isEmpty() && mayBeBound) {
             place(pod, entry.node());
@@ -273,24 +280,30 @@ final class LatestView {
         }
     }
 
-    /** Counts a pod on a node. It is not Ready: it holds a place, and serves nobody yet. */
+    /**
+     * Counts a pod on a node. The pod is not Ready, so it counts for the spread but not for a
+     * quorum.
+     */
     void place(PodState pod, String node) {
         apply(new Change.PodPut(pod.with(fields -> fields.node = Optional.of(node))));
     }
 
     /** Notes that kube-scheduler may not know yet where a pod or its volume is. */
-    void addNews(String namespace, String pod) {
-        news.add(namespace + "/" + pod);
+    void markRecentlyPlaced(String namespace, String pod) {
+        recentlyPlaced.add(namespace + "/" + pod);
     }
 
-    /** Notes where a pod or its volume was let, in case the view lacks that node. */
-    void noteLet(String namespace, String pod, String node, long letAt) {
+    /** Remembers the node of a recent placement if the view does not have that node. */
+    void noteUnknownNode(String namespace, String pod, String node, long letAt) {
         if (isWithin(Ledger.PENDING, letAt) && view.node(node) == null) {
             unknownNodes.put(namespace + "/" + pod, node);
         }
     }
 
-    /** A node that another member of a pod's groups was let onto, and whose zone nobody knows. */
+    /**
+     * Returns the node of another member of the pod's replica groups, if that node, and so its
+     * zone, is not known yet.
+     */
     Optional<String> unknownNodeBeside(PodState pod) {
         return unknownNodes.isEmpty()
                 ? Optional.empty()
@@ -300,8 +313,8 @@ final class LatestView {
                         .findFirst();
     }
 
-    boolean isNews(PodState pod) {
-        return news.contains(pod.key());
+    boolean wasRecentlyPlaced(PodState pod) {
+        return recentlyPlaced.contains(pod.key());
     }
 
     /** The other members that hold the same data as a pod, by the policies of the ledgers. */

@@ -1,13 +1,15 @@
 package dev.holdfast.guard;
 
+import dev.holdfast.placement.AssumedPods;
+import dev.holdfast.view.PodState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 
 /**
- * What was allowed for the members of one policy. Whoever lets a member be placed or evicted writes
- * it here first, on condition of the version that was read. So two instances never decide from the
- * same state.
+ * The stored record of the bindings and evictions that were allowed for one policy: a
+ * PlacementLedger. An instance writes it before it answers, on condition of the resourceVersion
+ * that it has read. So two instances never decide from the same state.
  *
  * @param version the object's resourceVersion; empty while there is no object
  * @param members by pod name; and storage systems' pods that may go, by {@code namespace/name}
@@ -20,8 +22,8 @@ public record Ledger(
         Map<String, Entry> members,
         Map<String, ClaimEntry> claims) {
     /**
-     * For so long what was allowed may still happen: the API server ends requests after a minute
-     * ({@code --request-timeout}), and clocks may be a minute apart.
+     * How long an allowed request may still take effect: the API server ends requests after a
+     * minute ({@code --request-timeout}), and clocks may be a minute apart.
      */
     static final Duration PENDING = Duration.ofMinutes(2);
 
@@ -39,14 +41,15 @@ public record Ledger(
      * One member.
      *
      * @param uid the pod's; another pod of the same name is another member
-     * @param node where it was let
-     * @param letAt when, seconds since the epoch; 0 when it ran there before
+     * @param node the node that the pod was allowed to be bound to
+     * @param letAt when that was allowed, in seconds since the epoch; 0 if the pod already ran
+     *     there
      * @param evictedAt when its eviction was allowed, seconds since the epoch; 0 when it was not
      */
     public record Entry(String uid, String node, long letAt, long evictedAt) {}
 
     /**
-     * The place that was allowed for the volume of a claim. It outlives the pod.
+     * The node or PersistentVolume that a claim was allowed to get. The entry outlives the pod.
      *
      * @param uid the claim's
      * @param pod the name of the pod that it was chosen for
@@ -57,6 +60,20 @@ public record Ledger(
      */
     public record ClaimEntry(
             String uid, String pod, String node, String volume, String version, long letAt) {}
+
+    /** Tells the cache of the bindings that were allowed a moment ago, by any instance. */
+    public void assumeRecentBindings(AssumedPods assumed, Instant now) {
+        long oldest = now.minus(AssumedPods.Stage.IN_LEDGER.lifetime()).getEpochSecond();
+        members.forEach((name, entry) -> {
+            if (entry.letAt >= oldest) {
+                assumed.assume(
+                        PodState.pending(namespace, name).with(pod -> pod.uid = entry.uid),
+                        entry.node,
+                        AssumedPods.Stage.IN_LEDGER,
+                        now);
+            }
+        });
+    }
 
     /** Whether an entry is about a storage system's pod, and not about a member. */
     static boolean isOfStorage(String name) {

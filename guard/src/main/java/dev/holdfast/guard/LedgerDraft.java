@@ -7,12 +7,18 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A ledger while one turn changes it. No change costs more in a longer ledger. */
+/**
+ * A mutable copy of a {@link Ledger}, which a batch of calls changes before it is written. It keeps
+ * count of its size in JSON, because etcd limits the size of an object.
+ */
 final class LedgerDraft {
-    /** No new member is placed beyond so many. */
+    /** No new member is placed once a ledger has this many. */
     static final int MOST_MEMBERS = 5_000;
 
-    /** Nor beyond this length. etcd takes 1.5 MiB; the rest is kept for evictions. */
+    /**
+     * No new member is placed once a ledger is this large. etcd takes 1.5 MiB, and the rest is kept
+     * for evictions.
+     */
     static final int MOST_BYTES = 1_250_000;
 
     /** What the names of the fields, the times and the punctuation of an entry take in JSON. */
@@ -24,7 +30,9 @@ final class LedgerDraft {
     private final Map<String, Ledger.Entry> members = new HashMap<>();
     private final Map<String, Ledger.ClaimEntry> claims = new HashMap<>();
 
-    /** The pods that have a claim here and no entry yet, and the bytes that this will take. */
+    /**
+     * The bytes that are set aside for each pod that has a claim entry, and no member entry yet.
+     */
     private final Map<String, Integer> expected = new HashMap<>();
 
     private int bytes;
@@ -37,7 +45,7 @@ final class LedgerDraft {
         changed = false;
     }
 
-    /** As it was read. */
+    /** Returns the ledger as it was read. */
     Ledger stored() {
         return stored;
     }
@@ -60,7 +68,8 @@ final class LedgerDraft {
     }
 
     /**
-     * Whether a pod's room is counted already. So a member whose volume was allowed can be bound.
+     * Whether a pod's entry is counted already. A member whose volume was allowed can be bound even
+     * if the ledger is full.
      */
     boolean hasRoomFor(String pod) {
         return stored.members().containsKey(pod) || expected.containsKey(pod);
@@ -82,7 +91,10 @@ final class LedgerDraft {
         changed = true;
     }
 
-    /** Notes an eviction. Where the pod was let stays known: its binding may still come. */
+    /**
+     * Records an eviction. The node that was allowed stays, because that binding may still be
+     * stored.
+     */
     void evict(String name, PodState pod, long second) {
         Ledger.@Nullable Entry before = members.get(name);
         put(

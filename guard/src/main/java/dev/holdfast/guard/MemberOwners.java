@@ -6,15 +6,16 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * What owns members, as the API server has it now. Pods are deleted moments after their owner was
- * changed, which no view has seen yet. Calls may block.
+ * Reads StatefulSets and namespaces from the API server. Pods are deleted moments after their owner
+ * has changed, so a watch is too late to tell why. Calls may block.
  */
 public interface MemberOwners {
     /**
      * A StatefulSet.
      *
      * @param deleted it has a deletion timestamp
-     * @param resource what owns it; empty unless that is of a known operator and may be read
+     * @param resource the operator's resource that owns the StatefulSet; empty if the operator is
+     *     unknown or the read is forbidden
      */
     record Owner(
             StatefulSetState statefulSet,

@@ -19,76 +19,85 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The calls that wait: one queue for each policy. A turn decides what waits in one queue, and then
- * that queue goes to the end of the line. So a policy takes one worker at most, however many of its
- * members come at once. Any thread may add calls.
+ * Queues the guard's webhook calls by policy, and serves the queues round-robin. A worker takes a
+ * batch of calls from one queue and decides it in one {@link GuardTurn}. A policy therefore
+ * occupies at most one worker, however many of its members arrive at once.
+ *
+ * <p>A placement is a binding or a choice of a volume. A departure is an eviction or a restart.
+ * Safe for concurrent use.
  */
 final class PolicyQueues {
-    /** So many placements of a policy may wait, and as many evictions. More are refused at once. */
+    /**
+     * Limits the queued placements of a policy, and separately its departures. Further calls are
+     * refused at once.
+     */
     static final int MOST_WAITING = 1024;
 
     /**
-     * While a policy has waited for so long, or its own turn has not ended after that time,
-     * placements are refused at once. They would outlast the API server's patience, and each
-     * timeout costs a new TLS connection, which slows the turns further.
+     * New placements are refused at once while the oldest queue, or their own, has waited longer
+     * than this. They would exceed the webhook's timeout, and each timeout costs a new TLS
+     * connection, which slows the guard further.
      */
     static final Duration LONGEST_WAIT = Duration.ofSeconds(6);
 
-    /** Many placements that have waited for so long are a crowd. */
+    /** How long the oldest placement must have waited for {@link #isCrowded}. */
     static final Duration CROWD_WAIT = Duration.ofSeconds(1);
 
     /**
-     * The API server keeps 25 connections to a webhook. Each further call at a time costs a TLS
-     * handshake. With a lower limit, fewer calls share each write of a long ledger.
+     * How many placements must wait for {@link #isCrowded}. The API server keeps 25 connections to
+     * a webhook, and each further concurrent call costs a TLS handshake. With a lower number, fewer
+     * calls would share each write of a ledger.
      */
     static final int CROWD = 25;
 
-    /** So many policies have their turn at a time. Turns mostly wait for the API server. */
+    /**
+     * Limits how many policies are decided concurrently. A worker mostly waits for the API server.
+     */
     static final int WORKERS = 16;
 
     /**
-     * Placements wait for so many of a turn's pauses. Else an instance with few calls would
-     * overtake one with many again and again. Departures wait for one, because a restart has only
-     * seconds.
+     * Multiplies the pause that a turn asks for, while only placements wait. Otherwise an instance
+     * with few calls would keep writing the ledger before an instance with many. Departures wait
+     * for a single pause, because a restart must be answered within seconds.
      */
     private static final int PAUSES = 3;
 
-    /** A turn reads the pods of its calls before it answers any. */
-    private static final int MOST_IN_A_TURN = 256;
+    /** Limits a batch, because a turn reads the pods of all its calls before it answers any. */
+    private static final int MAX_BATCH = 256;
 
     private final Function<List<GuardCall>, GuardTurn.Rest> turns;
     private final Executor threads;
     private final InstantSource time;
-    private final Map<List<String>, Waiting> queues = new HashMap<>();
-    private final Deque<Waiting> line = new ArrayDeque<>();
+    private final Map<List<String>, PolicyQueue> queues = new HashMap<>();
+    private final Deque<PolicyQueue> readyQueues = new ArrayDeque<>();
     private int workers;
-    private long placements;
+    private long nextNumber;
 
-    /** Since when the placements without a verdict wait, by their numbers in order. */
+    /** The arrival time of each undecided placement, by sequence number, oldest first. */
     private final SequencedMap<Long, Instant> undecided = new LinkedHashMap<>();
 
-    /** The calls of one policy. They are in the line, have their turn, or pause. */
-    private static final class Waiting {
+    /** The queued calls of one policy. */
+    private static final class PolicyQueue {
         final List<String> key;
-        final Deque<GuardCall> placing = new ArrayDeque<>();
-        final Deque<GuardCall> leaving = new ArrayDeque<>();
+        final Deque<GuardCall> placements = new ArrayDeque<>();
+        final Deque<GuardCall> departures = new ArrayDeque<>();
         boolean placedLast;
-        Instant inLineSince = Instant.MIN;
+        Instant readySince = Instant.MIN;
 
-        Waiting(List<String> key) {
+        PolicyQueue(List<String> key) {
             this.key = key;
         }
 
         Deque<GuardCall> of(GuardCall call) {
-            return call.isPlacing() ? placing : leaving;
+            return call.isPlacing() ? placements : departures;
         }
 
-        /** Placements and evictions take turns, too. */
+        /** Removes the next batch, alternating between placements and departures. */
         List<GuardCall> take() {
-            placedLast = leaving.isEmpty() || (!placedLast && !placing.isEmpty());
-            Deque<GuardCall> from = placedLast ? placing : leaving;
+            placedLast = departures.isEmpty() || (!placedLast && !placements.isEmpty());
+            Deque<GuardCall> from = placedLast ? placements : departures;
             List<GuardCall> calls = new ArrayList<>();
-            while (!from.isEmpty() && calls.size() < MOST_IN_A_TURN) {
+            while (!from.isEmpty() && calls.size() < MAX_BATCH) {
                 GuardCall call = from.removeFirst();
                 if (!call.verdict().isDone()) {
                     calls.add(call);
@@ -108,7 +117,7 @@ final class PolicyQueues {
         this.threads = threads;
     }
 
-    /** The verdict, once the call has had its turn. */
+    /** Queues a call. Its verdict is {@link Verdict.Busy} at once if the guard is overloaded. */
     CompletableFuture<Verdict> add(GuardCall call) {
         if (enqueue(call)) {
             if (call.isPlacing()) {
@@ -122,7 +131,7 @@ final class PolicyQueues {
     }
 
     private synchronized void noteUndecided(CompletableFuture<Verdict> verdict) {
-        long number = placements++;
+        long number = nextNumber++;
         undecided.put(number, time.instant());
         var _ = verdict.whenComplete((_, _) -> decided(number));
     }
@@ -131,17 +140,19 @@ final class PolicyQueues {
         undecided.remove(number);
     }
 
-    /** Whether many placements wait, and not just for a moment. */
+    /** Whether placements arrive faster than the guard decides them. */
     synchronized boolean isCrowded() {
         return undecided.size() >= CROWD
                 && undecided.firstEntry().getValue().plus(CROWD_WAIT).isBefore(time.instant());
     }
 
     private synchronized boolean enqueue(GuardCall call) {
-        if (call.isPlacing() && (isBehind(line.peekFirst()) || isBehind(queues.get(call.key())))) {
+        if (call.isPlacing()
+                && (isBehind(readyQueues.peekFirst()) || isBehind(queues.get(call.key())))) {
             return false;
         }
-        Waiting waiting = queues.computeIfAbsent(call.key(), key -> lineUp(new Waiting(key)));
+        PolicyQueue waiting =
+                queues.computeIfAbsent(call.key(), key -> markReady(new PolicyQueue(key)));
         Deque<GuardCall> calls = waiting.of(call);
         while (!calls.isEmpty() && calls.getFirst().verdict().isDone()) {
             calls.removeFirst();
@@ -149,19 +160,19 @@ final class PolicyQueues {
         return calls.size() < MOST_WAITING && calls.offerLast(call);
     }
 
-    private boolean isBehind(@Nullable Waiting waiting) {
-        return waiting != null && waiting.inLineSince.plus(LONGEST_WAIT).isBefore(time.instant());
+    private boolean isBehind(@Nullable PolicyQueue waiting) {
+        return waiting != null && waiting.readySince.plus(LONGEST_WAIT).isBefore(time.instant());
     }
 
-    private Waiting lineUp(Waiting waiting) {
-        waiting.inLineSince = time.instant();
-        line.addLast(waiting);
+    private PolicyQueue markReady(PolicyQueue waiting) {
+        waiting.readySince = time.instant();
+        readyQueues.addLast(waiting);
         return waiting;
     }
 
     private void startWorker() {
         synchronized (this) {
-            if (line.isEmpty() || workers == WORKERS) {
+            if (readyQueues.isEmpty() || workers == WORKERS) {
                 return;
             }
             workers++;
@@ -171,14 +182,14 @@ final class PolicyQueues {
 
     private void work() {
         while (true) {
-            Waiting waiting;
+            PolicyQueue waiting;
             List<GuardCall> calls;
             synchronized (this) {
-                if (line.isEmpty()) {
+                if (readyQueues.isEmpty()) {
                     workers--;
                     return;
                 }
-                waiting = line.removeFirst();
+                waiting = readyQueues.removeFirst();
                 calls = waiting.take();
             }
             GuardTurn.Rest rest = calls.isEmpty() ? GuardTurn.Rest.NONE : turns.apply(calls);
@@ -197,8 +208,8 @@ final class PolicyQueues {
         }
     }
 
-    private synchronized void pause(Waiting waiting, GuardTurn.Rest rest, int times) {
-        waiting.inLineSince = time.instant();
+    private synchronized void pause(PolicyQueue waiting, GuardTurn.Rest rest, int times) {
+        waiting.readySince = time.instant();
         after(
                 rest.pause(),
                 () -> {
@@ -211,16 +222,17 @@ final class PolicyQueues {
                 });
     }
 
-    private synchronized boolean hasDepartures(Waiting waiting, GuardTurn.Rest rest) {
-        return !waiting.leaving.isEmpty() || !rest.next().stream().allMatch(GuardCall::isPlacing);
+    private synchronized boolean hasDepartures(PolicyQueue waiting, GuardTurn.Rest rest) {
+        return !waiting.departures.isEmpty()
+                || !rest.next().stream().allMatch(GuardCall::isPlacing);
     }
 
-    private synchronized void rejoin(Waiting waiting, List<GuardCall> first) {
+    private synchronized void rejoin(PolicyQueue waiting, List<GuardCall> first) {
         first.reversed().forEach(call -> waiting.of(call).addFirst(call));
-        if (waiting.placing.isEmpty() && waiting.leaving.isEmpty()) {
+        if (waiting.placements.isEmpty() && waiting.departures.isEmpty()) {
             queues.remove(waiting.key);
         } else {
-            var _ = lineUp(waiting);
+            var _ = markReady(waiting);
         }
     }
 

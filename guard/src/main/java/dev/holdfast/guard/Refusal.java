@@ -4,7 +4,8 @@ import dev.holdfast.reason.Reason;
 import java.util.List;
 
 /**
- * A pod was not let go. Whoever asked may be a program that tells nobody.
+ * An eviction, restart or scale-down that the guard has refused. It becomes an event and a metric,
+ * because the caller may be a controller that tells nobody.
  *
  * @param name of the pod; of the StatefulSet for {@link Action#SCALE_DOWN}
  * @param user who asked

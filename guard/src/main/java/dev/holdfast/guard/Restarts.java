@@ -10,13 +10,15 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Reads what tells a {@link Restart} from other deletions of pods, and asks the guard about it. */
+/**
+ * Decides the DELETE of a member's pod. Only a {@link Restart}, such as a step of a rolling update,
+ * goes to the guard. Any other deletion passes.
+ */
 public final class Restarts {
     private final Guard guard;
     private final CurrentState current;
     private final MemberOwners owners;
 
-    /** Reads there, and asks this guard. */
     public Restarts(Guard guard, CurrentState current, MemberOwners owners) {
         this.guard = guard;
         this.current = current;

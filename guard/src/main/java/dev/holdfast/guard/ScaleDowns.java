@@ -23,21 +23,20 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether StatefulSets may lose ordinals. No ledger is needed: a StatefulSet itself says which
- * members are leaving. Calls may block.
+ * Decides whether a StatefulSet may get fewer replicas. This needs no ledger, because the
+ * StatefulSet itself says which members are leaving. Calls may block.
  */
 public final class ScaleDowns {
     private final CurrentState current;
     private final MemberOwners owners;
 
-    /** Reads there. */
     public ScaleDowns(CurrentState current, MemberOwners owners) {
         this.current = current;
         this.owners = owners;
     }
 
     /**
-     * Whether a StatefulSet may lose ordinals.
+     * Decides a change of a StatefulSet that removes pods.
      *
      * @param edit what the caller makes of the stored StatefulSet
      * @throws IOException when the API server does not answer; then nothing may be allowed
@@ -93,7 +92,7 @@ public final class ScaleDowns {
                         read.view(), policies, roles -> ScaleDown.of(roles, request, leaving, now));
         Verdict verdict = new Verdict.Allowed(leaving.getFirst(), "", answer.warnings());
         if (!answer.allowed()) {
-            // Each of them needs an exemption.
+            // Each pod that leaves needs an exemption.
             for (PodState pod : leaving) {
                 Optional<Exemption> exemption =
                         current.pod(pod.namespace(), pod.name()).flatMap(CurrentPod::exemption);

@@ -8,17 +8,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Whether a binding, the choice of a volume's place or an eviction may go on. */
+/**
+ * The guard's answer about a binding, an eviction, a scale-down, or the choice of a claim's node or
+ * volume.
+ */
 public sealed interface Verdict {
     /** No policy covers the pod, or there is no such pod that waits. */
     record NotAsked() implements Verdict {}
 
     /**
-     * It may.
+     * The request is allowed.
      *
      * @param pod as it is now, or as it was last seen where no policy is enforced
-     * @param version the pod's resourceVersion on whose condition it may; empty for none
-     * @param warnings what to know although it may
+     * @param version the resourceVersion that the pod must still have; empty for any
+     * @param warnings are shown to the client
      */
     record Allowed(PodState pod, String version, List<String> warnings) implements Verdict {
         public Allowed {
@@ -26,14 +29,14 @@ public sealed interface Verdict {
         }
     }
 
-    /** It may, and is about no one pod; the warnings may be none. */
+    /** A request that is not about a single pod is allowed. There may be no warnings. */
     record Warned(List<String> warnings) implements Verdict {
         public Warned {
             warnings = List.copyOf(warnings);
         }
     }
 
-    /** It may not, for these reasons; not empty. */
+    /** The request is refused, for at least one reason. */
     record Refused(List<Reason> reasons) implements Verdict {
         public Refused {
             reasons = List.copyOf(reasons);
@@ -41,7 +44,8 @@ public sealed interface Verdict {
     }
 
     /**
-     * It may although the policy says no, because of an exemption.
+     * The request is allowed against the policy, because a person has annotated the pod with an
+     * exemption.
      *
      * @param because the exemption's reason
      * @param reasons why the policy says no

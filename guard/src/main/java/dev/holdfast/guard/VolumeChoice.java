@@ -1,7 +1,8 @@
 package dev.holdfast.guard;
 
 /**
- * A scheduler's choice of the place for a claim's volume, which the API server is about to write.
+ * A scheduler's choice of a node or a PersistentVolume for an unbound claim, which the API server
+ * is about to store. It comes before the pod's binding, and fixes the pod's zone.
  *
  * @param uid the claim's
  * @param version the resourceVersion of the object that is written: the claim or the volume
@@ -17,7 +18,10 @@ public record VolumeChoice(
     /** The claim is to get this volume, which exists. */
     public record OfVolume(String name) implements Target {}
 
-    /** As in {@link Ledger.ClaimEntry#volume}. */
+    /**
+     * Returns the name of the chosen PersistentVolume, or an empty text if one is to be
+     * provisioned.
+     */
     String volume() {
         return target instanceof OfVolume(String name) ? name : "";
     }

@@ -171,7 +171,7 @@ class GuardModelTest {
     }
 
     @Test
-    void theOrdersShowWhatTheLedgersVersionIsFor() {
+    void theModelFailsIfWritesIgnoreTheLedgersVersion() {
         Story.States wrong =
                 (steps, view) ->
                         new SharedState(steps, view) {
@@ -187,7 +187,7 @@ class GuardModelTest {
     }
 
     @Test
-    void theOrdersShowWhyASharedWriteHoldsEveryCall() {
+    void theModelFailsIfASharedWriteOmitsACall() {
         Story.States wrong =
                 (steps, view) ->
                         new SharedState(steps, view) {
@@ -219,7 +219,7 @@ class GuardModelTest {
     }
 
     @Test
-    void theOrdersShowWhyPodsOfTheLedgerAreReadAndNotTakenForGone() {
+    void theModelFailsIfUnseenPodsCountAsDeleted() {
         Story.States wrong =
                 (steps, view) ->
                         new SharedState(steps, view) {
@@ -235,7 +235,7 @@ class GuardModelTest {
     }
 
     @Test
-    void theOrdersShowWhyAMemberIsTouchedBeforeItIsLetElsewhere() {
+    void theModelFailsIfAnEarlierBindingIsNotCancelled() {
         assertFound(
                 (steps, view) ->
                         new SharedState(steps, view) {

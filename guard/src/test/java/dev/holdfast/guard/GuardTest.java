@@ -76,7 +76,7 @@ class GuardTest {
     }
 
     @Test
-    void aBindingThatNeverCameHoldsItsPlaceForTwoMinutesOnly() throws IOException {
+    void anAllowedBindingThatIsNeverStoredExpiresAfterTwoMinutes() throws IOException {
         SharedState state = new SharedState(TWO_WAIT);
 
         assertThat(bind(state, TWO_WAIT, "db-1", 0)).isInstanceOf(Verdict.Allowed.class);
@@ -85,7 +85,7 @@ class GuardTest {
     }
 
     @Test
-    void aBindingThatCameHoldsItsPlaceHoweverOldAViewIs() throws IOException {
+    void aStoredBindingCountsHoweverOldTheViewIs() throws IOException {
         SharedState state = new SharedState(TWO_WAIT);
         state.bind("db-1", "b1", bind(state, TWO_WAIT, "db-1", 0));
 
@@ -94,7 +94,7 @@ class GuardTest {
     }
 
     @Test
-    void aMemberThatWentIsNotTakenForRunningLaterBecauseAViewIsOld() throws IOException {
+    void anEvictedMemberCountsAsDownHoweverOldTheViewIs() throws IOException {
         SharedState state = new SharedState(ALL_RUN);
         assertThat(state.evict(ALL_RUN, "db-0", 0)).isInstanceOf(Verdict.Allowed.class);
         state.remake("db-0", "db-0");
@@ -138,7 +138,7 @@ class GuardTest {
     }
 
     @Test
-    void afterMaxWaitTheBestOfTheOfferedNodesIsEnoughOnceAllKnowWhoIsThere() throws IOException {
+    void afterMaxWaitAWorseNodeIsAllowedUnlessAMemberWasJustPlaced() throws IOException {
         ClusterView view =
                 new SmallCluster()
                         .nodes("a1", "b1", "c1")

@@ -73,7 +73,7 @@ class PolicyQueuesTest {
     }
 
     @Test
-    void allThatWaitShareOneReadAndOneWrite() throws IOException {
+    void aBatchSharesOneReadAndOneWrite() throws IOException {
         ClusterView view = shards(50, false).view();
         SharedState state = new SharedState(view);
         List<CompletableFuture<Verdict>> verdicts = bind(state.guard(0, turns::add), view, 150);
@@ -85,7 +85,7 @@ class PolicyQueuesTest {
     }
 
     @Test
-    void aFewAmongManyThatWaitAreReadOneByOne() throws IOException {
+    void readsASmallBatchByNameAmongManyPendingPods() throws IOException {
         ClusterView view = shards(50, false).view();
         SharedState state = new SharedState(view);
 

@@ -77,7 +77,7 @@ class SilentNodesTest {
     }
 
     @Test
-    void aLeaseThatNobodyUsesSaysNothing() throws IOException {
+    void ignoresALeaseThatNoKubeletUses() throws IOException {
         state.leases.put("b1", NOW.minus(Duration.ofHours(1)));
 
         assertThat(evict("db-0").getNow(null)).isInstanceOf(Verdict.Allowed.class);

@@ -137,7 +137,7 @@ class StorageNodesTest {
     }
 
     @Test
-    void theOrdersShowWhatTheLedgerIsFor() {
+    void theModelFailsWithoutTheLedger() {
         Story.States forgetful =
                 (steps, view) ->
                         new SharedState(steps, view) {

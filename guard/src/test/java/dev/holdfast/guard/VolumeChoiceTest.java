@@ -144,7 +144,7 @@ class VolumeChoiceTest {
     }
 
     @Test
-    void aPlaceOutlivesItsPod() {
+    void aClaimKeepsItsZoneAfterItsPodIsDeleted() {
         explore(
                 SharedState::new,
                 provision("db-0", "a1"),
@@ -190,7 +190,7 @@ class VolumeChoiceTest {
     }
 
     @Test
-    void theOrdersShowWhyChoicesAreWrittenToTheLedger() {
+    void theModelFailsIfChoicesAreNotInTheLedger() {
         Story.States wrong =
                 (steps, view) ->
                         new SharedState(steps, view) {
@@ -203,7 +203,7 @@ class VolumeChoiceTest {
     }
 
     @Test
-    void theOrdersShowWhyAnEntryHasTheVersionOfItsClaim() {
+    void theModelFailsIfAnEntryLacksTheVersionOfItsClaim() {
         Story.States wrong =
                 (steps, view) ->
                         new SharedState(steps, view) {
@@ -226,7 +226,7 @@ class VolumeChoiceTest {
     }
 
     @Test
-    void theOrdersShowWhyAReservedVolumeIsRead() {
+    void theModelFailsIfAReservedVolumeIsNotRead() {
         Story.States wrong =
                 (steps, view) ->
                         new SharedState(steps, view) {
@@ -338,7 +338,7 @@ class VolumeChoiceTest {
     }
 
     @Test
-    void othersWaitAWhileForTheMemberOfAPlaceThatNoStatefulSetExplains() throws IOException {
+    void aRecentChoiceWithoutAMemberDelaysOtherChoices() throws IOException {
         ClusterView view = THREE.apply(new Change.StatefulSetGone("ns", "db"));
         SharedState state = new SharedState(view);
         provision("db-0", "a1").act(state, view);

@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The pods on the nodes: those that are bound, with some changes. A pod is never in its own way.
+ * The pods on each node during a simulation: the bound pods of a view, and an overlay of the pods
+ * that the simulation has moved or removed. A question about a pod never counts that pod itself.
  * For one thread.
  */
 final class Neighbours {
@@ -24,22 +25,23 @@ final class Neighbours {
     private final NodeFit.Requested requested;
 
     /**
-     * By namespace and name, the pods that are not as they are bound: on another node, or on none.
+     * The overlay: by namespace and name, each moved pod with its new node, or empty for a removed
+     * pod.
      */
-    private final Map<String, Map<String, Optional<PlacedPod>>> changed = new HashMap<>();
+    private final Map<String, Map<String, Optional<PlacedPod>>> overlay = new HashMap<>();
 
     /**
-     * Those of them that are on a node and have a required podAntiAffinity: by the namespace that
-     * it is about, and by their keys.
+     * The moved pods that have a required anti-affinity, by the namespace that it selects and by
+     * pod key.
      */
     private final Map<String, Map<String, PlacedPod>> keepingAway = new HashMap<>();
 
-    private final Map<String, Map<String, Long>> usedMore = new HashMap<>();
+    private final Map<String, Map<String, Long>> requestChanges = new HashMap<>();
 
-    /** The same for all that are on a node: by that node, and by their keys. */
+    /** The moved pods, by their new node and by pod key. */
     private final Map<String, Map<String, PlacedPod>> arrived = new HashMap<>();
 
-    /** The waiting pods that hold a node, by that node; found on demand. */
+    /** The pending pods by their nominated node. It is filled on first use. */
     private @Nullable Map<String, List<PodState>> nominated;
 
     Neighbours(ClusterView view, NodeFit.Requested requested) {
@@ -47,7 +49,7 @@ final class Neighbours {
         this.requested = requested;
     }
 
-    /** The same bound pods, without the changes. */
+    /** Returns the bound pods of the view, without the overlay. */
     Neighbours unchanged() {
         return new Neighbours(view, requested);
     }
@@ -71,11 +73,11 @@ final class Neighbours {
         }
     }
 
-    /** Counts a pod there, or nowhere, from here on. */
+    /** Moves a pod to a node, or removes it. */
     void put(PodState pod, Optional<PlacedPod> place) {
         find(pod).ifPresent(it -> count(it, -1));
         place.ifPresent(it -> count(it, 1));
-        changed.computeIfAbsent(pod.namespace(), _ -> new HashMap<>()).put(pod.name(), place);
+        overlay.computeIfAbsent(pod.namespace(), _ -> new HashMap<>()).put(pod.name(), place);
     }
 
     private void count(PlacedPod placed, int sign) {
@@ -83,11 +85,11 @@ final class Neighbours {
         arrived.computeIfAbsent(placed.node().name(), _ -> new HashMap<>())
                 .compute(pod.key(), (_, _) -> sign > 0 ? placed : null);
         Map<String, Long> sum =
-                usedMore.computeIfAbsent(placed.node().name(), _ -> new HashMap<>());
+                requestChanges.computeIfAbsent(placed.node().name(), _ -> new HashMap<>());
         pod.needs()
                 .requests()
                 .forEach((resource, amount) -> sum.merge(resource, sign * amount, Long::sum));
-        for (PodNeeds.Apart term : pod.needs().apart()) {
+        for (PodNeeds.AffinityTerm term : pod.needs().antiAffinity()) {
             for (String namespace : term.namespacesFor(pod.namespace())) {
                 keepingAway
                         .computeIfAbsent(namespace, _ -> new HashMap<>())
@@ -96,16 +98,16 @@ final class Neighbours {
         }
     }
 
-    private Map<String, Optional<PlacedPod>> changedIn(String namespace) {
-        return changed.getOrDefault(namespace, Map.of());
+    private Map<String, Optional<PlacedPod>> overlayIn(String namespace) {
+        return overlay.getOrDefault(namespace, Map.of());
     }
 
     private Optional<PlacedPod> find(PodState pod) {
-        return changedIn(pod.namespace())
+        return overlayIn(pod.namespace())
                 .getOrDefault(
                         pod.name(),
                         Optional.ofNullable(view.pod(pod.namespace(), pod.name()))
-                                .flatMap(there -> PlacedPod.of(view, there)));
+                                .flatMap(bound -> PlacedPod.of(view, bound)));
     }
 
     boolean isOn(PodState pod, NodeState node) {
@@ -115,10 +117,10 @@ final class Neighbours {
     /** What all pods on a node ask for. */
     long used(NodeState node, String resource) {
         return requested.on(node.name(), resource)
-                + usedMore.getOrDefault(node.name(), Map.of()).getOrDefault(resource, 0L);
+                + requestChanges.getOrDefault(node.name(), Map.of()).getOrDefault(resource, 0L);
     }
 
-    /** The room that the other pods leave to one. */
+    /** Returns the resources that the other pods on a node leave to a pod. */
     FreeRoom roomFor(PodState pod, NodeState node) {
         Map<String, Long> own =
                 find(pod)
@@ -130,8 +132,8 @@ final class Neighbours {
     }
 
     /**
-     * The same without what kube-scheduler keeps for nominated pods of its priority or a higher one
-     * (addNominatedPods).
+     * Returns a pod's room after the nominated pods of its priority or a higher one, as in <a
+     * href="https://github.com/kubernetes/kubernetes/blob/v1.37.2/pkg/scheduler/framework/runtime/framework.go">addNominatedPods</a>.
      */
     FreeRoom roomAfterNominated(PodState pod, NodeState node) {
         if (nominated == null) {
@@ -163,7 +165,7 @@ final class Neighbours {
 
     private boolean comesBefore(PodState waiting, PodState pod) {
         return !waiting.key().equals(pod.key())
-                && !changedIn(waiting.namespace()).containsKey(waiting.name())
+                && !overlayIn(waiting.namespace()).containsKey(waiting.name())
                 && waiting.needs().priority().value() >= pod.needs().priority().value();
     }
 
@@ -188,8 +190,8 @@ final class Neighbours {
 
     /** The other pods of a namespace that a selector may select. */
     List<PlacedPod> in(String namespace, LabelSelector selector, PodState pod) {
-        return namespace.equals(PodNeeds.Apart.ANY_NAMESPACE)
-                ? Stream.concat(view.namespaces().stream(), changed.keySet().stream())
+        return namespace.equals(PodNeeds.AffinityTerm.ANY_NAMESPACE)
+                ? Stream.concat(view.namespaces().stream(), overlay.keySet().stream())
                         .distinct()
                         .flatMap(each -> in(each, selector, pod).stream())
                         .toList()
@@ -201,17 +203,17 @@ final class Neighbours {
         return others(
                 pod,
                 view.keepingAway(pod.namespace()),
-                Stream.of(pod.namespace(), PodNeeds.Apart.ANY_NAMESPACE)
+                Stream.of(pod.namespace(), PodNeeds.AffinityTerm.ANY_NAMESPACE)
                         .flatMap(namespace ->
                                 keepingAway.getOrDefault(namespace, Map.of()).values().stream()));
     }
 
     private Stream<PlacedPod> placedIn(String namespace) {
-        return changedIn(namespace).values().stream().flatMap(Optional::stream);
+        return overlayIn(namespace).values().stream().flatMap(Optional::stream);
     }
 
     /**
-     * Some pods of the view that are where it has them, and some that have changed; without the pod
+     * Joins the view's pods that have not moved with pods of the overlay, and leaves out the pod
      * itself.
      */
     private List<PlacedPod> others(
@@ -219,7 +221,7 @@ final class Neighbours {
         return Stream.concat(
                         ofView.stream()
                                 .filter(other ->
-                                        !changedIn(other.namespace()).containsKey(other.name()))
+                                        !overlayIn(other.namespace()).containsKey(other.name()))
                                 .flatMap(other -> PlacedPod.of(view, other).stream()),
                         ofChanged)
                 .filter(other ->

@@ -18,15 +18,17 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Kubernetes' own reasons against a node, as far as the pods and nodes of a view tell: whether it
- * takes pods, its taints, the affinity of the pod and of its volumes, other pods, spread
- * constraints, host ports, and what is left of its resources and storage. For one thread.
+ * Simulates <a
+ * href="https://kubernetes.io/docs/reference/scheduling/config/#scheduling-plugins">kube-scheduler's
+ * filters</a>: node conditions, taints, affinities, spread constraints, host ports, resources and
+ * volumes. {@link #take} and {@link #remove} move pods, so that later questions see the room that
+ * is left. For one thread.
  */
 public final class NodeFit {
     private final ClusterView view;
     private final Neighbours neighbours;
     private final Map<String, Integer> lowest = new HashMap<>();
-    private @Nullable PodFit asked;
+    private @Nullable PodFit lastPodFit;
 
     /** What the pods on a node request, in thousandths of the resource's unit. */
     @FunctionalInterface
@@ -35,16 +37,15 @@ public final class NodeFit {
     }
 
     /**
-     * With the room that the bound pods of a view leave. The view has the claims of all pods to be
-     * placed.
+     * Starts with the bound pods of a view. The view must have the claims of all pods to be placed.
      */
     public NodeFit(ClusterView view) {
         this(view, view::requested);
     }
 
     /**
-     * The same for a view that lacks some namespaces: the caller knows what the nodes' pods
-     * request.
+     * Starts with a view that lacks some namespaces, and with the caller's sums of the requests on
+     * each node.
      */
     public NodeFit(ClusterView view, Requested requested) {
         this(view, new Neighbours(view, requested));
@@ -55,10 +56,7 @@ public final class NodeFit {
         this.neighbours = neighbours;
     }
 
-    /**
-     * The same for a view that was made from this one. It looks at the pods of one namespace only:
-     * those of the others must be unchanged.
-     */
+    /** Returns the fit for a changed view, in which only the pods of one namespace may differ. */
     public NodeFit in(ClusterView changed, String namespace) {
         NodeFit fit = new NodeFit(changed, neighbours.unchanged());
         fit.neighbours.follow(changed, namespace);
@@ -72,17 +70,17 @@ public final class NodeFit {
 
     /** The first reason against a node; empty when the pod can start there. */
     public Optional<Obstacle> obstacle(PodState pod, NodeState node) {
-        return ofBoth(view, pod, node)
+        return staticObstacle(view, pod, node)
                 .map(kind -> Obstacle.of(kind, ""))
                 .or(() -> of(pod).obstacle(node))
                 .or(() -> tooLittle(pod, node));
     }
 
     private PodFit of(PodState pod) {
-        if (asked == null || !asked.pod.equals(pod)) {
-            asked = new PodFit(view, neighbours, pod);
+        if (lastPodFit == null || !lastPodFit.pod.equals(pod)) {
+            lastPodFit = new PodFit(view, neighbours, pod);
         }
-        return asked;
+        return lastPodFit;
     }
 
     /** What may exclude more nodes for a pod, and is not checked. */
@@ -97,11 +95,11 @@ public final class NodeFit {
 
     /** Whether a node would take a pod if nothing else ran in the cluster. */
     public static boolean admits(ClusterView view, PodState pod, NodeState node) {
-        return ofBoth(view, pod, node).isEmpty();
+        return staticObstacle(view, pod, node).isEmpty();
     }
 
-    /** What keeps a pod from a node whatever else runs there. */
-    private static Optional<Kind> ofBoth(ClusterView view, PodState pod, NodeState node) {
+    /** Checks the rules that depend only on the pod and the node. */
+    private static Optional<Kind> staticObstacle(ClusterView view, PodState pod, NodeState node) {
         if (pod.isParked()) {
             return Optional.of(Kind.Parked);
         }
@@ -122,12 +120,15 @@ public final class NodeFit {
                 : Optional.of(Kind.Taint);
     }
 
-    /** A pod that has run is asked about for a drain, where a cordoned node is no way out. */
+    /**
+     * A pod that has run is being drained, so it is not sent to a cordoned node even if it
+     * tolerates that.
+     */
     private static boolean passesCordon(PodState pod, NodeState node) {
         return pod.past() != PodState.Past.WAS_READY && toleratesCordon(pod, node);
     }
 
-    /** A cordon that is only supposed has no taint. */
+    /** A simulated cordon has no taint, so no pod tolerates it. */
     private static boolean toleratesCordon(PodState pod, NodeState node) {
         return node.taints().stream()
                 .anyMatch(taint ->
@@ -153,7 +154,7 @@ public final class NodeFit {
                 Optional.of(text(resource, full ? Math.max(0, free.left(resource)) : all)));
     }
 
-    /** Thousandths for people; bytes in Gi or Mi. */
+    /** Formats an amount that is given in thousandths. Bytes are shown in Gi or Mi. */
     private static String text(String resource, long thousandths) {
         boolean bytes = resource.matches("memory|ephemeral-storage|hugepages-.*");
         BigDecimal amount = BigDecimal.valueOf(thousandths).movePointLeft(3);
@@ -174,15 +175,18 @@ public final class NodeFit {
                 && pod.constraints().toleratesTaintsOf(node);
     }
 
-    /** One part of {@link #fits}: whether the node has what the pod requests, or does not say. */
+    /**
+     * Whether a node has the resources that a pod requests. A node without {@code allocatable} has.
+     */
     public boolean hasRoom(PodState pod, NodeState node) {
         return !isKnown(node)
                 || neighbours.roomFor(pod, node).lacking(pod.needs().requests()).isEmpty();
     }
 
     /**
-     * Pods of a lower priority whose room would be enough for this one; empty if there are none.
-     * They are no members, and kube-scheduler prefers them to each member that no guard keeps.
+     * Returns pods of a lower priority whose preemption would make room for a pod, or none. Members
+     * of databases are never chosen, nor pods before which kube-scheduler would choose an unguarded
+     * member.
      *
      * @param allowed tests whether the PodDisruptionBudgets let some pods go. kube-scheduler first
      *     looks for victims that they do, whatever their priority
@@ -241,11 +245,20 @@ public final class NodeFit {
                                 .orElse(Integer.MAX_VALUE));
     }
 
-    /** Another part: whether the other pods let it come there when its own node is drained. */
+    /** Whether host ports, pod affinities and volume limits let a drained pod move to a node. */
     public boolean isApart(PodState pod, NodeState node) {
         PodFit fit = of(pod);
         return fit.clash(node).isEmpty()
                 && (fit.affinities.leavesWithPartner() || fit.affinities.isNear(node));
+    }
+
+    FreeRoom roomFor(PodState pod, NodeState node) {
+        return neighbours.roomFor(pod, node);
+    }
+
+    /** Whether a host port or a required anti-affinity keeps a pod from a node. */
+    boolean conflicts(PodState pod, NodeState node) {
+        return of(pod).conflict(node).isPresent();
     }
 
     /** Whether the pod could start on the node now, without any preemption. */
@@ -254,8 +267,8 @@ public final class NodeFit {
     }
 
     /**
-     * Whether the next pod of a member can start on a node while all other pods stay. Then its
-     * spread constraints tell, whatever its volumes are.
+     * Whether a pod can start on a node while all other pods stay. Unlike {@link #fits}, this
+     * always checks its spread constraints.
      */
     public boolean takes(PodState pod, NodeState node) {
         return fits(pod, node) && !of(pod).skews(node);
@@ -268,19 +281,19 @@ public final class NodeFit {
 
     /** Counts the pod as on no node from here on. */
     public void remove(PodState pod) {
-        asked = null;
+        lastPodFit = null;
         neighbours.put(pod, Optional.empty());
     }
 
     /** Counts the pod as placed on the node from here on. */
     public void take(PodState pod, NodeState node) {
-        asked = null;
+        lastPodFit = null;
         neighbours.put(pod, Optional.of(new PlacedPod(pod, node)));
     }
 
     /**
-     * Gives pods that no policy places the nodes with the most room, so that others find what these
-     * leave.
+     * Places each pod on the feasible node with the most room, as kube-scheduler's default scores
+     * would.
      *
      * @param pods from nodes that take no pods now
      */

@@ -34,7 +34,7 @@ public record Obstacle(
         VolumeLimit,
         /** A new volume finds no room there, and none is free. */
         StorageFull,
-        /** Its StorageClass makes no volumes, and no free one fits there. */
+        /** A claim's StorageClass has no provisioner, and no free volume fits the node. */
         NoFreeVolume,
         /** A topologySpreadConstraint of the pod with DoNotSchedule. */
         TopologySpread,
@@ -52,7 +52,7 @@ public record Obstacle(
         VolumeUnavailable
     }
 
-    /** One that is no matter of numbers. */
+    /** Creates an obstacle without amounts. */
     public static Obstacle of(Kind kind, String subject) {
         return new Obstacle(kind, subject, Optional.empty(), Optional.empty());
     }

@@ -1,15 +1,11 @@
 package dev.holdfast.fit;
 
-import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.stream.Stream;
 
 /**
- * A pod of any namespace and scheduler that has room on a node, or wants some.
+ * A pod of any namespace and scheduler that is bound to a node or waits for one, with what the
+ * check of a binding needs to know about it.
  *
  * @param preempted a scheduler has chosen it as a victim
  * @param deadline when its grace period ends, seconds since the epoch; 0 unless it terminates
@@ -37,38 +33,19 @@ public record Occupant(
         }
     }
 
-    /** That of its pod. */
+    /** Returns the pod's UID. */
     public String uid() {
         return pod.uid();
     }
 
-    /** Its {@code spec.priority}. */
+    /** Returns the pod's {@code spec.priority}. */
     public int priority() {
         return pod.needs().priority().value();
     }
 
-    /** Whether its room is about to come free. */
+    /** Whether the pod is terminating or was preempted, so that its room is about to be free. */
     public boolean leaves() {
         return preempted || pod.terminating();
-    }
-
-    /** Whether a node has room for it beside these pods. */
-    public boolean fits(NodeState node, List<Occupant> others) {
-        return requestsFit(node, others)
-                && others.stream().noneMatch(other -> clashes(other, node));
-    }
-
-    /** Whether a node has the resources that this pod requests, beside those of other pods. */
-    public boolean requestsFit(NodeState node, List<Occupant> others) {
-        return hasRoom(node, others, pod.needs().requests());
-    }
-
-    /** Whether it takes something that another pod would then lack on a node with these pods. */
-    public boolean keepsOut(Occupant other, NodeState node, List<Occupant> there) {
-        Map<String, Long> shared = new HashMap<>(other.pod.needs().requests());
-        shared.keySet().retainAll(pod.needs().requests().keySet());
-        return clashes(other, node)
-                || !hasRoom(node, Stream.concat(there.stream(), Stream.of(this)).toList(), shared);
     }
 
     /**
@@ -80,38 +57,5 @@ public record Occupant(
                 && pod.constraints()
                         .tolerates(node.taints().stream().filter(NodeState.Taint::lasts).toList())
                 && new FreeRoom(node, _ -> 0).lacking(pod.needs().requests()).isEmpty();
-    }
-
-    /** A resource that the node does not list is left to whoever manages it, as a kubelet does. */
-    private static boolean hasRoom(
-            NodeState node, List<Occupant> there, Map<String, Long> requests) {
-        Map<String, Long> listed = new HashMap<>(requests);
-        listed.keySet().retainAll(node.allocatable().keySet());
-        return new FreeRoom(
-                        node,
-                        resource ->
-                                there.stream()
-                                        .mapToLong(each ->
-                                                each.pod
-                                                        .needs()
-                                                        .requests()
-                                                        .getOrDefault(resource, 0L))
-                                        .sum())
-                .lacking(listed)
-                .isEmpty();
-    }
-
-    private boolean clashes(Occupant other, NodeState node) {
-        return pod.needs().sharesPortWith(other.pod.needs())
-                || repels(other, node)
-                || other.repels(this, node);
-    }
-
-    private boolean repels(Occupant other, NodeState node) {
-        return pod.needs().apart().stream()
-                .anyMatch(term ->
-                        node.labels().containsKey(term.topologyKey())
-                                && term.matches(ClusterView.EMPTY, pod.namespace(), other.pod)
-                                        .orElse(false));
     }
 }

@@ -18,19 +18,21 @@ import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
 /**
- * The required podAffinity and podAntiAffinity that concern one pod (kube-scheduler, filter of
- * InterPodAffinity).
+ * Checks the required pod affinity and anti-affinity of one pod, and the anti-affinity of other
+ * pods against it, as <a
+ * href="https://github.com/kubernetes/kubernetes/blob/v1.37.2/pkg/scheduler/framework/plugins/interpodaffinity/filtering.go">InterPodAffinity</a>
+ * does. A topology domain is a node label with its value.
  */
 final class PodAffinities {
     private final ClusterView view;
     private final Neighbours neighbours;
     private final PodState pod;
 
-    /** The node labels that are closed to the pod, each with who closes it. */
-    private final Map<Map.Entry<String, String>, String> closed = new HashMap<>();
+    /** The domains that an anti-affinity forbids, each with the key of a pod that causes this. */
+    private final Map<Map.Entry<String, String>, String> forbiddenDomains = new HashMap<>();
 
-    /** The node labels of the pods that match all terms of its podAffinity. */
-    private final Set<Map.Entry<String, String>> open = new HashSet<>();
+    /** The domains with a pod that matches all affinity terms of this pod. */
+    private final Set<Map.Entry<String, String>> requiredDomains = new HashSet<>();
 
     private final Set<String> unchecked = new TreeSet<>();
     private boolean leavesWithPartner;
@@ -39,38 +41,41 @@ final class PodAffinities {
         this.view = view;
         this.neighbours = neighbours;
         this.pod = pod;
-        findClosed();
-        if (!pod.needs().near().isEmpty()) {
-            findOpen();
+        findForbiddenDomains();
+        if (!pod.needs().affinity().isEmpty()) {
+            findRequiredDomains();
         }
     }
 
-    /** An instance may lack other namespaces, and who asks it may not be allowed to see them. */
+    /**
+     * Only a command lists all namespaces. The service watches some, and its caller may not see the
+     * others.
+     */
     private boolean seesOtherNamespaces() {
         return view.listed().has(ListedFact.Listing.class);
     }
 
-    private void findClosed() {
-        for (PodNeeds.Apart term : pod.needs().apart()) {
+    private void findForbiddenDomains() {
+        for (PodNeeds.AffinityTerm term : pod.needs().antiAffinity()) {
             if (term.namespaceSelector().isPresent() && !seesOtherNamespaces()) {
                 unchecked.add(PodNeeds.APART);
             } else {
                 candidates(term)
                         .filter(other -> matches(term, pod, other.pod(), PodNeeds.APART))
-                        .forEach(other -> close(term, other));
+                        .forEach(other -> forbid(term, other));
             }
         }
         for (PlacedPod other : neighbours.keepingAway(pod)) {
-            for (PodNeeds.Apart term : other.pod().needs().apart()) {
+            for (PodNeeds.AffinityTerm term : other.pod().needs().antiAffinity()) {
                 if (matches(term, other.pod(), pod, "the required podAntiAffinity of other pods")) {
-                    close(term, other);
+                    forbid(term, other);
                 }
             }
         }
     }
 
-    private void findOpen() {
-        List<PodNeeds.Apart> terms = pod.needs().near();
+    private void findRequiredDomains() {
+        List<PodNeeds.AffinityTerm> terms = pod.needs().affinity();
         if (!seesOtherNamespaces()
                 && !terms.stream()
                         .allMatch(term ->
@@ -80,35 +85,36 @@ final class PodAffinities {
             return;
         }
         for (PlacedPod other :
-                candidates(terms.getFirst()).filter(it -> isPartner(it.pod())).toList()) {
-            terms.forEach(term -> domain(term, other.node()).ifPresent(open::add));
+                candidates(terms.getFirst()).filter(it -> matchesAffinity(it.pod())).toList()) {
+            terms.forEach(term -> domain(term, other.node()).ifPresent(requiredDomains::add));
             leavesWithPartner |=
                     !other.pod().belongsToNode()
                             && pod.node().equals(Optional.of(other.node().name()));
         }
-        // A partner that is only supposed to wait will get a node, and nobody knows which.
-        if (!isPartner(pod)
+        // A matching pod that the simulation has not placed yet may get any node.
+        if (!matchesAffinity(pod)
                 && view.namespacesWithPendingPods().stream()
                         .flatMap(namespace -> view.pendingPods(namespace).stream())
                         .anyMatch(other ->
                                 other.created() == 0
-                                        && isPartner(other)
+                                        && matchesAffinity(other)
                                         && !neighbours.isPlaced(other))) {
             unchecked.add(PodNeeds.NEAR);
         }
     }
 
-    private Stream<PlacedPod> candidates(PodNeeds.Apart term) {
+    private Stream<PlacedPod> candidates(PodNeeds.AffinityTerm term) {
         return term.namespacesFor(pod.namespace()).stream()
                 .flatMap(namespace -> neighbours.in(namespace, term.selector(), pod).stream());
     }
 
-    private boolean isPartner(PodState other) {
-        return pod.needs().near().stream()
+    private boolean matchesAffinity(PodState other) {
+        return pod.needs().affinity().stream()
                 .allMatch(term -> matches(term, pod, other, PodNeeds.NEAR));
     }
 
-    private boolean matches(PodNeeds.Apart term, PodState owner, PodState other, String rule) {
+    private boolean matches(
+            PodNeeds.AffinityTerm term, PodState owner, PodState other, String rule) {
         Optional<Boolean> matches = term.matches(view, owner.namespace(), other);
         if (matches.isEmpty()) {
             unchecked.add(rule);
@@ -116,43 +122,46 @@ final class PodAffinities {
         return matches.orElse(false);
     }
 
-    private void close(PodNeeds.Apart term, PlacedPod other) {
+    private void forbid(PodNeeds.AffinityTerm term, PlacedPod other) {
         domain(term, other.node())
                 .ifPresent(label ->
-                        closed.merge(
+                        forbiddenDomains.merge(
                                 label,
                                 other.pod().key(),
                                 BinaryOperator.minBy(Comparator.naturalOrder())));
     }
 
-    private static Optional<Map.Entry<String, String>> domain(PodNeeds.Apart term, NodeState node) {
+    private static Optional<Map.Entry<String, String>> domain(
+            PodNeeds.AffinityTerm term, NodeState node) {
         return Optional.ofNullable(node.labels().get(term.topologyKey()))
                 .map(value -> Map.entry(term.topologyKey(), value));
     }
 
     /** The key of a pod that this one must keep apart from, in one of the node's domains. */
     Optional<String> inTheWay(NodeState node) {
-        return closed.isEmpty()
+        return forbiddenDomains.isEmpty()
                 ? Optional.empty()
                 : node.labels().entrySet().stream()
-                        .map(closed::get)
+                        .map(forbiddenDomains::get)
                         .filter(Objects::nonNull)
                         .min(Comparator.naturalOrder());
     }
 
     /**
-     * Whether its podAffinity allows a node. The first of pods that ask for each other may go to
-     * any.
+     * Whether the pod's affinity allows a node. A pod that matches its own terms may be the first
+     * anywhere.
      */
     boolean isNear(NodeState node) {
-        if (pod.needs().near().isEmpty()) {
+        if (pod.needs().affinity().isEmpty()) {
             return true;
         }
-        boolean anywhere = (open.isEmpty() && isPartner(pod)) || unchecked.contains(PodNeeds.NEAR);
-        return pod.needs().near().stream()
+        boolean anywhere =
+                (requiredDomains.isEmpty() && matchesAffinity(pod))
+                        || unchecked.contains(PodNeeds.NEAR);
+        return pod.needs().affinity().stream()
                 .allMatch(term ->
                         domain(term, node)
-                                .filter(label -> anywhere || open.contains(label))
+                                .filter(label -> anywhere || requiredDomains.contains(label))
                                 .isPresent());
     }
 
@@ -161,7 +170,7 @@ final class PodAffinities {
         return leavesWithPartner;
     }
 
-    /** The rules that the view cannot tell. They exclude no node. */
+    /** Returns the rules that could not be checked with this view. They exclude no node. */
     Set<String> unchecked() {
         return unchecked;
     }

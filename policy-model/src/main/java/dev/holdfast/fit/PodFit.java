@@ -12,17 +12,20 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What the other pods leave to one pod, besides resources. It holds until one of them moves. */
+/**
+ * Checks the rules that relate one pod to other pods: host ports, pod affinities, spread
+ * constraints and volume limits. It caches what it finds, so it is valid only until a pod moves.
+ */
 final class PodFit {
     final PodState pod;
     final PodAffinities affinities;
     final VolumeRoom volumes;
     private final ClusterView view;
     private final Neighbours neighbours;
-    private final boolean followsSpread;
+    private final boolean checksSpread;
 
     /** The nodes that its spread constraints allow; found on demand. */
-    private @Nullable Set<String> even;
+    private @Nullable Set<String> allowedBySpread;
 
     PodFit(ClusterView view, Neighbours neighbours, PodState pod) {
         this.view = view;
@@ -30,12 +33,12 @@ final class PodFit {
         this.pod = pod;
         this.affinities = new PodAffinities(view, neighbours, pod);
         this.volumes = new VolumeRoom(view, neighbours, pod);
-        this.followsSpread = !pod.needs().spread().isEmpty() && !dependsOnOrder();
+        this.checksSpread = !pod.needs().spread().isEmpty() && !dependsOnOrder();
     }
 
     /**
-     * Pods that volumes tie to a domain get their nodes in an order that nobody knows, and one
-     * order may fail where another does not. That concerns those that a question moves together.
+     * Whether a simulation moves several pods with bound volumes at once. Their spread then depends
+     * on kube-scheduler's order, which is not known, so it is reported as not checked.
      */
     private boolean dependsOnOrder() {
         return pod.unschedulable().isEmpty()
@@ -57,7 +60,7 @@ final class PodFit {
                                 ? Optional.empty()
                                 : Optional.of(Obstacle.of(Obstacle.Kind.PodAffinity, "")))
                 .or(() ->
-                        followsSpread && skews(node)
+                        checksSpread && skews(node)
                                 ? Optional.of(
                                         Obstacle.of(
                                                 Obstacle.Kind.TopologySpread,
@@ -65,8 +68,14 @@ final class PodFit {
                                 : Optional.empty());
     }
 
-    /** The obstacles that no pod removes by coming later. */
+    /** Checks the rules that cannot become true by the arrival of further pods. */
     Optional<Obstacle> clash(NodeState node) {
+        return conflict(node)
+                .or(() -> pod.claims().isEmpty() ? Optional.empty() : volumes.obstacle(node));
+    }
+
+    /** Checks the host ports and the required anti-affinity. */
+    Optional<Obstacle> conflict(NodeState node) {
         if (!pod.needs().hostPorts().isEmpty()
                 && neighbours.on(node, pod).stream()
                         .anyMatch(other -> pod.needs().sharesPortWith(other.pod().needs()))) {
@@ -74,8 +83,7 @@ final class PodFit {
         }
         return affinities
                 .inTheWay(node)
-                .map(other -> Obstacle.of(Obstacle.Kind.PodAntiAffinity, other))
-                .or(() -> pod.claims().isEmpty() ? Optional.empty() : volumes.obstacle(node));
+                .map(other -> Obstacle.of(Obstacle.Kind.PodAntiAffinity, other));
     }
 
     /** Whether the pod would break one of its topologySpreadConstraints on a node. */
@@ -83,19 +91,19 @@ final class PodFit {
         if (pod.needs().spread().isEmpty()) {
             return false;
         }
-        if (even == null) {
-            even =
+        if (allowedBySpread == null) {
+            allowedBySpread =
                     Skew.allowed(
                             pod,
                             view.nodes(),
                             neighbours.in(pod.namespace(), LabelSelector.EVERYTHING, pod));
         }
-        return !even.contains(node.name());
+        return !allowedBySpread.contains(node.name());
     }
 
     List<String> unchecked() {
         return Stream.of(
-                        pod.needs().notModelled().stream().filter(what -> !isFollowed(what)),
+                        pod.needs().notModelled().stream().filter(what -> !isChecked(what)),
                         affinities.unchecked().stream(),
                         volumes.unchecked(),
                         Provisioning.doubts(view, pod))
@@ -104,11 +112,11 @@ final class PodFit {
                 .toList();
     }
 
-    private boolean isFollowed(String rule) {
+    private boolean isChecked(String rule) {
         return switch (rule) {
-            case PodNeeds.SPREAD -> followsSpread;
-            case PodNeeds.NEAR -> !pod.needs().near().isEmpty();
-            case PodNeeds.APART -> !pod.needs().apart().isEmpty();
+            case PodNeeds.SPREAD -> checksSpread;
+            case PodNeeds.NEAR -> !pod.needs().affinity().isEmpty();
+            case PodNeeds.APART -> !pod.needs().antiAffinity().isEmpty();
             case PodNeeds.PORTS -> !pod.needs().hostPorts().isEmpty() && view.hasEveryPod();
             default ->
                     rule.equals(PodNeeds.rulesOf(pod.scheduler()))

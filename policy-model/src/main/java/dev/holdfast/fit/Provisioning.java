@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  */
 public final class Provisioning {
     /** Charts put {@code cluster.local/} before the name of any provisioner. */
-    private static final Pattern OF_A_NODE =
+    private static final Pattern NODE_LOCAL =
             Pattern.compile(
                     "(?<!^cluster\\.)local|lvm|hostpath|directpv|zfs\\.csi\\.openebs|no-provisioner");
 
@@ -32,18 +32,21 @@ public final class Provisioning {
                             + "|exoscale|hetzner|iscsi|linodebs|mayastor|ovirt|pd|proxmox|rbd)\\b"
                             + "|^csi\\.scaleway");
 
-    /** By default it makes a volume with fewer copies than it wants. */
+    /** Longhorn creates a volume even with fewer nodes than replicas, by default. */
     private static final String LONGHORN = "driver.longhorn.io";
 
     private Provisioning() {}
 
     /** Whether the name of its provisioner says that a class ties each volume to one node. */
-    public static boolean isLocal(StorageClassState made) {
-        return OF_A_NODE.matcher(made.provisioner()).find()
-                && !VolumeInUse.isSharedFileSystem(made.provisioner());
+    public static boolean isLocal(StorageClassState storageClass) {
+        return NODE_LOCAL.matcher(storageClass.provisioner()).find()
+                && !VolumeInUse.isSharedFileSystem(storageClass.provisioner());
     }
 
-    /** Words that follow "not checked", for the unbound claims of a pod. */
+    /**
+     * Describes each unbound claim of a pod that may get no volume. The answer prints each text
+     * after "not checked".
+     */
     static Stream<String> doubts(ClusterView view, PodState pod) {
         return DataVolume.allOf(view, pod).stream()
                 .filter(DataVolume::unbound)
@@ -52,26 +55,26 @@ public final class Provisioning {
                         claim
                                 .storageClass()
                                 .map(view::storageClass)
-                                .flatMap(made -> doubt(view, claim, made))
+                                .flatMap(storageClass -> doubt(view, claim, storageClass))
                                 .stream());
     }
 
     private static Optional<String> doubt(
-            ClusterView view, ClaimState claim, StorageClassState made) {
-        String driver = made.provisioner();
-        String whether = "whether StorageClass " + made.name() + " can make ";
+            ClusterView view, ClaimState claim, StorageClassState storageClass) {
+        String driver = storageClass.provisioner();
+        String whether = "whether StorageClass " + storageClass.name() + " can make ";
         if (claim.access() == AccessModes.MANY_NODES
                 && !claim.request().block()
                 && !driver.equals(StorageClassState.NO_PROVISIONER)
-                && (isLocal(made) || DISKS.matcher(driver).find())) {
+                && (isLocal(storageClass) || DISKS.matcher(driver).find())) {
             return Optional.of(
                     whether + "a volume for several nodes, as claim " + claim.name() + " asks");
         }
-        if (made.copies() > view.nodeCount() && !driver.equals(LONGHORN)) {
+        if (storageClass.copies() > view.nodeCount() && !driver.equals(LONGHORN)) {
             return Optional.of(
                     whether
                             + "%d copies, which is more than there are nodes"
-                                    .formatted(made.copies()));
+                                    .formatted(storageClass.copies()));
         }
         return driver.contains("csi") && isOnNoNode(view, driver)
                 ? Optional.of(whether + "a volume: no node has its driver " + driver)

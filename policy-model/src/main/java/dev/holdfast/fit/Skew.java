@@ -10,12 +10,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** A pod's topologySpreadConstraints (kube-scheduler, filter of the plug-in PodTopologySpread). */
+/**
+ * Checks a pod's topologySpreadConstraints, as the filter of <a
+ * href="https://github.com/kubernetes/kubernetes/blob/v1.37.2/pkg/scheduler/framework/plugins/podtopologyspread/filtering.go">PodTopologySpread</a>
+ * does.
+ */
 final class Skew {
     private Skew() {}
 
     /**
-     * The names of the nodes where the pod keeps all of them.
+     * Returns the names of the nodes where the pod meets all its constraints.
      *
      * @param others the other pods on the nodes
      */

@@ -25,29 +25,37 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether nodes can make and attach the volumes of one pod, as far as {@link ListedFacts} tell
- * (kube-scheduler, filters of VolumeBinding, VolumeZone and NodeVolumeLimits).
+ * Checks whether a node can provision and attach the volumes of one pod, as kube-scheduler's <a
+ * href="https://kubernetes.io/docs/reference/scheduling/config/#scheduling-plugins">plugins</a>
+ * VolumeBinding, VolumeZone and NodeVolumeLimits do. It needs free PersistentVolumes,
+ * CSIStorageCapacities and CSINodes, which a dump of a cluster may lack. So it has three results:
+ *
+ * <ul>
+ *   <li>{@link #obstacle}: what certainly keeps the pod from a node.
+ *   <li>{@link #unchecked}: what may keep it Pending, and cannot be decided.
+ *   <li>{@link #assumed}: what is taken to be fine, since nothing speaks against it.
+ * </ul>
  */
 final class VolumeRoom {
     private final ClusterView view;
     private final ListedFacts facts;
     private final Neighbours neighbours;
     private final PodState pod;
-    private final List<NewClaim> wanted;
+    private final List<NewClaim> unboundClaims;
 
-    /** What the pods have taken that were placed before. */
+    /** The free PersistentVolumes that the dry run has already given to other pods. */
     private final Set<FreeVolume> taken = new HashSet<>();
 
     private final Map<Capacity, Long> used = new HashMap<>();
 
-    /** A claim whose volume is chosen or made once its pod has a node. */
-    private record NewClaim(ClaimState claim, StorageClassState made) {
+    /** An unbound claim of a {@code WaitForFirstConsumer} StorageClass. */
+    private record NewClaim(ClaimState claim, StorageClassState storageClass) {
         long size() {
             return claim.request().size();
         }
 
         boolean needsFreeVolume() {
-            return made.provisioner().equals(StorageClassState.NO_PROVISIONER);
+            return storageClass.provisioner().equals(StorageClassState.NO_PROVISIONER);
         }
     }
 
@@ -56,9 +64,9 @@ final class VolumeRoom {
         this.facts = view.listed();
         this.neighbours = neighbours;
         this.pod = pod;
-        this.wanted = newClaims(pod);
-        if (wanted.stream().anyMatch(this::isKnown)) {
-            Set<NewClaim> counted = new HashSet<>(wanted);
+        this.unboundClaims = newClaims(pod);
+        if (unboundClaims.stream().anyMatch(this::isKnown)) {
+            Set<NewClaim> counted = new HashSet<>(unboundClaims);
             for (PlacedPod other :
                     neighbours.arrived(pod).stream()
                             .sorted(Comparator.comparing(it -> it.pod().key()))
@@ -84,8 +92,8 @@ final class VolumeRoom {
                         claim
                                 .storageClass()
                                 .map(view::storageClass)
-                                .filter(made -> !made.immediate())
-                                .map(made -> new NewClaim(claim, made))
+                                .filter(storageClass -> !storageClass.immediate())
+                                .map(storageClass -> new NewClaim(claim, storageClass))
                                 .stream())
                 .sorted(Comparator.comparingLong(NewClaim::size))
                 .toList();
@@ -102,31 +110,32 @@ final class VolumeRoom {
     }
 
     /**
-     * A provisioner of static volumes may still make one, unless kube-scheduler has already found
-     * none.
+     * Whether it can be decided on which nodes a claim gets its volume. A provisioned volume needs
+     * CSIStorageCapacities for that, and a static one needs free PersistentVolumes. If none is
+     * free, one may be about to be created, so the lack counts only once the pod is unschedulable.
      */
     private boolean isKnown(NewClaim claim) {
         return claim.needsFreeVolume()
-                ? facts.about(FreeVolume.class, claim.made.name()).findAny().isPresent()
+                ? facts.about(FreeVolume.class, claim.storageClass.name()).findAny().isPresent()
                         || (facts.has(ListedFact.Listing.class) && !pod.unschedulable().isEmpty())
                 : isTracked(claim) && claim.size() > 0 && facts.has(Capacity.class);
     }
 
     private boolean isTracked(NewClaim claim) {
-        return facts.about(ListedFact.TrackedDriver.class, claim.made.provisioner())
+        return facts.about(ListedFact.TrackedDriver.class, claim.storageClass.provisioner())
                 .findAny()
                 .isPresent();
     }
 
-    private Optional<FreeVolume> free(NewClaim wish, NodeState node, Set<FreeVolume> own) {
-        ClaimState claim = wish.claim;
+    private Optional<FreeVolume> free(NewClaim unbound, NodeState node, Set<FreeVolume> own) {
+        ClaimState claim = unbound.claim;
         String reserved =
-                facts.about(FreeVolume.class, wish.made.name())
+                facts.about(FreeVolume.class, unbound.storageClass.name())
                         .map(FreeVolume::reservedFor)
                         .filter(claim.key()::equals)
                         .findAny()
                         .orElse("");
-        return facts.about(FreeVolume.class, wish.made.name())
+        return facts.about(FreeVolume.class, unbound.storageClass.name())
                 .filter(volume ->
                         volume.reservedFor().equals(reserved)
                                 && volume.affinity().matches(node)
@@ -137,7 +146,7 @@ final class VolumeRoom {
     }
 
     private Optional<Capacity> capacity(NewClaim claim, NodeState node) {
-        return facts.about(Capacity.class, claim.made.name())
+        return facts.about(Capacity.class, claim.storageClass.name())
                 .filter(room ->
                         room.largest() >= claim.size()
                                 && room.nodes().matches(node.labels())
@@ -150,7 +159,7 @@ final class VolumeRoom {
             return Optional.of(Obstacle.of(Obstacle.Kind.Volume, ""));
         }
         Set<FreeVolume> own = new HashSet<>();
-        for (NewClaim claim : wanted) {
+        for (NewClaim claim : unboundClaims) {
             if (isKnown(claim)
                     && !free(claim, node, own).map(own::add).orElse(false)
                     && capacity(claim, node).isEmpty()) {
@@ -159,7 +168,7 @@ final class VolumeRoom {
                                 claim.needsFreeVolume()
                                         ? Obstacle.Kind.NoFreeVolume
                                         : Obstacle.Kind.StorageFull,
-                                claim.made.name()));
+                                claim.storageClass.name()));
             }
         }
         return facts.about(ListedFact.VolumeLimits.class, node.name())
@@ -186,57 +195,57 @@ final class VolumeRoom {
         if (own.isEmpty()) {
             return false;
         }
-        Set<String> there =
+        Set<String> attached =
                 neighbours.on(node, pod).stream()
                         .flatMap(other -> volumes(other.pod(), driver))
                         .collect(Collectors.toCollection(HashSet::new));
-        if (!there.addAll(own)) {
+        if (!attached.addAll(own)) {
             return false;
         }
         facts.attachedTo(node.name())
                 .filter(each -> each.driver().equals(driver))
-                .forEach(each -> there.add(each.volume()));
-        return there.size() > most;
+                .forEach(each -> attached.add(each.volume()));
+        return attached.size() > most;
     }
 
-    /** The key of a claim stands for a volume that is still to be made. */
+    /**
+     * Returns the names of a pod's volumes of one CSI driver. An unbound claim is represented by
+     * its key.
+     */
     private Stream<String> volumes(PodState of, String driver) {
         return claims(of)
                 .filter(claim -> UsableNodes.driver(view, claim).filter(driver::equals).isPresent())
                 .map(claim -> claim.volume().orElseGet(claim::key));
     }
 
-    /** What is known to matter, and cannot be told. */
+    /** Describes the conditions on the pod's volumes that the facts cannot decide. */
     Stream<String> unchecked() {
-        return Stream.concat(
-                pod.claims().stream()
-                        .filter(mount ->
-                                Optional.ofNullable(view.claim(pod.namespace(), mount.claim()))
-                                        .filter(claim ->
-                                                claim.volume().isEmpty()
-                                                        && claim.request().chooses())
-                                        .isPresent())
-                        .map(mount -> PodNeeds.choiceOf(mount.volume())),
-                wanted.stream()
-                        .filter(claim ->
-                                !isKnown(claim)
-                                        && (isTracked(claim)
-                                                || (claim.needsFreeVolume()
-                                                        && facts.has(ListedFact.Listing.class))))
-                        .map(claim ->
-                                "where StorageClass %s has room: %s"
-                                        .formatted(
-                                                claim.made.name(),
-                                                claim.needsFreeVolume()
-                                                        ? "it makes no volumes, and none is free"
-                                                        : "no CSIStorageCapacity tells it")));
+        List<String> unchecked = new ArrayList<>();
+        for (PodState.Mount mount : pod.claims()) {
+            @Nullable ClaimState claim = view.claim(pod.namespace(), mount.claim());
+            if (claim != null && claim.volume().isEmpty() && claim.request().chooses()) {
+                unchecked.add(PodNeeds.choiceOf(mount.volume()));
+            }
+        }
+        for (NewClaim claim : unboundClaims) {
+            boolean volumesListed = claim.needsFreeVolume() && facts.has(ListedFact.Listing.class);
+            if (!isKnown(claim) && (isTracked(claim) || volumesListed)) {
+                String why =
+                        claim.needsFreeVolume()
+                                ? "it makes no volumes, and none is free"
+                                : "no CSIStorageCapacity tells it";
+                unchecked.add(
+                        "where StorageClass " + claim.storageClass.name() + " has room: " + why);
+            }
+        }
+        return unchecked.stream();
     }
 
-    /** What the kinds that were not read would tell, as sentences. */
+    /** Returns what is assumed because some kinds of objects were not read, as sentences. */
     List<String> assumed() {
         List<String> assumed = new ArrayList<>();
         if (claims(pod).filter(claim -> claim.volume().isEmpty()).count()
-                > wanted.stream().filter(this::isKnown).count()) {
+                > unboundClaims.stream().filter(this::isKnown).count()) {
             assumed.add("The storage has room for new volumes on the chosen nodes.");
         }
         if (!facts.has(ListedFact.VolumeLimits.class)

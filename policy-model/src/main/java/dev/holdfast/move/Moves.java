@@ -196,7 +196,8 @@ public final class Moves {
         MoveAnswer answer = evicted(pod, from, allowed);
         if (answer instanceof Move move) {
             Comparator<String> best =
-                    (node, other) -> decision.compare(view.nodeId(other), view.nodeId(node));
+                    (node, other) ->
+                            decision.scorer().compare(view.nodeId(other), view.nodeId(node));
             return new Move(pod, move.from(), move.to().stream().sorted(best).toList());
         }
         return answer;
@@ -260,7 +261,7 @@ public final class Moves {
             @Nullable NodeState node = view.node(id);
             if (node != null
                     && !known.contains(node.name())
-                    && decision.refusal(id).isEmpty()
+                    && decision.objections().refusal(id).isEmpty()
                     && (node.equals(from) ? isOpen(next, node) : takes(next, node))) {
                 return true;
             }
@@ -269,7 +270,7 @@ public final class Moves {
     }
 
     private Optional<ReasonCode> refusal(PlacementDecision decision, NodeState node) {
-        return decision.refusal(view.nodeId(node.name()));
+        return decision.objections().refusal(view.nodeId(node.name()));
     }
 
     private boolean takes(PodState next, NodeState node) {

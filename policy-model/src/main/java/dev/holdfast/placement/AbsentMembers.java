@@ -16,14 +16,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Members that a StatefulSet is to make again, and whose claims say where they will run. Their
- * places must not be given away while their pods are gone.
+ * Finds the members that have no pod at the moment, but whose claims tie their next pod to a node
+ * or zone. Placement must not give that zone to another member before the StatefulSet recreates the
+ * pod.
  */
 public final class AbsentMembers {
     private AbsentMembers() {}
 
     /**
-     * Those of a pod's replica group, sorted by name.
+     * Returns the absent members of a pod's replica group, sorted by name.
      *
      * @param others the other members of the group that have pods
      */
@@ -39,21 +40,23 @@ public final class AbsentMembers {
         }
 
         Map<String, PodState> absent = new TreeMap<>();
-        for (ClaimState claim : unused(role.view(), pod.namespace())) {
+        for (ClaimState claim : unusedClaims(role.view(), pod.namespace())) {
             if (claim.hasPlace()) {
                 podFor(role.view(), claim.namespace(), claim.name())
-                        .filter(made -> !made.name().equals(pod.name()))
-                        .filter(made -> isAbsent(role.view().pod(made.namespace(), made.name())))
-                        .filter(made -> role.policy().selects(made) && role.members().matches(made))
-                        .filter(made -> role.members().groupsOf(made).contains(group))
-                        .ifPresent(made -> absent.put(made.name(), made));
+                        .filter(nextPod -> !nextPod.name().equals(pod.name()))
+                        .filter(nextPod ->
+                                isAbsent(role.view().pod(nextPod.namespace(), nextPod.name())))
+                        .filter(nextPod ->
+                                role.policy().selects(nextPod) && role.members().matches(nextPod))
+                        .filter(nextPod -> role.members().groupsOf(nextPod).contains(group))
+                        .ifPresent(nextPod -> absent.put(nextPod.name(), nextPod));
             }
         }
         return absent.values();
     }
 
-    /** A pod ends before it is deleted, and is no member from then on. */
-    private static List<ClaimState> unused(ClusterView view, String namespace) {
+    /** Returns the claims without a pod, and those whose pod has ended but is not deleted yet. */
+    private static List<ClaimState> unusedClaims(ClusterView view, String namespace) {
         List<ClaimState> claims = view.idleClaims(namespace);
         for (PodState ended : view.endedPods(namespace)) {
             ended.claims()
@@ -65,7 +68,9 @@ public final class AbsentMembers {
         return claims;
     }
 
-    /** Whether a StatefulSet will make a pod again beside a claim that holds its place. */
+    /**
+     * Whether a StatefulSet will recreate a pod, and its claim ties the new pod to the same nodes.
+     */
     static boolean returns(ClusterView view, PodState pod) {
         return lastingClaims(view, pod)
                 .anyMatch(claim -> podFor(view, pod.namespace(), claim).isPresent());
@@ -83,7 +88,7 @@ public final class AbsentMembers {
         return pod == null || pod.finished();
     }
 
-    /** The pod that a StatefulSet is to have for a claim, as it would make it. */
+    /** Returns the pod that a StatefulSet would create for a claim, if it wants that ordinal. */
     public static Optional<PodState> podFor(ClusterView view, String namespace, String claim) {
         return ClaimOwner.of(view, namespace, claim)
                 .filter(ClaimOwner::isWanted)

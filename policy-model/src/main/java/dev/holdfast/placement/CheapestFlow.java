@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.SequencedSet;
 
 /**
- * A flow of the least cost, which grows by one unit at a time along a shortest path. For one
- * thread.
+ * Solves a minimum-cost flow problem by successive shortest paths: each call of {@link #send}
+ * routes one more unit to the sink, and may reroute earlier units. For one thread.
  */
 final class CheapestFlow {
     /** The vertex where all units end. */
@@ -17,19 +17,21 @@ final class CheapestFlow {
     /** By vertex, the edges from it and to it. */
     private final List<List<Edge>> edges = new ArrayList<>(List.of(new ArrayList<>()));
 
-    /** An edge without a limit. Each unit on it costs {@code step} more than the one before. */
+    /**
+     * An edge without a limit. Each unit on it costs {@code costIncrease} more than the one before.
+     */
     static final class Edge {
         private final int from;
         private final int to;
-        private final long first;
-        private final long step;
+        private final long firstCost;
+        private final long costIncrease;
         private int units;
 
-        private Edge(int from, int to, long first, long step) {
+        private Edge(int from, int to, long firstCost, long costIncrease) {
             this.from = from;
             this.to = to;
-            this.first = first;
-            this.step = step;
+            this.firstCost = firstCost;
+            this.costIncrease = costIncrease;
         }
 
         int units() {
@@ -42,7 +44,9 @@ final class CheapestFlow {
 
         /** Against its direction, a unit is taken back. */
         private long costFrom(int vertex) {
-            return vertex == from ? first + step * units : -first - step * (units - 1);
+            return vertex == from
+                    ? firstCost + costIncrease * units
+                    : -firstCost - costIncrease * (units - 1);
         }
     }
 
@@ -52,8 +56,8 @@ final class CheapestFlow {
     }
 
     /** All edges must be there before the first unit is sent. */
-    Edge edge(int from, int to, long first, long step) {
-        Edge edge = new Edge(from, to, first, step);
+    Edge edge(int from, int to, long firstCost, long costIncrease) {
+        Edge edge = new Edge(from, to, firstCost, costIncrease);
         edges.get(from).add(edge);
         edges.get(to).add(edge);
         return edge;

@@ -25,9 +25,13 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Gives each waiting pod of a group one of its copies, or else a zone. The pods are as evenly over
- * nodes and zones as can be, and then most are beside a copy. Ties are broken by names and ordinals
- * alone, so the result stays the same while some of the pods get their nodes. For one thread.
+ * Plans the nodes of several pending pods together, so that the first pod does not take the only
+ * copy that a later pod could use. Spreading over nodes and zones comes first, and then as many
+ * pods as possible get a node with a copy of their volumes.
+ *
+ * <p>This is a minimum-cost flow: each pod is a unit that flows over a node and its zone. Only
+ * names and ordinals break ties, so the plan stays the same while the pods are bound one by one.
+ * For one thread.
  */
 final class CopyAssignment {
     // Each cost outweighs all that the following ones add up to.
@@ -36,16 +40,22 @@ final class CopyAssignment {
     private static final long NO_COPY = 1L << 34;
     private static final long OTHER_ZONE = 1L << 27;
     private static final long EARLIER_POD = 1L << 18;
-    private static final int LOTS = 1 << 12;
+    private static final int TIE_BREAKS = 1 << 12;
 
-    /** Pods with a greater ordinal have the same claim to a copy. */
-    private static final int LAST_TURN = 255;
+    /**
+     * A pod with a lower ordinal gets a contested copy first. Ordinals above this one count as
+     * equal.
+     */
+    private static final int MAX_ORDINAL = 255;
 
     private final ClusterView view;
     private final NodeSites sites;
     private final List<Integer> placed;
 
-    /** By zone, enough nodes for all pods. They stand for any node there. */
+    /**
+     * A sample of each zone's nodes, large enough for all pods. It is for the pods that get no
+     * copy.
+     */
     private final Map<Integer, Set<Integer>> candidates = new TreeMap<>();
 
     private final List<Choices> pods;
@@ -53,7 +63,10 @@ final class CopyAssignment {
     /** A pod without a node. */
     record Waiting(PodState pod, CurrentCopies copies) {}
 
-    /** The nodes with its copies that take a pod, and the zones where it can run without one. */
+    /**
+     * A pod's options: the feasible nodes with its copies, and the zones where it can run without a
+     * copy.
+     */
     private record Choices(Waiting of, List<Integer> copies, List<Integer> zones) {}
 
     /**
@@ -76,8 +89,8 @@ final class CopyAssignment {
                 addCandidates(each.pod, waiting.size());
             }
         }
-        NodeFit room = new NodeFit(view);
-        this.pods = waiting.stream().map(each -> choices(each, room)).toList();
+        NodeFit fit = new NodeFit(view);
+        this.pods = waiting.stream().map(each -> choices(each, fit)).toList();
     }
 
     private void addCandidates(PodState pod, int count) {
@@ -95,16 +108,17 @@ final class CopyAssignment {
         }
     }
 
-    private Choices choices(Waiting waiting, NodeFit room) {
+    private Choices choices(Waiting waiting, NodeFit fit) {
         PodState pod = waiting.pod;
-        // The extender does not read the requests of the pod in a call.
-        PodState sized = Objects.requireNonNullElse(view.pod(pod.namespace(), pod.name()), pod);
+        // Only the watched pod has its resource requests.
+        PodState withRequests =
+                Objects.requireNonNullElse(view.pod(pod.namespace(), pod.name()), pod);
         List<Integer> copies =
                 waiting.copies.common().stream()
                         .filter(id ->
                                 NodeFit.admits(view, pod, node(id))
                                         && !UsableNodes.lacksStorage(view, pod, node(id))
-                                        && room.hasRoom(sized, node(id)))
+                                        && fit.hasRoom(withRequests, node(id)))
                         .toList();
         List<Integer> zones = new ArrayList<>();
         candidates.forEach((zone, nodes) -> {
@@ -125,7 +139,8 @@ final class CopyAssignment {
     }
 
     /**
-     * For a pod that the others wait for: its copies that leave them most. Empty if all are equal.
+     * Returns those copies of the first pod that let most of the later pods run beside their own
+     * copies. It is empty if the choice makes no difference.
      */
     Set<Integer> leavingRoom() {
         Choices own = pods.getFirst();
@@ -150,7 +165,8 @@ final class CopyAssignment {
         private final Map<Integer, Integer> anywhereIn = new HashMap<>();
 
         /**
-         * By node, the edge with all of its pods, and the one with those that have no copy there.
+         * By node, the edge that all pods on that node flow over. {@code remoteOn} counts those
+         * without a copy there.
          */
         private final Map<Integer, CheapestFlow.Edge> onNode = new TreeMap<>();
 
@@ -182,15 +198,16 @@ final class CopyAssignment {
         }
 
         /**
-         * That of the first pod. The remote pods of a zone take its places in the order of their
-         * names.
+         * Returns the node of the first pod if it gets no copy. Such pods take a zone's nodes in
+         * the order of their names.
          */
         private int remoteNode(List<Source> sources, int zone) {
             long before =
                     sources.stream()
                             .filter(other ->
                                     other.name.compareTo(sources.getFirst().name) < 0
-                                            && used(other.zones).anyMatch(its -> its == zone))
+                                            && used(other.zones)
+                                                    .anyMatch(usedZone -> usedZone == zone))
                             .count();
             return remoteOn.entrySet().stream()
                     .filter(each -> sites.zone(each.getKey()) == zone)
@@ -216,17 +233,20 @@ final class CopyAssignment {
                         flow.edge(
                                 source.vertex,
                                 vertexOf(id),
-                                lot(pod, node(id).name().hashCode()),
+                                tieBreak(pod, node(id).name().hashCode()),
                                 0));
             }
-            int turn = pod.terminating() ? LAST_TURN : Math.min(pod.ordinal().orElse(0), LAST_TURN);
+            int order =
+                    pod.terminating()
+                            ? MAX_ORDINAL
+                            : Math.min(pod.ordinal().orElse(0), MAX_ORDINAL);
             for (int zone : choices.zones) {
                 boolean near = choices.of.copies.share(copy -> sites.zone(copy) == zone) > 0;
                 long cost =
                         NO_COPY
                                 + (near ? 0 : OTHER_ZONE)
-                                + EARLIER_POD * (LAST_TURN - turn)
-                                + lot(pod, zone);
+                                + EARLIER_POD * (MAX_ORDINAL - order)
+                                + tieBreak(pod, zone);
                 source.zones.put(
                         zone,
                         flow.edge(
@@ -238,9 +258,9 @@ final class CopyAssignment {
             return source;
         }
 
-        private static int lot(PodState pod, int place) {
+        private static int tieBreak(PodState pod, int place) {
             return new SplittableRandom(((long) pod.name().hashCode() << Integer.SIZE) + place)
-                    .nextInt(LOTS);
+                    .nextInt(TIE_BREAKS);
         }
 
         private int addAnywhere(int zone) {

@@ -9,11 +9,11 @@ import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
 /**
- * The copies that a pod would like to run beside.
+ * The nodes with copies of a pod's volumes, on which the pod would read its data locally.
  *
- * @param volumes of each volume that may have any, the ids of the Ready nodes with a current copy
- *     that stays
- * @param unknown the Ready node of each copy of those volumes that may be current, as just after a
+ * @param volumes for each replicated volume with a usable copy, the ids of the Ready nodes with a
+ *     current copy
+ * @param unknown the ids of the Ready nodes with a copy that may be current, as just after a
  *     restart
  */
 record CurrentCopies(List<List<Integer>> volumes, List<Integer> unknown) {
@@ -46,7 +46,7 @@ record CurrentCopies(List<List<Integer>> volumes, List<Integer> unknown) {
                 .toList();
     }
 
-    /** As {@link #share} for one node. Unknown copies count for less than one that is current. */
+    /** Returns the share of the volumes that have a copy on a node. An unknown copy counts half. */
     double shareOn(int node) {
         return share(copy -> copy == node) + (unknown.contains(node) ? 0.5 / volumes.size() : 0);
     }

@@ -7,16 +7,20 @@ import dev.holdfast.view.PolicyMembers;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/** A member that {@code holdfast drain} has evicted waits for the zone and the rack that it had. */
+/**
+ * Keeps a member that {@code holdfast drain} has evicted in its zone and rack, so that the drain
+ * does not change how the database is spread. A member that its database needs may start anywhere.
+ */
 final class DrainedMember {
     private DrainedMember() {}
 
     /**
-     * The cell that a pod must start in; empty when no drain holds it.
+     * Returns the cell (zone and rack) that a pod must start in, or empty if it may start in any.
      *
      * @param now seconds since the epoch
      */
-    static OptionalInt home(ClusterView view, PolicyMembers policy, PodState pod, long now) {
+    static OptionalInt requiredCell(
+            ClusterView view, PolicyMembers policy, PodState pod, long now) {
         Optional<NodeState> from = view.drainedFrom(pod, now);
         if (from.isEmpty() || from.get().isOutOfService() || !policy.enforces(pod)) {
             return OptionalInt.empty();

@@ -12,18 +12,27 @@ import java.util.List;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
-/** The rules that exclude nodes for one pod, whatever they would be worth. */
+/**
+ * The hard rules that make a node infeasible for a member, however well its goals would fare there:
+ * affinities, taints, missing labels or drivers, and a {@code Required} spread or locality.
+ *
+ * <p>A verdict is {@link #FEASIBLE}, or the number of a {@link ReasonCode}. A node class is a set
+ * of nodes with equal failure domains, taints and conditions, which is checked only once.
+ */
 final class Exclusions {
-    /** No rule excludes the node: it is a place, of some value. */
-    static final byte PLACE = 0;
+    /** The verdict on a node that no rule excludes. */
+    static final byte FEASIBLE = 0;
 
     private final ClusterView view;
     private final List<RoleValue> roles;
     private final BitSet lost;
     private final VolumeRules volumes;
 
-    /** The nodes that the pod's own affinity, and those of its volumes, match; null for all. */
-    private final @Nullable BitSet chosen;
+    /**
+     * The nodes that the pod's node affinity matches, or null for all. {@code attachable} is that
+     * for its volumes.
+     */
+    private final @Nullable BitSet selectedByPod;
 
     private final @Nullable BitSet attachable;
     private final byte[] ofClass;
@@ -35,21 +44,21 @@ final class Exclusions {
             BitSet lost,
             VolumeRules volumes,
             PodState pod,
-            OptionalInt home) {
+            OptionalInt requiredCell) {
         this.view = view;
         this.roles = roles;
         this.lost = lost;
         this.volumes = volumes;
-        this.chosen = nodes.matching(List.of(pod.constraints().affinity()));
+        this.selectedByPod = nodes.matching(List.of(pod.constraints().affinity()));
         this.attachable = nodes.matching(UsableNodes.volumeAffinities(view, pod));
         boolean groupKnown =
                 roles.stream().noneMatch(each -> each.role().members().groupsOf(pod).isEmpty());
         this.ofClass = new byte[nodes.classes().count()];
         for (int nodeClass = 0; nodeClass < ofClass.length; nodeClass++) {
             ofClass[nodeClass] = exclusionOf(nodeClass, nodes, pod, groupKnown);
-            if (ofClass[nodeClass] == PLACE
-                    && home.isPresent()
-                    && home.getAsInt() != nodes.classes().cell(nodeClass)) {
+            if (ofClass[nodeClass] == FEASIBLE
+                    && requiredCell.isPresent()
+                    && requiredCell.getAsInt() != nodes.classes().cell(nodeClass)) {
                 ofClass[nodeClass] = number(ReasonCode.DRAINED_ELSEWHERE);
             }
         }
@@ -66,23 +75,29 @@ final class Exclusions {
         if (nodes.lacksDriver(pod, nodeClass)) {
             return number(ReasonCode.STORAGE_DOWN);
         }
-        return groupKnown ? PLACE : number(ReasonCode.GROUP_UNKNOWN);
+        return groupKnown ? FEASIBLE : number(ReasonCode.GROUP_UNKNOWN);
     }
 
-    /** The nodes that affinities leave; null for all. */
+    /**
+     * Returns the nodes that both the pod's and its volumes' affinities match, or null for all
+     * nodes.
+     */
     @Nullable BitSet matched() {
-        if (chosen == null || attachable == null) {
-            return chosen == null ? attachable : chosen;
+        if (selectedByPod == null || attachable == null) {
+            return selectedByPod == null ? attachable : selectedByPod;
         }
-        BitSet both = (BitSet) chosen.clone();
+        BitSet both = (BitSet) selectedByPod.clone();
         both.and(attachable);
         return both;
     }
 
-    /** Nodes that may differ from their class: lost ones, and the smaller side of each affinity. */
+    /**
+     * Returns the nodes whose verdicts may differ from the rest of their class. For each affinity
+     * these are the matching or the other nodes, whichever are fewer.
+     */
     BitSet exceptions() {
         BitSet exceptions = (BitSet) lost.clone();
-        for (@Nullable BitSet matched : Arrays.asList(chosen, attachable)) {
+        for (@Nullable BitSet matched : Arrays.asList(selectedByPod, attachable)) {
             BitSet fewer = matched == null ? new BitSet() : (BitSet) matched.clone();
             if (fewer.cardinality() > view.nodeBound() / 2) {
                 fewer.flip(0, view.nodeBound());
@@ -92,13 +107,13 @@ final class Exclusions {
         return exceptions;
     }
 
-    /** What excludes a whole class of nodes: {@link #PLACE}, or the number of the reason. */
+    /** Returns the verdict that holds for all nodes of a class. */
     byte ofClass(int nodeClass) {
         return ofClass[nodeClass];
     }
 
     /**
-     * What excludes a node by itself: {@link #PLACE}, or the number of the reason.
+     * Returns the verdict on one node, without regard to the other members.
      *
      * @param nodeClass its class
      */
@@ -112,21 +127,24 @@ final class Exclusions {
         if (attachable != null && !attachable.get(node)) {
             return number(ReasonCode.VOLUME_ELSEWHERE);
         }
-        if (chosen != null && !chosen.get(node)) {
+        if (selectedByPod != null && !selectedByPod.get(node)) {
             return number(ReasonCode.NOT_FOR_POD);
         }
         return ofClass[nodeClass];
     }
 
-    /** What excludes a node and all that are alike; members that wait may keep their room. */
-    byte ofAlike(int node, boolean keepRoom) {
+    /**
+     * Returns the verdict that depends on copies and other members. With {@code countsPending},
+     * pending members that are tied to a zone count as there.
+     */
+    byte ofAlike(int node, boolean countsPending) {
         return volumes.isOutside(node)
                 ? number(ReasonCode.COPIES_OUTSIDE)
-                : ofRequired(node, keepRoom);
+                : ofRequired(node, countsPending);
     }
 
-    /** What a Required dataLocality or spread has against a node. */
-    byte ofRequired(int node, boolean keepRoom) {
+    /** Returns the verdict of a {@code Required} locality or spread on a node. */
+    byte ofRequired(int node, boolean countsPending) {
         @Nullable NodeState state = view.node(node);
         @Nullable ReasonCode reason = state == null ? null : volumes.refusal(state);
         if (reason != null) {
@@ -134,12 +152,12 @@ final class Exclusions {
         }
         for (RoleValue value : roles) {
             for (Failover.Cap cap : value.role().caps()) {
-                if (value.inSameValue(cap.domain(), node, keepRoom) >= cap.max()) {
+                if (value.inSameValue(cap.domain(), node, countsPending) >= cap.max()) {
                     return number(ReasonCode.SPREAD);
                 }
             }
         }
-        return PLACE;
+        return FEASIBLE;
     }
 
     static byte number(ReasonCode reason) {

@@ -26,9 +26,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Nodes that an autoscaler may add for a pod. They exist in one placement decision only, where they
- * are judged like nodes that are full. Goals and evictions never see them. "Zone" stands for a
- * value of the outermost domain.
+ * Makes up the nodes that an autoscaler may add in the zones that a policy lists. If such a node
+ * would be best, the member waits for it instead of crowding an existing zone.
+ *
+ * <p>These nodes exist in one placement decision only. "Zone" here means a value of the policy's
+ * outermost failure domain.
  */
 final class ExpectedNodes {
     private static final String REGION = "topology.kubernetes.io/region";
@@ -41,7 +43,7 @@ final class ExpectedNodes {
 
     private final Map<String, String> region = new HashMap<>();
 
-    /** Learns from one node of each class how nodes are labelled. */
+    /** Learns the labels of a new node from one node of each group of similar nodes. */
     ExpectedNodes(ClusterView view, PolicyMembers policy, PodState pod) {
         this.domains = policy.policy().spec().domains();
         this.pod = pod;
@@ -69,21 +71,21 @@ final class ExpectedNodes {
 
     /** The nodes for the listed zones that have no node, or none that the pod may use. */
     static List<NodeState> of(
-            ClusterView view, PolicyMembers policy, InitializedMember as, long now) {
+            ClusterView view, PolicyMembers policy, InitializedMember placed, long now) {
         List<String> listed = listed(policy);
         if (listed.isEmpty() || view.topology(policy.policy()).isUnlabelled(0)) {
             return List.of();
         }
-        PodState pod = as.member();
+        PodState pod = placed.member();
         Topology topology = view.topology(policy.policy());
         BitSet lost = PodNodes.lost(view, policy.policy(), now);
         PodNodes alive = new PodNodes(view, policy.policy(), lost, now);
-        BitSet closed = (BitSet) lost.clone();
-        for (int role : as.roles()) {
-            closeFullNodes(RoleContext.placing(view, policy, role, lost), alive, pod, closed);
+        BitSet unusable = (BitSet) lost.clone();
+        for (int role : placed.roles()) {
+            addFullNodes(RoleContext.placing(view, policy, role, lost), alive, pod, unusable);
         }
         Set<String> usable =
-                zones(topology, new PodNodes(view, policy.policy(), closed, now).cellsOf(pod));
+                zones(topology, new PodNodes(view, policy.policy(), unusable, now).cellsOf(pod));
         if (usable.containsAll(listed)) {
             return List.of();
         }
@@ -107,22 +109,22 @@ final class ExpectedNodes {
     }
 
     /** Adds the nodes that hold as many members as a Required spread over nodes allows. */
-    private static void closeFullNodes(
-            RoleContext role, PodNodes nodes, PodState pod, BitSet closed) {
+    private static void addFullNodes(
+            RoleContext role, PodNodes nodes, PodState pod, BitSet unusable) {
         for (Failover.Cap cap : role.caps()) {
             if (cap.domain() == role.topology().labelled()) {
                 OtherMembers.of(role, nodes, pod)
-                        .forEach(group -> closeFullNodes(group, cap.max(), closed));
+                        .forEach(group -> addFullNodes(group, cap.max(), unusable));
             }
         }
     }
 
-    private static void closeFullNodes(OtherMembers group, int most, BitSet closed) {
+    private static void addFullNodes(OtherMembers group, int maxPerNode, BitSet unusable) {
         Map<Integer, Integer> members = new HashMap<>();
         for (Placed other : group.placed()) {
             if (other.spot() instanceof Spot.OnNode(int node)
-                    && members.merge(node, 1, Integer::sum) >= most) {
-                closed.set(node);
+                    && members.merge(node, 1, Integer::sum) >= maxPerNode) {
+                unusable.set(node);
             }
         }
     }
@@ -140,7 +142,10 @@ final class ExpectedNodes {
                         .allMatch(each -> each.matches(node));
     }
 
-    /** Two nodes, so that members that wait for the same zone do not count as on one node. */
+    /**
+     * Makes up two nodes in a zone, so that two members that wait for it do not count as on one
+     * node.
+     */
     List<NodeState> in(String zone) {
         return List.of(node(zone, "1"), node(zone, "2"));
     }
@@ -149,29 +154,30 @@ final class ExpectedNodes {
      * A node with the labels that the pod asks for, as far as a new node in this zone can have
      * them.
      *
-     * @param which tells it from others of the zone
+     * @param suffix tells it from others of the zone
      */
-    NodeState node(String zone, String which) {
+    NodeState node(String zone, String suffix) {
         // No real node has a space in its name.
-        String name = "new " + zone + " " + which;
-        Map<String, String> given = new HashMap<>();
-        zoneKeys.forEach(key -> given.put(key, zone));
-        given.put(Domain.NODE.key(), name);
+        String name = "new " + zone + " " + suffix;
+        Map<String, String> fixedLabels = new HashMap<>();
+        zoneKeys.forEach(key -> fixedLabels.put(key, zone));
+        fixedLabels.put(Domain.NODE.key(), name);
         NodeAffinity affinity = pod.constraints().affinity();
         for (NodeAffinity.Term term : affinity.terms()) {
-            NodeState node = labelled(name, askedBy(term), given);
+            NodeState node = labelled(name, askedBy(term), fixedLabels);
             if (affinity.matches(node)) {
                 return node;
             }
         }
-        return labelled(name, Map.of(), given);
+        return labelled(name, Map.of(), fixedLabels);
     }
 
-    private NodeState labelled(String name, Map<String, String> asked, Map<String, String> given) {
+    private NodeState labelled(
+            String name, Map<String, String> wantedLabels, Map<String, String> fixedLabels) {
         Map<String, String> labels = new HashMap<>(region);
         domains.forEach(domain -> labels.put(domain.key(), "new node"));
-        labels.putAll(asked);
-        labels.putAll(given);
+        labels.putAll(wantedLabels);
+        labels.putAll(fixedLabels);
         return NodeState.ready(name, labels);
     }
 

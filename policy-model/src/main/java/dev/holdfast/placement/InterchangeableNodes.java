@@ -23,14 +23,23 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * Nodes that are worth the same to a pod: of one class, with the same of its replica groups on
- * them. Kinds are numbers; those of nodes with nothing on them are the numbers of their classes.
+ * Sorts nodes into kinds that are equally good for a member, so that a policy is evaluated once per
+ * kind instead of once per node. For example, on 1,000 equal nodes in three zones, the third member
+ * of an etcd has five kinds to choose from: the two nodes of the other members, and any other node
+ * of each zone.
+ *
+ * <p>Two nodes are of one kind if they have the same node class (failure domains, taints and
+ * conditions), and losing either would cost the database the same members and volumes. Kinds are
+ * numbers. A node that holds nothing of the database has the number of its class.
  */
 final class InterchangeableNodes {
     private final BitSet occupied = new BitSet();
 
-    /** What is on each occupied node. */
-    private final Map<Integer, List<Object>> there = new TreeMap<>();
+    /**
+     * By node id, what the database has on the node. The lists are only compared for equality, so a
+     * unique name in a list gives its node a kind of its own.
+     */
+    private final Map<Integer, List<Object>> contentsByNode = new TreeMap<>();
 
     /** The occupied nodes, ascending, and their kinds. */
     private final int[] nodes;
@@ -40,32 +49,34 @@ final class InterchangeableNodes {
 
     InterchangeableNodes(NodeClasses classes, List<RoleValue> roles, PodState pod) {
         for (RoleValue role : roles) {
-            boolean each = tellsCopiesApart(role.role());
+            boolean allCopiesMatter = everyCopyMatters(role.role());
             for (Placed other : role.others().placed()) {
                 List<DataVolume> data = DataVolume.allOf(role.role().view(), other.pod());
                 if (other.spot() instanceof Spot.OnNode(int node)) {
-                    add(node, Occupant.of(role.role(), role.others().group(), other, data));
+                    add(node, MemberTraits.of(role.role(), role.others().group(), other, data));
                     if (role.precedes(other.pod())) {
                         add(node, other.pod().name());
                     }
                 }
-                addCopies(role.role(), other.pod(), data, each);
+                addCopies(role.role(), other.pod(), data, allCopiesMatter);
             }
         }
         RoleContext first = roles.getFirst().role();
         addCopies(first, pod, DataVolume.allOf(first.view(), pod), true);
-        Map<Object, Integer> alike = new HashMap<>();
-        this.nodes = new int[there.size()];
-        this.kinds = new int[there.size()];
+        Map<Object, Integer> kindByContents = new HashMap<>();
+        this.nodes = new int[contentsByNode.size()];
+        this.kinds = new int[contentsByNode.size()];
         int at = 0;
-        for (Map.Entry<Integer, List<Object>> node : there.entrySet()) {
+        for (Map.Entry<Integer, List<Object>> node : contentsByNode.entrySet()) {
             nodes[at] = node.getKey();
             occupied.set(nodes[at]);
             node.getValue().add(classes.of(nodes[at]));
             kinds[at++] =
-                    classes.count() + alike.computeIfAbsent(node.getValue(), _ -> alike.size());
+                    classes.count()
+                            + kindByContents.computeIfAbsent(
+                                    node.getValue(), _ -> kindByContents.size());
         }
-        this.count = classes.count() + alike.size();
+        this.count = classes.count() + kindByContents.size();
     }
 
     /** How many kinds there are. */
@@ -84,52 +95,55 @@ final class InterchangeableNodes {
     }
 
     /**
-     * Whether it matters on which node the copy of another member is although its volume can spare
-     * one: where several values are lost at once, or members that restart need free nodes.
+     * Whether every node with a copy of another member's volume needs a kind of its own. Usually it
+     * does not: if the volume has a spare copy, it survives the loss of that node. The shortcut is
+     * not safe if the policy must survive several losses at once, or counts on a failover that a
+     * required spread limits.
      */
-    private static boolean tellsCopiesApart(RoleContext role) {
-        boolean apart = false;
+    private static boolean everyCopyMatters(RoleContext role) {
+        boolean matters = false;
         for (Goal goal : role.role().survive()) {
-            apart |=
+            matters |=
                     role.question(goal).size() > 1
                             || (goal.afterFailover() && !role.caps().isEmpty());
         }
-        return apart;
+        return matters;
     }
 
-    /** Nodes with a copy that matters are alike to no other. */
-    private void addCopies(RoleContext role, PodState of, List<DataVolume> volumes, boolean each) {
+    /** Gives each node with a copy that matters a kind of its own. */
+    private void addCopies(
+            RoleContext role, PodState of, List<DataVolume> volumes, boolean allCopiesMatter) {
         for (DataVolume data : volumes) {
             if (data.volume() != null
                     && data.volume().copies() instanceof Listed listed
-                    && (each || !canSpareOne(role, of, listed))) {
+                    && (allCopiesMatter || !canSpareOne(role, of, listed))) {
                 listed.copies().forEach(copy -> add(role.view().nodeId(copy.node()), copy.node()));
             }
         }
     }
 
     private static boolean canSpareOne(RoleContext role, PodState of, Listed listed) {
-        Volume promise = role.firstRole(of).volume();
+        Volume volumeRule = role.firstRole(of).volume();
         int alive = 0;
         for (Copy copy : listed.copies()) {
-            if (DataVolume.counts(promise, listed, copy)
+            if (DataVolume.counts(volumeRule, listed, copy)
                     && role.isAlive(role.view().nodeId(copy.node()))) {
                 alive++;
             }
         }
-        return alive > DataVolume.needed(promise, listed)
+        return alive > DataVolume.needed(volumeRule, listed)
                 && listed.serving().filter(node -> role.isAlive(role.view().nodeId(node))).count()
                         > 1;
     }
 
-    private void add(int node, Object what) {
+    private void add(int node, Object content) {
         if (node >= 0) {
-            there.computeIfAbsent(node, _ -> new ArrayList<>()).add(what);
+            contentsByNode.computeIfAbsent(node, _ -> new ArrayList<>()).add(content);
         }
     }
 
-    /** What of a member matters to others of its group that run on its node. */
-    private record Occupant(
+    /** The traits of a member that matter to another member on the same node. */
+    private record MemberTraits(
             String role,
             String group,
             int votes,
@@ -139,14 +153,15 @@ final class InterchangeableNodes {
             boolean terminating,
             boolean waits,
             SchedulingConstraints constraints) {
-        static Occupant of(RoleContext role, String group, Placed other, List<DataVolume> volumes) {
+        static MemberTraits of(
+                RoleContext role, String group, Placed other, List<DataVolume> volumes) {
             PodState member = other.pod();
             boolean local = true;
             for (DataVolume data : volumes) {
                 local &= data.volume() == null || role.view().matching(data.affinity()).length == 1;
             }
             Replication replication = role.role().replication();
-            return new Occupant(
+            return new MemberTraits(
                     role.role().name(),
                     group,
                     replication.votes(member.labels()),

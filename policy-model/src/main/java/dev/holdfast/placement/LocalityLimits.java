@@ -26,8 +26,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The nodes that a pod is refused without a policy's rule: by the label Required, and as Stork
- * would where the scheduler has an alias.
+ * Refuses nodes because of a pod's volumes, with or without a policy. With the label {@code
+ * holdfast.dev/locality=Required}, the pod needs a node with a current copy.
+ *
+ * <p>Where Holdfast stands in for the scheduler Stork, it keeps two of Stork's rules: no node
+ * without the storage system, and no start while a claim is being restored.
  */
 public final class LocalityLimits {
     private final ClusterView view;
@@ -36,7 +39,7 @@ public final class LocalityLimits {
     private final Optional<ClaimState> restoring;
     private final Set<String> withoutStorage;
 
-    /** Those of a pod as the view has the cluster. */
+    /** Finds the limits of a pod. */
     public LocalityLimits(ClusterView view, PodState pod) {
         this.view = view;
         this.pod = pod;
@@ -57,7 +60,7 @@ public final class LocalityLimits {
                         : Set.of();
     }
 
-    /** What a silent storage system last said refuses nothing. */
+    /** A stale answer of a storage system refuses no node. */
     private boolean surelyLacksStorage(NodeState node) {
         return UsableNodes.missingDriver(view, pod, node).isPresent()
                 || DataVolume.allOf(view, pod).stream()
@@ -68,7 +71,7 @@ public final class LocalityLimits {
                                         && node.lacksStorageOf(volume));
     }
 
-    /** Whether they refuse no node. */
+    /** Whether the pod has no limits, so that no node is refused. */
     public boolean isEmpty() {
         return required.isEmpty() && restoring.isEmpty() && withoutStorage.isEmpty();
     }
@@ -103,7 +106,7 @@ public final class LocalityLimits {
                 .findFirst();
     }
 
-    /** What the pod waits for if they leave it no node, as words that follow "waits". */
+    /** Says what the pod waits for if no node is left, as words that follow "waits". */
     public String awaited() {
         if (restoring.isPresent()) {
             return "until Stork has restored the claim " + restoring.get().name();
@@ -121,7 +124,7 @@ public final class LocalityLimits {
                         : "A copy is on " + Wording.names(copies));
     }
 
-    /** How that wait ends. */
+    /** Says what a person can do if no node is left. */
     public ToDo wayOut() {
         if (restoring.isPresent()) {
             return ToDo.of(

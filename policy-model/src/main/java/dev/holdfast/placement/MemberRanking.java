@@ -15,13 +15,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** What its replica group and its role's dataLocality add to the scores of a member. */
+/**
+ * Breaks ties between nodes that are equal for a member's goals: fewer other members nearby are
+ * better, and so is a copy of the member's volumes.
+ */
 final class MemberRanking {
 
     private MemberRanking() {}
 
-    /** The other members in a node's domains that are to be spread over. */
-    static NodeScore.Crowd crowd(List<RoleValue> roles, int node) {
+    /**
+     * Counts the other members on a node and in its zone or rack, for each spread that is only
+     * preferred.
+     */
+    static NodeScore.PeerCount peers(List<RoleValue> roles, int node) {
         int onNode = 0;
         int around = 0;
         for (RoleValue role : roles) {
@@ -30,7 +36,7 @@ final class MemberRanking {
                 int count =
                         spread.mode() == Spread.Mode.Required || domain < 0
                                 ? 0
-                                : role.crowd(domain, node);
+                                : role.peers(domain, node);
                 if (spread.domain().equals(Domain.NODE_NAME)) {
                     onNode += count;
                 } else {
@@ -38,27 +44,28 @@ final class MemberRanking {
                 }
             }
         }
-        return new NodeScore.Crowd(onNode, around);
+        return new NodeScore.PeerCount(onNode, around);
     }
 
     /**
-     * Empty if no copy attracts the member.
+     * Returns the preference for a member's copies, or empty if it has no copies to run beside.
      *
      * @param enforced whether the ledger keeps members apart that are scheduled together
      */
-    static Optional<Supplier<NodeRanking>> of(RoleValue first, PodState pod, boolean enforced) {
-        RoleContext role = first.role();
+    static Optional<Supplier<Peers.Ranking>> of(
+            RoleValue firstRole, PodState pod, boolean enforced) {
+        RoleContext role = firstRole.role();
         ClusterView view = role.view();
         if (copies(role, pod).isEmpty()) {
             return Optional.empty();
         }
-        OtherMembers others = first.others();
+        OtherMembers others = firstRole.others();
         List<Integer> placed = new ArrayList<>();
         Set<String> names = new HashSet<>();
         for (OtherMembers.Placed other : others.placed()) {
             names.add(other.pod().name());
             if (other.spot() instanceof OtherMembers.Spot.OnNode(int node)
-                    && !first.precedes(other.pod())) {
+                    && !firstRole.precedes(other.pod())) {
                 placed.add(node);
             }
         }
@@ -73,7 +80,7 @@ final class MemberRanking {
                                 !names.contains(other.name())
                                         && role.members().groupsOf(other).contains(others.group()),
                         member -> copies(role, member));
-        return Optional.of(new Once<>(() -> peers.ranking(List.of(), enforced)));
+        return Optional.of(new Lazy<>(() -> peers.ranking(List.of(), enforced)));
     }
 
     private static CurrentCopies copies(RoleContext context, PodState member) {

@@ -11,10 +11,11 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A pod that waits for Holdfast's kube-scheduler. Kubernetes says nothing about such a pod, and no
- * other scheduler takes it.
+ * Explains a pod that is Pending because Holdfast's kube-scheduler does not run. Kubernetes writes
+ * no event for such a pod, and no other scheduler takes it.
  *
- * @param certain whether the scheduler's Lease shows it. Otherwise only the pod does
+ * @param certain whether the scheduler's Lease has run out. Otherwise the only sign is that no
+ *     scheduler has tried the pod
  * @param enforced whether its replacement would get the same scheduler
  * @param alias whether its template names the scheduler
  */
@@ -23,7 +24,8 @@ public record MissingScheduler(PodState pod, boolean certain, boolean enforced, 
     private static final long PATIENCE_SECONDS = 10;
 
     /**
-     * Empty unless the pod waits for the scheduler {@link Schedulers#own}, and that seems missing.
+     * Returns the explanation if the pod waits for Holdfast's scheduler, and that seems to be
+     * missing.
      */
     public static Optional<MissingScheduler> of(
             ClusterView view, PodState pod, Schedulers schedulers, Instant now) {
@@ -53,7 +55,7 @@ public record MissingScheduler(PodState pod, boolean certain, boolean enforced, 
                                 data.claim() != null && data.claim().selectedNode().isPresent());
     }
 
-    /** For people, as a sentence. */
+    /** Describes the problem in a sentence. */
     public String text() {
         return "%s waits for its scheduler %s, which %s."
                 .formatted(
@@ -64,7 +66,7 @@ public record MissingScheduler(PodState pod, boolean certain, boolean enforced, 
                                 : "has not tried to place it and may not be running");
     }
 
-    /** The way out. It has no command where a deletion would lose the pod, or its data. */
+    /** Says what to do. It offers no deletion that would lose the pod or its data. */
     public ToDo toDo() {
         String start = "start Holdfast's pods, and check their container kube-scheduler";
         if (pod.labels().containsKey(WellKnown.VELERO_RESTORE)) {

@@ -14,11 +14,17 @@ import dev.holdfast.view.PolicyMembers;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A pending member that its database cannot work without does not wait for a better place. */
+/**
+ * Tells whether a database is down without a pending member. Such a member starts on the best node
+ * that is offered, and does not wait for a better one.
+ */
 final class NeededMember {
     private NeededMember() {}
 
-    /** A member that is still to get a disk waits, because the disk stays where it is made. */
+    /**
+     * Whether a member may start at once. A member with an unbound claim still waits, because its
+     * volume stays in the zone where it is made.
+     */
     static boolean skipsWait(ClusterView view, PolicyMembers policy, PodState pod) {
         return policy.policy().spec().maxWaitSeconds() != Long.MAX_VALUE
                 && pod.claims().stream()
@@ -30,7 +36,7 @@ final class NeededMember {
         return claim != null && claim.volume().isPresent();
     }
 
-    /** Whether one of its groups cannot be read or written without it. */
+    /** Whether one of a member's replica groups cannot be read or written without that member. */
     static boolean isNeeded(ClusterView view, PolicyMembers policy, PodState pod) {
         return policy.rolesOf(pod).stream()
                 .map(role -> RoleContext.disrupting(view, policy, role))
@@ -60,7 +66,10 @@ final class NeededMember {
                         without.result(Question.now(domains, operation)) == Result.FAIL);
     }
 
-    /** A member that starts will serve soon. One that was Ready and is no more may not. */
+    /**
+     * A member that is starting counts as serving. One that was Ready and has stopped being Ready
+     * does not.
+     */
     private static void add(GroupBuilder builder, RoleContext role, PodState member) {
         boolean starts = member.node().isPresent() && member.past() != PodState.Past.WAS_READY;
         builder.addNow(

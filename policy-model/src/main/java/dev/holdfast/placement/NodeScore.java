@@ -8,56 +8,67 @@ import java.util.EnumSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
+import java.util.function.IntPredicate;
 
 /**
- * How good a node is for a pod. Each part decides only where those before it are equal.
+ * How good a node is for a pod. Scores are compared by the policy's goals first, then by the number
+ * of peers nearby, then by the distance to the pod's copies.
  *
- * @param rank of the place's value among all places, above 0 and up to 1
- * @param margin what the goals have to spare
- * @param weight that of dataLocality. Above the default, a copy on the node can outweigh the crowd
+ * @param rank how well the goals fare here compared with other nodes: above 0, and 1 for the best
+ * @param margin how many copies the goals can spare, from -1 to 1
+ * @param weight the role's {@code dataLocality.weight}. Above the default, a local copy can
+ *     outweigh peers nearby
  */
-record NodeScore(double rank, int margin, Crowd crowd, Nearness near, int weight)
+record NodeScore(double rank, int margin, PeerCount peers, Nearness near, int weight)
         implements Comparable<NodeScore> {
 
-    /** Of a node where the pod must not or cannot run. */
-    static final NodeScore EXCLUDED = new NodeScore(0, 0, Crowd.NONE, Nearness.NONE, 0);
+    /** The score of a node where the pod must not or cannot run. */
+    static final NodeScore EXCLUDED = new NodeScore(0, 0, PeerCount.NONE, Nearness.NONE, 0);
 
-    /** Of a node of which nothing is to be said. */
+    /** The score of a feasible node before any preference is added. */
     static final NodeScore PLAIN =
-            new NodeScore(1, 0, Crowd.NONE, Nearness.NONE, DataLocality.DEFAULT.weight());
+            new NodeScore(1, 0, PeerCount.NONE, Nearness.NONE, DataLocality.DEFAULT.weight());
 
-    /** Of the node where a volume of the pod is in use. Beside it, no node gets a point. */
-    private static final NodeScore IN_USE = new NodeScore(2, 0, Crowd.NONE, Nearness.NONE, 0);
+    /**
+     * The score of the node where a volume of the pod is in use. All other nodes then get no
+     * points.
+     */
+    private static final NodeScore IN_USE = new NodeScore(2, 0, PeerCount.NONE, Nearness.NONE, 0);
 
     private static final int BEST = 10;
 
     /**
-     * The points by which the best nodes lead. With the extender's weight of 5 these are 150 of
-     * kube-scheduler's: more than a full node loses, and less than a pod's preferred affinity
-     * gives.
+     * The lead of the best nodes. With the extender's weight of 5, <a
+     * href="https://github.com/kubernetes/kubernetes/blob/v1.37.2/pkg/scheduler/schedule_one.go">kube-scheduler
+     * makes</a> 150 of its own points of that: more than a full node loses, and less than a
+     * preferred affinity gives.
      */
     private static final int LEAD = 3;
 
-    private static final Comparator<Crowd> EMPTIER =
-            Comparator.comparingInt(Crowd::onNode).thenComparingInt(Crowd::around).reversed();
+    private static final Comparator<PeerCount> FEWER_PEERS =
+            Comparator.comparingInt(PeerCount::onNode)
+                    .thenComparingInt(PeerCount::around)
+                    .reversed();
 
     private static final Comparator<NodeScore> ORDER =
             Comparator.comparingDouble(NodeScore::rank)
                     .thenComparingInt(NodeScore::margin)
                     .thenComparingDouble(NodeScore::weighed)
-                    .thenComparing(NodeScore::crowd, EMPTIER)
+                    .thenComparing(NodeScore::peers, FEWER_PEERS)
                     .thenComparingDouble(score -> score.near.onNode)
                     .thenComparingDouble(score -> score.near.inRack)
                     .thenComparingDouble(score -> score.near.inZone)
                     .thenComparing(score -> score.near.leavesRoom);
 
-    /** How many pods to stay apart from are on the node, and in the domains around it. */
-    record Crowd(int onNode, int around) {
-        static final Crowd NONE = new Crowd(0, 0);
+    /**
+     * How many pods that the pod should stay apart from are on the node, and in its zone or rack.
+     */
+    record PeerCount(int onNode, int around) {
+        static final PeerCount NONE = new PeerCount(0, 0);
     }
 
     /**
-     * The shares of a pod's volumes that have a current copy so near, or nearer.
+     * The share of a pod's volumes with a current copy on the node, in its rack, and in its zone.
      *
      * @param leavesRoom whether most of the pods that follow can then be beside their own copies
      * @param onlyUnknown whether all copies on the node have an unknown state
@@ -68,7 +79,7 @@ record NodeScore(double rank, int margin, Crowd crowd, Nearness near, int weight
     }
 
     NodeScore {
-        crowd = weight == 100 ? Crowd.NONE : crowd;
+        peers = weight == 100 ? PeerCount.NONE : peers;
     }
 
     @Override
@@ -77,9 +88,9 @@ record NodeScore(double rank, int margin, Crowd crowd, Nearness near, int weight
     }
 
     /**
-     * This score of a node, for a pod whose volume is in use. A cordoned node is likely to be
-     * drained. The pods that share the volume then leave it together, and must rank the other nodes
-     * alike.
+     * Returns this score for a pod whose volume another pod uses: only that pod's node gets points.
+     * If that node is cordoned, both pods will probably leave it, so the other nodes keep their
+     * scores.
      */
     NodeScore given(VolumeInUse used, ClusterView view, int node) {
         if (node == view.nodeId(used.node().name())) {
@@ -91,19 +102,20 @@ record NodeScore(double rank, int margin, Crowd crowd, Nearness near, int weight
     private double weighed() {
         return weight <= DataLocality.DEFAULT.weight()
                 ? 0
-                : near.onNode * weight + (100.0 - weight) / (1 + crowd.onNode + crowd.around);
+                : near.onNode * weight + (100.0 - weight) / (1 + peers.onNode + peers.around);
     }
 
     /**
-     * Gives the nodes that are offered together their points for kube-scheduler, 0 to 10. The
-     * points follow the order among these nodes, so the smallest preference decides where no
-     * greater one does.
+     * Turns the scores of the offered nodes into kube-scheduler's points from 0 to 10. Only their
+     * order counts, so even the smallest preference shows. {@code refusedAt} tests the positions
+     * that get 0.
      */
-    static void points(NodeScore[] scores, byte[] into) {
+    static void points(NodeScore[] scores, IntPredicate refusedAt, byte[] into) {
         // Nodes that are alike share one object.
         IdentityHashMap<NodeScore, Byte> points = new IdentityHashMap<>();
-        for (NodeScore score : scores) {
-            points.put(score, (byte) 0);
+        for (int i = 0; i < scores.length; i++) {
+            scores[i] = refusedAt.test(i) ? EXCLUDED : scores[i];
+            points.put(scores[i], (byte) 0);
         }
         List<NodeScore> sorted =
                 points.keySet().stream()
@@ -126,7 +138,7 @@ record NodeScore(double rank, int margin, Crowd crowd, Nearness near, int weight
 
     private int leadOver(NodeScore other) {
         boolean onlyNearer =
-                rank == other.rank && margin == other.margin && crowd.equals(other.crowd);
+                rank == other.rank && margin == other.margin && peers.equals(other.peers);
         return onlyNearer ? Math.ceilDiv(LEAD * weight, DataLocality.DEFAULT.weight()) : LEAD;
     }
 
@@ -149,7 +161,7 @@ record NodeScore(double rank, int margin, Crowd crowd, Nearness near, int weight
         if (near.leavesRoom && !other.near.leavesRoom) {
             better.add(Preference.LEAVES_ROOM);
         }
-        if (EMPTIER.compare(crowd, other.crowd) > 0) {
+        if (FEWER_PEERS.compare(peers, other.peers) > 0) {
             better.add(Preference.APART);
         }
         if (other.rank == 0) {

@@ -12,8 +12,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The zone and the rack of each node, as numbers. Unlike a policy's topology it needs no declared
- * domain, and a node may lack either label.
+ * An index of each node's zone and rack, as numbers. It also works for pods without a policy, and
+ * for nodes that lack either label.
  */
 final class NodeSites {
 
@@ -26,7 +26,7 @@ final class NodeSites {
     private final List<NodeState> withoutStorage = new ArrayList<>();
 
     /**
-     * @param rack empty: any label that is called so
+     * @param rack the label for racks; empty to take any label whose name is {@code rack}
      */
     private record Keys(String zone, Optional<String> rack) {}
 
@@ -88,7 +88,7 @@ final class NodeSites {
         return zones[node];
     }
 
-    /** Zones are below this. */
+    /** Returns the number of zones. They are numbered from 0. */
     int zoneCount() {
         return zoneCount;
     }
@@ -101,7 +101,7 @@ final class NodeSites {
         return racks[node] != NONE && racks[node] == racks[other];
     }
 
-    /** Whether two nodes have the same labels, or lack the same. */
+    /** Whether two nodes have the same zone and rack. A missing label equals a missing label. */
     boolean areAlike(int node, int other) {
         return zones[node] == zones[other] && racks[node] == racks[other];
     }

@@ -20,30 +20,37 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the other members of a pod's replica group count while the pod is placed. Bound members are
- * up where they are, unless that node is lost. A pending one that can only be in one zone, or has
- * one copy, stands there, also while that zone has no node. All others wait.
+ * Where the other members of a replica group are taken to run while one member is placed.
  *
- * @param placed those with a place
- * @param waiting those without one
+ * <p>A bound member counts on its node, unless that node is lost. A pending member counts in a zone
+ * or on a node if its volumes or its affinity leave it no other choice.
+ *
+ * @param placed the members whose node or zone is known
+ * @param waiting the pending members that could still run in several zones
  */
 record OtherMembers(String group, List<Placed> placed, List<PodState> waiting) {
-    /** A place of another member. */
+    /** Where another member runs, or must run. */
     sealed interface Spot {
         /** A node of the view. */
         record OnNode(int node) implements Spot {}
 
-        /** Some node of a cell that no other member uses. */
+        /**
+         * Any free node of a cell, which is a combination of failure domains such as a zone and a
+         * rack.
+         */
         record InCell(int cell) implements Spot {}
 
         /** A zone without a node at the moment. */
         record InEmptyZone(String zone) implements Spot {}
     }
 
-    /** A member and its place, which it has or only waits for. */
+    /** A member with its location. With {@code waits}, it is still pending. */
     record Placed(PodState pod, Spot spot, boolean waits) {}
 
-    /** One for each group of the pod; one without members if its groups are unknown. */
+    /**
+     * Returns the other members for each replica group of the pod. If its groups are unknown, there
+     * is one empty group.
+     */
     static List<OtherMembers> of(RoleContext role, PodNodes nodes, PodState pod) {
         List<OtherMembers> all = new ArrayList<>();
         for (String group : role.members().groupsOf(pod)) {
@@ -85,7 +92,7 @@ record OtherMembers(String group, List<Placed> placed, List<PodState> waiting) {
         return found;
     }
 
-    /** Members that each have a volume of their own besides are still two copies. */
+    /** Two pods that share a volume are still two copies if each also has a volume of its own. */
     private static boolean haveSameData(PodState pod, PodState other) {
         List<String> own = pod.claims().stream().map(PodState.Mount::claim).toList();
         List<String> others = other.claims().stream().map(PodState.Mount::claim).toList();
@@ -94,7 +101,10 @@ record OtherMembers(String group, List<Placed> placed, List<PodState> waiting) {
                 || (pod.deployment().isPresent() && pod.deployment().equals(other.deployment()));
     }
 
-    /** The node that a member is on, or that is held for it; -1 for none and for a lost one. */
+    /**
+     * Returns the node that a member is bound to or nominated for, or -1 if it has none or that
+     * node is lost.
+     */
     private static int nodeOf(RoleContext role, PodState pod) {
         @Nullable NodeState node = pod.place().map(role.view()::node).orElse(null);
         // A nomination counts for nothing once the volumes are elsewhere.
@@ -106,7 +116,7 @@ record OtherMembers(String group, List<Placed> placed, List<PodState> waiting) {
         return role.isAlive(id) ? id : -1;
     }
 
-    /** Where a pending member stands; null if it is tied to no place. */
+    /** Returns the only zone or node where a pending member can run, or null if it has a choice. */
     static @Nullable Spot onlyPlace(
             RoleContext role, PodNodes nodes, PodState pod, Set<Integer> taken) {
         Topology topology = role.topology();
@@ -130,7 +140,7 @@ record OtherMembers(String group, List<Placed> placed, List<PodState> waiting) {
         return usable.length == 1 || !free ? new Spot.OnNode(usable[0]) : new Spot.InCell(cell);
     }
 
-    /** The node with the only current copy of a volume: a local volume has one. */
+    /** Returns the node with a member's only current copy, such as a local volume, or null. */
     private static @Nullable Spot onlyCopy(RoleContext role, PodState pod) {
         Set<Integer> copies = new HashSet<>();
         for (DataVolume data : DataVolume.allOf(role.view(), pod)) {
@@ -149,7 +159,9 @@ record OtherMembers(String group, List<Placed> placed, List<PodState> waiting) {
         return copies.size() == 1 ? new Spot.OnNode(copies.iterator().next()) : null;
     }
 
-    /** The members with a place that are in the same rack by their label. */
+    /**
+     * Returns the placed members that have the pod's rack label, such as that of a Cassandra rack.
+     */
     List<Placed> rackMates(Replication replication, PodState pod) {
         Optional<String> rack = replication.rackOf(pod.labels());
         return rack.isEmpty()

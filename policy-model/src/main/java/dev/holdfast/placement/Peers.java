@@ -9,16 +9,18 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The pods that one pod stays apart from: those of its replica group, or of its controller.
+ * The pods that one pod should stay apart from: the other members of its replica group, or the
+ * other pods of its controller. This class ranks the pod's nodes with them in mind.
  *
- * @param placed the nodes of those that have one
- * @param pending the others
- * @param belongs tests a pod that the StatefulSet has still to create
+ * @param placed the node ids of the peers that have a node
+ * @param pending the peers that have none
+ * @param belongs tests whether a pod that the StatefulSet has still to create is a peer
  */
 record Peers(
         ClusterView view,
@@ -28,54 +30,74 @@ record Peers(
         List<PodState> pending,
         Predicate<PodState> belongs,
         Function<PodState, CurrentCopies> copies) {
-    /** So many pods without a node share out their copies. */
-    private static final int MOST_TOGETHER = 64;
+    /** Limits the pods in one plan, if they are scheduled at the same time. */
+    private static final int MAX_CONCURRENT_PODS = 64;
 
-    /** So many are looked at for a pod that the others will see. */
-    private static final int MOST_AHEAD = 16;
+    /** Limits the pods in one plan, if they are scheduled one after the other. */
+    private static final int MAX_SEQUENTIAL_PODS = 16;
 
-    /** A pod that is so much older, and has found no node, is not about to start. */
+    /** An unschedulable peer that is this much older than the pod is not expected to start soon. */
     private static final long STUCK_SECONDS = 60;
 
-    private static final Comparator<PodState> IN_TURN =
+    private static final Comparator<PodState> BY_ORDINAL =
             Comparator.comparingInt((PodState each) -> each.ordinal().orElse(0))
                     .thenComparing(PodState::name);
 
-    /**
-     * Pods that are scheduled together may not see each other, so each takes the others as placed
-     * already. A pod that the others will see only prefers the copy that leaves them most.
-     *
-     * @param crowd those of {@link #placed} that the scores do not count yet
-     * @param ledger whether a ledger keeps pods apart that are scheduled together
-     */
-    NodeRanking ranking(List<Integer> crowd, boolean ledger) {
-        CurrentCopies own = copies.apply(pod);
-        List<PodState> unplaced =
-                Stream.concat(pending.stream().filter(this::mayStart), toCome())
-                        .sorted(IN_TURN)
-                        .toList();
-        if (unplaced.isEmpty() || own.isEmpty()) {
-            return new NodeRanking(sites, own, crowd, Set.of());
+    /** What one step of a {@link CopyAssignment} costs, in the unit of {@link WorkLimit}. */
+    private static final int WORK_PER_STEP = 100;
+
+    /** A ranking that is computed on first use, with an estimate of the work that this takes. */
+    record Ranking(long work, Supplier<NodeRanking> result) {
+        NodeRanking nodes() {
+            return result.get();
         }
-        boolean together = !ledger && !unplaced.stream().allMatch(this::comesAfterIt);
-        CopyAssignment assignment =
-                new CopyAssignment(
-                        view,
-                        sites,
-                        placed,
-                        Stream.concat(Stream.of(pod), unplaced.stream())
-                                .map(each -> new CopyAssignment.Waiting(each, copies.apply(each)))
-                                .filter(each -> !each.copies().isEmpty())
-                                .limit(together ? MOST_TOGETHER : MOST_AHEAD)
-                                .toList());
-        if (!together) {
-            return new NodeRanking(sites, own, crowd, assignment.leavingRoom());
+    }
+
+    /**
+     * Ranks the nodes by a plan for the pod and its pending peers. Peers that are scheduled at the
+     * same time cannot see each other's nodes, so each counts the others where the plan puts them.
+     * Otherwise the pod only prefers the copy that is least in their way.
+     *
+     * @param peerNodes the nodes of the placed peers that the caller's scores do not count yet
+     * @param hasLedger whether the guard's ledger lets each pod see the nodes of the earlier ones
+     */
+    Ranking ranking(List<Integer> peerNodes, boolean hasLedger) {
+        CurrentCopies ownCopies = copies.apply(pod);
+        List<PodState> unplaced =
+                Stream.concat(pending.stream().filter(this::mayStart), futurePods())
+                        .sorted(BY_ORDINAL)
+                        .toList();
+        if (unplaced.isEmpty() || ownCopies.isEmpty()) {
+            return new Ranking(
+                    0, new Lazy<>(() -> new NodeRanking(sites, ownCopies, peerNodes, Set.of())));
+        }
+        boolean concurrent = !hasLedger && !unplaced.stream().allMatch(this::isCreatedLater);
+        List<CopyAssignment.Waiting> waiting =
+                Stream.concat(Stream.of(pod), unplaced.stream())
+                        .map(each -> new CopyAssignment.Waiting(each, copies.apply(each)))
+                        .filter(each -> !each.copies().isEmpty())
+                        .limit(concurrent ? MAX_CONCURRENT_PODS : MAX_SEQUENTIAL_PODS)
+                        .toList();
+        // Each pod searches a network that has an edge and a node for each pod and zone.
+        long steps = 2L * waiting.size() * waiting.size() * Math.max(1, sites.zoneCount());
+        long searches = concurrent ? 1 : ownCopies.common().size();
+        return new Ranking(
+                WORK_PER_STEP * steps * searches,
+                new Lazy<>(() -> assignCopies(waiting, peerNodes, concurrent)));
+    }
+
+    private NodeRanking assignCopies(
+            List<CopyAssignment.Waiting> waiting, List<Integer> peerNodes, boolean concurrent) {
+        CurrentCopies ownCopies = waiting.getFirst().copies();
+        CopyAssignment assignment = new CopyAssignment(view, sites, placed, waiting);
+        if (!concurrent) {
+            return new NodeRanking(sites, ownCopies, peerNodes, assignment.leavingRoom());
         }
         CopyAssignment.Result best = assignment.best();
         return new NodeRanking(
                 sites,
-                own,
-                Stream.concat(crowd.stream(), best.others().stream()).toList(),
+                ownCopies,
+                Stream.concat(peerNodes.stream(), best.others().stream()).toList(),
                 best.copy().map(Set::of).orElse(Set.of()));
     }
 
@@ -86,11 +108,11 @@ record Peers(
         return other.isPending() && !other.isParked() && !other.needs().isGated() && !stuck;
     }
 
-    /** An ordered set creates a pod when those before it are Ready. Only a plan has it sooner. */
-    private boolean comesAfterIt(PodState other) {
+    /** Whether an OrderedReady StatefulSet will create a peer only once this pod is Ready. */
+    private boolean isCreatedLater(PodState other) {
         return statefulSet().filter(set -> !set.parallel() && set.owns(other)).isPresent()
                 && other.created() == 0
-                && (other.terminating() || IN_TURN.compare(other, pod) > 0);
+                && (other.terminating() || BY_ORDINAL.compare(other, pod) > 0);
     }
 
     private Optional<StatefulSetState> statefulSet() {
@@ -99,21 +121,21 @@ record Peers(
                 .filter(set -> set.owns(pod));
     }
 
-    /** The first of the other pods that its StatefulSet has still to create, or to recreate. */
-    private Stream<PodState> toCome() {
+    /** Returns the peers that the StatefulSet has still to create or recreate. */
+    private Stream<PodState> futurePods() {
         return statefulSet().stream()
                 .flatMap(set ->
                         IntStream.range(0, set.replicas())
-                                .mapToObj(index -> toCome(set, index))
+                                .mapToObj(index -> futurePods(set, index))
                                 .flatMap(Optional::stream)
-                                .limit(MOST_TOGETHER))
+                                .limit(MAX_CONCURRENT_PODS))
                 .filter(other ->
                         !other.name().equals(pod.name())
                                 && !StatefulSetState.parks(view, other)
                                 && belongs.test(other));
     }
 
-    private Optional<PodState> toCome(StatefulSetState set, int index) {
+    private Optional<PodState> futurePods(StatefulSetState set, int index) {
         @Nullable PodState old =
                 view.pod(pod.namespace(), set.name() + "-" + (set.firstOrdinal() + index));
         return old == null || old.terminating()

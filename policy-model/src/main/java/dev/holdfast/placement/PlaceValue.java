@@ -7,22 +7,24 @@ import java.util.List;
 import java.util.function.ToIntFunction;
 
 /**
- * What a place is worth: how the policy's goals stand with the pod there and the rest of its
- * replica groups running. Compared in this order: whether its rack stays together, each goal in the
- * policy's order (hold before unknown before fail), what is missing for each goal, whether its rack
- * is there, the shortfall of each goal.
+ * How a policy's goals would stand with a member on one node, and the rest of its replica groups
+ * running. A greater value is a better node.
  *
- * @param split the members of its rack are elsewhere and cannot follow
- * @param away all members of its rack are elsewhere
+ * <p>Values are compared in this order: the member's rack is not split; each goal holds, is unknown
+ * or fails; fewer copies are missing for each goal; the other members of the rack are here; each
+ * goal's shortfall is smaller.
+ *
+ * @param split the members with the pod's rack label are in another zone, and cannot follow it
+ * @param away all members with the pod's rack label are in another zone
  */
 record PlaceValue(boolean split, List<GoalValue> goals, boolean away)
         implements Comparable<PlaceValue> {
     /**
-     * One goal.
+     * The result of one goal, such as "survive the loss of one zone".
      *
-     * @param margin units to spare; 0 when unknown
-     * @param shortfall only where the policy moves members back: a member that is moved must not
-     *     return to a place of the same margin
+     * @param margin how many copies can be spared; negative if copies are missing, and 0 if unknown
+     * @param shortfall a finer measure of a failing goal, only with {@code moveBack}. It keeps a
+     *     moved member from returning to an equally bad node
      */
     record GoalValue(Goal goal, Result result, int margin, Shortfall shortfall) {
         int rank() {
@@ -60,7 +62,7 @@ record PlaceValue(boolean split, List<GoalValue> goals, boolean away)
         return order;
     }
 
-    /** Whether no place can keep more. */
+    /** Whether all goals hold, and the rack is not split. */
     boolean keepsAll() {
         return !split && goals.stream().allMatch(goal -> goal.result == Result.HOLD);
     }
@@ -74,7 +76,7 @@ record PlaceValue(boolean split, List<GoalValue> goals, boolean away)
         return least;
     }
 
-    /** What this better place keeps that another does not, for people. */
+    /** Says what this node is better at than another, as words that follow the node's name. */
     String advantageOver(PlaceValue worse) {
         if (worse.split && !split) {
             return "keeps the members of the rack together";

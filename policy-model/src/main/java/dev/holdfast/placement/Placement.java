@@ -12,114 +12,123 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 
-/** Where a pod may run: the policies' answer for every node. */
+/**
+ * Decides where a pod may run, and which nodes are best for it. The extender, the guard and the dry
+ * run all ask here, so they agree.
+ */
 public final class Placement {
-    /** Members looked at for a policy before no more places are judged: some tenths of a second. */
-    static final long MOST_WORK = 20_000_000;
-
-    /** The same for some milliseconds. */
-    private static final long LITTLE_WORK = MOST_WORK / 100;
-
     private Placement() {}
 
-    private record MemoKey(PodState pod, long second, long mostWork) {}
+    /**
+     * The view remembers the last decision, because filter and prioritize ask about the same pod.
+     */
+    private record MemoKey(PodState pod, long second, WorkLimit limit) {}
 
     /**
-     * What the policies say about every node for a pod. Asked again about the same pod, view and
-     * second, it is the same decision; several threads may ask it.
+     * Decides about all nodes for a pod.
      *
      * @param pod the pod to be placed, which may be newer than the view
-     * @param now compared with the pod's age and the time since when nodes are NotReady
+     * @param now is compared with the pod's age, and with the time since when nodes are NotReady
      */
     public static PlacementDecision decide(ClusterView view, PodState pod, Instant now) {
-        return chosen(remembered(view, new MemoKey(pod, now.getEpochSecond(), MOST_WORK)));
-    }
-
-    /** The same as if the pod had still to wait, however old or needed it is. */
-    public static PlacementDecision beforeWait(ClusterView view, PodState pod, Instant now) {
-        return chosen(waiting(view, pod, now));
+        return decide(WorkLimit.FULL, view, pod, now).orElseThrow();
     }
 
     /**
-     * As {@link #beforeWait}, but a policy that is only assumed speaks also where locality is on.
-     * For advice.
+     * Decides about all nodes for a pod, or returns empty if that needs more work than the limit
+     * allows. Scores are computed on demand, so check {@link NodeScorer#work} before you ask for
+     * them.
      */
-    public static PlacementDecision byPolicies(ClusterView view, PodState pod, Instant now) {
-        PolicyDecisions decided = waiting(view, pod, now);
-        return decided.applies() ? decided : chosen(decided);
+    public static Optional<PlacementDecision> decide(
+            WorkLimit limit, ClusterView view, PodState pod, Instant now) {
+        PolicyDecisions policies = askPolicies(limit, view, pod, now);
+        return limit.allows(policies.workDone())
+                ? Optional.of(withLocality(policies))
+                : Optional.empty();
     }
 
-    private static PolicyDecisions waiting(ClusterView view, PodState pod, Instant now) {
-        return new PolicyDecisions(
-                view,
-                pod,
-                remembered(view, new MemoKey(pod, now.getEpochSecond(), MOST_WORK)).policies(),
-                () -> false);
+    /** Decides as if the pod were new, so that it still waits for one of the best nodes. */
+    public static PlacementDecision beforeWait(ClusterView view, PodState pod, Instant now) {
+        return withLocality(askPolicies(WorkLimit.FULL, view, pod, now).beforeWait());
+    }
+
+    /**
+     * Decides for advice what is good for a new pod's database. Unlike in the extender, a policy
+     * that a preset only suggests comes before locality.
+     */
+    public static PlacementDecision byPolicies(ClusterView view, PodState pod, Instant now) {
+        PolicyDecisions policies = askPolicies(WorkLimit.FULL, view, pod, now).beforeWait();
+        return policies.isOfPolicy() ? policies.asDecision() : withLocality(policies);
     }
 
     /** Whether the pod takes the best node that is offered, and waits for no better one. */
     public static boolean hasWaited(ClusterView view, PodState pod, Instant now) {
-        return remembered(view, new MemoKey(pod, now.getEpochSecond(), MOST_WORK)).waited();
+        return askPolicies(WorkLimit.FULL, view, pod, now).waited();
     }
 
-    /**
-     * The same as {@link #decide} for a thread that others wait for; empty if it takes more than
-     * milliseconds.
-     */
-    public static Optional<PlacementDecision> ifQuick(ClusterView view, PodState pod, Instant now) {
-        var decision = remembered(view, new MemoKey(pod, now.getEpochSecond(), LITTLE_WORK));
-        boolean whole = decision.policies().stream().allMatch(one -> one.work() <= LITTLE_WORK);
-        return whole ? Optional.of(chosen(decision)) : Optional.empty();
-    }
-
-    /** As {@link PlacementDecision#dataNodes}, without the work of a decision. */
+    /** Returns the {@link NodeScorer#dataNodes} of a member, without the work of a decision. */
     public static int[] dataNodes(ClusterView view, PodState pod) {
         for (PolicyMembers policy : view.policies(pod.namespace())) {
-            InitializedMember as = placedAs(view, policy, pod);
-            if (!as.roles().isEmpty()) {
+            InitializedMember placed = placedAs(view, policy, pod);
+            if (!placed.roles().isEmpty()) {
                 BitSet lost = new BitSet();
-                RoleContext first = RoleContext.placing(view, policy, as.roles().getFirst(), lost);
-                return new VolumeRules(first, as.member(), lost).dataNodes();
+                RoleContext first =
+                        RoleContext.placing(view, policy, placed.roles().getFirst(), lost);
+                return new VolumeRules(first, placed.member(), lost).dataNodes();
             }
         }
         return new int[0];
     }
 
-    /** Chooses the rules as the extender has them, for every caller. */
-    private static PlacementDecision chosen(PolicyDecisions decided) {
-        ClusterView view = decided.view();
-        PodState pod = decided.pod();
-        PlacementDecision scores =
-                decided.policies().stream().allMatch(PolicyPlacement::isAssumed)
-                                && PodLocality.of(view, pod) != DataLocality.Mode.Off
-                        ? new LocalityDecision(view, pod)
-                        : decided;
+    /** Scores a pod without a stored policy by its volumes, and adds the refusals of locality. */
+    private static PlacementDecision withLocality(PolicyDecisions policies) {
+        ClusterView view = policies.view();
+        PodState pod = policies.pod();
         LocalityLimits limits = new LocalityLimits(view, pod);
-        return limits.isEmpty() ? scores : new LimitedDecision(scores, limits);
+        boolean byVolumes =
+                policies.policies().stream().allMatch(PolicyPlacement::isOnlySuggested)
+                        && PodLocality.of(view, pod) != DataLocality.Mode.Off;
+        if (limits.isEmpty()) {
+            return byVolumes
+                    ? new PlacementDecision.ScoresOnly(
+                            new LocalityScorer(view, pod, _ -> false), PolicyDecisions.NONE)
+                    : policies.asDecision();
+        }
+        IntPredicate refused = node -> limits.refusal(node).isPresent();
+        return new PlacementDecision.ScoresAndRefusals(
+                byVolumes
+                        ? new LocalityScorer(view, pod, refused)
+                        : policies.withoutScoresFor(refused),
+                new LocalityFilter(limits, policies.enforced() ? policies : PolicyDecisions.NONE));
     }
 
-    private static PolicyDecisions remembered(ClusterView view, MemoKey key) {
-        return view.remembered(PolicyDecisions.class, key, asked -> decided(view, asked));
+    private static PolicyDecisions askPolicies(
+            WorkLimit limit, ClusterView view, PodState pod, Instant now) {
+        return view.remembered(
+                PolicyDecisions.class,
+                new MemoKey(pod, now.getEpochSecond(), limit),
+                key -> evaluatePolicies(view, key));
     }
 
-    private static PolicyDecisions decided(ClusterView view, MemoKey asked) {
-        PodState pod = asked.pod;
+    private static PolicyDecisions evaluatePolicies(ClusterView view, MemoKey key) {
+        PodState pod = key.pod;
         List<PolicyPlacement> policies = new ArrayList<>();
         List<PolicyMembers> covering = new ArrayList<>();
         for (PolicyMembers policy : view.policies(pod.namespace())) {
-            InitializedMember as = placedAs(view, policy, pod);
-            if (!as.roles().isEmpty()) {
-                List<NodeState> expected = ExpectedNodes.of(view, policy, as, asked.second);
+            InitializedMember placed = placedAs(view, policy, pod);
+            if (!placed.roles().isEmpty()) {
+                List<NodeState> expected = ExpectedNodes.of(view, policy, placed, key.second);
                 policies.add(
                         new PolicyPlacement(
                                 view,
                                 expected,
                                 policy,
-                                as.roles(),
-                                as.member(),
-                                asked.second,
-                                asked.mostWork));
+                                placed.roles(),
+                                placed.member(),
+                                key.second,
+                                key.limit.units));
                 covering.add(policy);
             }
         }
@@ -127,27 +136,30 @@ public final class Placement {
                 view,
                 pod,
                 List.copyOf(policies),
-                new Once<>(() ->
-                        covering.stream().anyMatch(policy -> waitIsOver(view, policy, asked)))
-                        ::get);
+                new Lazy<>(() ->
+                        covering.stream().anyMatch(policy -> waitIsOver(view, policy, key)))
+                        ::get,
+                _ -> false);
     }
 
-    private static boolean waitIsOver(ClusterView view, PolicyMembers policy, MemoKey asked) {
-        long created = asked.pod.created();
-        return (created > 0 && asked.second - created > policy.policy().spec().maxWaitSeconds())
-                || NeededMember.skipsWait(view, policy, asked.pod);
+    private static boolean waitIsOver(ClusterView view, PolicyMembers policy, MemoKey key) {
+        long created = key.pod.created();
+        return (created > 0 && key.second - created > policy.policy().spec().maxWaitSeconds())
+                || NeededMember.skipsWait(view, policy, key.pod);
     }
 
-    /** By which rules of a policy a pod is placed; without roles if by none. */
+    /**
+     * Returns the roles whose rules place a pod. There are none if the policy does not cover it.
+     */
     static InitializedMember placedAs(ClusterView view, PolicyMembers policy, PodState pod) {
         List<Integer> roles = policy.rolesOf(pod);
-        InitializedMember as =
+        InitializedMember placed =
                 roles.isEmpty()
                         ? InitializedMember.of(view, policy, pod)
                         : new InitializedMember(pod, roles);
         List<Integer> enforced =
-                as.roles().stream().filter(role -> policy.enforcesAny(List.of(role))).toList();
+                placed.roles().stream().filter(role -> policy.enforcesAny(List.of(role))).toList();
         // A role that only warns must not decide what an enforced one refuses.
-        return enforced.isEmpty() ? as : new InitializedMember(as.member(), enforced);
+        return enforced.isEmpty() ? placed : new InitializedMember(placed.member(), enforced);
     }
 }

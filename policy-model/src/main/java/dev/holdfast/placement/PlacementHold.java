@@ -11,13 +11,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Holdfast keeps a pending member from nodes that kube-scheduler could give it.
+ * Says why Holdfast keeps a member Pending although kube-scheduler has a feasible node for it. The
+ * policy's status shows this.
  *
  * @param until when it lets the member go at the latest; empty if time alone does not end the hold
  */
 public record PlacementHold(PodState pod, Cause cause, Optional<Instant> until) {
-    /** Each costs a placement, and a new database has many pending members. */
-    private static final int MOST_PODS = 3;
+    /**
+     * Limits the pods that are looked at: each costs a decision, and a new database has many
+     * pending members.
+     */
+    private static final int MAX_PODS = 3;
 
     /** What the member waits for. */
     public enum Cause {
@@ -39,12 +43,12 @@ public record PlacementHold(PodState pod, Cause cause, Optional<Instant> until) 
                 .sorted(
                         Comparator.comparing((PodState pod) -> !pod.refused())
                                 .thenComparing(PodState::name))
-                .limit(MOST_PODS)
-                .flatMap(pod -> Placement.decide(view, pod, now).hold().stream())
+                .limit(MAX_PODS)
+                .flatMap(pod -> Placement.decide(view, pod, now).objections().hold().stream())
                 .toList();
     }
 
-    /** For people, without a full stop. */
+    /** Describes the wait in a sentence without a full stop. */
     public String text() {
         String place =
                 switch (cause) {

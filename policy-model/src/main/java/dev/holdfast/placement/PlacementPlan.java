@@ -14,46 +14,46 @@ import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where pods that wait together would go: each in turn on the allowed node with the best score, of
- * all nodes, with those before it counted as placed.
+ * Chooses the nodes to nominate for several pending members. Each member in turn gets the feasible
+ * node with the best score, and counts as placed for the members after it.
  */
 public final class PlacementPlan {
-    private final NodeFit room;
+    private final NodeFit fit;
     private final Map<String, String> nodes = new LinkedHashMap<>();
-    private final BiPredicate<PodState, String> barred;
+    private final BiPredicate<PodState, String> excluded;
     private final Instant now;
     private ClusterView view;
 
     private PlacementPlan(
-            ClusterView view, NodeFit room, BiPredicate<PodState, String> barred, Instant now) {
+            ClusterView view, NodeFit fit, BiPredicate<PodState, String> excluded, Instant now) {
         this.view = view;
-        this.room = room;
-        this.barred = barred;
+        this.fit = fit;
+        this.excluded = excluded;
         this.now = now;
     }
 
     /**
-     * The node of each pod that has one, by the pod's key.
+     * Returns the chosen node by the pod's key. A pod without a feasible node is left out.
      *
      * @param pods in the order in which they choose; none of them bound
-     * @param kept nodes that some of them hold already, by the pod's key; each is kept while it is
-     *     allowed and fits, whatever better there is
-     * @param room is told of every placement
-     * @param barred nodes, by name, that are not to be tried for a pod
-     * @param now as {@link Placement#decide} takes it
+     * @param nominated the nodes that some pods are nominated for already. A pod keeps its node
+     *     while that is feasible
+     * @param fit is told of every placement
+     * @param excluded tests whether a node, by name, must not be tried for a pod
+     * @param now the time of the decisions
      */
     public static Map<String, String> of(
             ClusterView view,
             List<PodState> pods,
-            Map<String, String> kept,
-            NodeFit room,
-            BiPredicate<PodState, String> barred,
+            Map<String, String> nominated,
+            NodeFit fit,
+            BiPredicate<PodState, String> excluded,
             Instant now) {
-        PlacementPlan plan = new PlacementPlan(withoutNominations(view, pods), room, barred, now);
+        PlacementPlan plan = new PlacementPlan(withoutNominations(view, pods), fit, excluded, now);
         for (PodState pod : pods) {
-            @Nullable String held = kept.get(pod.key());
-            if (held != null) {
-                plan.keep(pod, held);
+            @Nullable String nominatedNode = nominated.get(pod.key());
+            if (nominatedNode != null) {
+                plan.keep(pod, nominatedNode);
             }
         }
         for (PodState pod : pods) {
@@ -64,7 +64,7 @@ public final class PlacementPlan {
         return Map.copyOf(plan.nodes);
     }
 
-    /** Who is planned for holds nothing but what the plan gives. */
+    /** The pods' earlier nominations must not count against the new plan. */
     private static ClusterView withoutNominations(ClusterView view, List<PodState> pods) {
         ClusterView free = view;
         for (PodState pod : pods) {
@@ -75,10 +75,12 @@ public final class PlacementPlan {
         return free;
     }
 
-    private void keep(PodState pod, String held) {
-        @Nullable NodeState node = view.node(held);
+    private void keep(PodState pod, String nominatedNode) {
+        @Nullable NodeState node = view.node(nominatedNode);
         PlacementDecision decision = Placement.decide(view, pod, now);
-        if (node != null && decision.applies() && isOpen(decision, pod, view.nodeId(held), node)) {
+        if (node != null
+                && decision.isOfMember()
+                && isFeasible(decision, pod, view.nodeId(nominatedNode), node)) {
             place(pod, node);
         }
     }
@@ -87,12 +89,12 @@ public final class PlacementPlan {
         PlacementDecision decision = Placement.decide(view, pod, now);
         @Nullable NodeState best = null;
         int bestId = -1;
-        for (int id = 0; decision.applies() && id < view.nodeBound(); id++) {
+        for (int id = 0; decision.isOfMember() && id < view.nodeBound(); id++) {
             @Nullable NodeState node = view.node(id);
-            if (node == null || !isOpen(decision, pod, id, node)) {
+            if (node == null || !isFeasible(decision, pod, id, node)) {
                 continue;
             }
-            int better = best == null ? 1 : decision.compare(id, bestId);
+            int better = best == null ? 1 : decision.scorer().compare(id, bestId);
             if (best == null || better > 0 || (better == 0 && isRoomier(node, best))) {
                 best = node;
                 bestId = id;
@@ -103,21 +105,21 @@ public final class PlacementPlan {
         }
     }
 
-    /** Equals are told apart by their names, so that every instance plans the same. */
+    /** The name breaks a tie, so that every instance plans the same. */
     private boolean isRoomier(NodeState node, NodeState other) {
-        int more = Double.compare(room.left(node), room.left(other));
+        int more = Double.compare(fit.left(node), fit.left(other));
         return more > 0 || (more == 0 && node.name().compareTo(other.name()) < 0);
     }
 
-    private boolean isOpen(PlacementDecision decision, PodState pod, int id, NodeState node) {
-        return !barred.test(pod, node.name())
-                && room.fits(pod, node)
-                && decision.refusal(id).isEmpty();
+    private boolean isFeasible(PlacementDecision decision, PodState pod, int id, NodeState node) {
+        return !excluded.test(pod, node.name())
+                && fit.fits(pod, node)
+                && decision.objections().refusal(id).isEmpty();
     }
 
     private void place(PodState pod, NodeState node) {
         nodes.put(pod.key(), node.name());
-        room.take(pod, node);
+        fit.take(pod, node);
         view = view.apply(new Change.PodPut(pod.reservedOn(Optional.of(node.name()))));
     }
 }

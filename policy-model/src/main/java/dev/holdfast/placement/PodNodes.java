@@ -20,9 +20,12 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which nodes pods may use at all: their own constraints, lasting taints and the affinity and
- * drivers of their volumes allow it, and the node is not lost. A node that is cordoned, full or
- * rebooting can be waited for.
+ * Finds the nodes that a pod could ever use, by its affinity, its tolerations and its volumes. A
+ * node that is cordoned, full or rebooting counts, because the pod can wait for it. A lost node
+ * does not.
+ *
+ * <p>A node class is a set of nodes with equal failure domains, taints and conditions. A cell is
+ * one combination of failure domains, such as a zone and a rack.
  */
 final class PodNodes {
     private final ClusterView view;
@@ -54,7 +57,7 @@ final class PodNodes {
         return classes.cell(nodeClass) != Topology.UNKNOWN;
     }
 
-    /** Whether the pod tolerates what lasts of a class' taints. */
+    /** Whether the pod tolerates the permanent taints of a class. */
     boolean tolerates(PodState pod, int nodeClass) {
         return pod.constraints().tolerates(classes.condition(nodeClass).taints());
     }
@@ -104,7 +107,10 @@ final class PodNodes {
         return all;
     }
 
-    /** The nodes that a pod may use, when there are few of them or its affinities name them. */
+    /**
+     * Returns the ids of the nodes that a pod may use. Without an affinity this looks at every
+     * node.
+     */
     int[] nodesOf(PodState pod) {
         @Nullable BitSet matched = matching(affinities(pod));
         if (matched == null) {

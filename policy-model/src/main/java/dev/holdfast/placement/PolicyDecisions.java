@@ -14,29 +14,70 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The verdicts of all policies that cover a pod: all rules hold.
+ * Combines the verdicts and scores of all policies that cover a pod. A node must pass every policy,
+ * and gets the lowest of their scores.
  *
- * @param waitIsOver is asked only where no best place is at hand, because it looks at all members
- *     of a policy
+ * @param waitIsOver tells whether the pod has waited long enough for a better node. It looks at all
+ *     members, so it is computed on demand
+ * @param unscored tests the nodes that locality refuses
  */
 record PolicyDecisions(
-        ClusterView view, PodState pod, List<PolicyPlacement> policies, BooleanSupplier waitIsOver)
-        implements PlacementDecision {
+        ClusterView view,
+        PodState pod,
+        List<PolicyPlacement> policies,
+        BooleanSupplier waitIsOver,
+        IntPredicate unscored)
+        implements NodeScorer, NodeFilter {
+    /** Allows all nodes, and scores none. */
+    static final PolicyDecisions NONE =
+            new PolicyDecisions(
+                    ClusterView.EMPTY,
+                    PodState.pending("", ""),
+                    List.of(),
+                    () -> false,
+                    _ -> false);
+
+    PolicyDecisions beforeWait() {
+        return new PolicyDecisions(view, pod, policies, () -> false, unscored);
+    }
+
+    PolicyDecisions withoutScoresFor(IntPredicate nodes) {
+        return new PolicyDecisions(view, pod, policies, waitIsOver, nodes);
+    }
+
+    PlacementDecision asDecision() {
+        if (policies.isEmpty()) {
+            return new PlacementDecision.Unconcerned();
+        }
+        return enforced()
+                ? new PlacementDecision.ScoresAndRefusals(this, this)
+                : new PlacementDecision.ScoresOnly(this, this);
+    }
+
+    long workDone() {
+        return policies.stream().mapToLong(PolicyPlacement::work).sum();
+    }
+
+    @Override
+    public long work() {
+        return workDone() + policies.stream().mapToLong(PolicyPlacement::rankingWork).sum();
+    }
+
     boolean waited() {
         return waitIsOver.getAsBoolean();
     }
 
     @Override
-    public boolean applies() {
+    public boolean isOfPolicy() {
         return !policies.isEmpty();
     }
 
-    @Override
-    public boolean enforced() {
+    boolean enforced() {
         return policies.stream().anyMatch(PolicyPlacement::enforced);
     }
 
@@ -128,6 +169,7 @@ record PolicyDecisions(
                         : Arrays.stream(nodes, 0, into.length)
                                 .mapToObj(this::score)
                                 .toArray(NodeScore[]::new),
+                i -> unscored.test(nodes[i]),
                 into);
     }
 
@@ -151,7 +193,7 @@ record PolicyDecisions(
     }
 
     @Override
-    public List<String> passed(int node) {
+    public List<String> goalResults(int node) {
         List<String> sentences = new ArrayList<>();
         for (PolicyPlacement policy : policies) {
             @Nullable PlaceValue value = view.node(node) == null ? null : policy.valueOf(node);

@@ -26,20 +26,22 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one policy says about every node for one pod. Nodes that are alike, by domains, condition
- * and what the replica group has there, are judged once.
+ * Evaluates one policy for one pod on all nodes. The constructor sorts the nodes into {@linkplain
+ * InterchangeableNodes kinds}, drops the kinds that {@link Exclusions} rule out, computes how the
+ * goals would stand on one example of each kind, and ranks the kinds. Verdicts and scores are then
+ * lookups.
  */
 final class PolicyPlacement {
-    private static final byte PLACE = Exclusions.PLACE;
+    private static final byte FEASIBLE = Exclusions.FEASIBLE;
 
-    /** Nobody asked yet what excludes the nodes of a kind. */
+    /** The verdict of a kind that was not checked yet. */
     private static final byte NOT_JUDGED = -1;
 
-    /** The cluster, and the nodes that are only expected. */
+    /** The cluster, with the {@link ExpectedNodes} that an autoscaler may add. */
     private final ClusterView view;
 
     /** Ids from this one on are of nodes that are only expected. */
-    private final int realBound;
+    private final int firstExpectedId;
 
     private final PolicyMembers policy;
     private final List<RoleValue> roles = new ArrayList<>();
@@ -47,9 +49,9 @@ final class PolicyPlacement {
     private final NodeClasses classes;
     private final VolumeRules volumes;
     private final Exclusions exclusions;
-    private final InterchangeableNodes alike;
+    private final InterchangeableNodes interchangeable;
     private final Kind[] kinds;
-    private final Optional<Supplier<NodeRanking>> ranking;
+    private final Optional<Supplier<Peers.Ranking>> ranking;
     private final Optional<Instant> drainedUntil;
     private final Optional<VolumeInUse> inUse;
 
@@ -61,32 +63,32 @@ final class PolicyPlacement {
     /** The nodes that may get another answer than the rest of their class. */
     private final BitSet exceptions;
 
-    /** How many different values the places have. */
+    /** The number of different ranks among the feasible kinds. */
     private int ranks;
 
-    /** The kind of the nodes that are excluded by themselves. */
+    /** The kind of all nodes that are infeasible whatever the other members do. */
     private static final Kind EXCLUDED = new Kind();
 
-    /** Nodes that are alike: one of them, what it is worth, whether its storage is down. */
+    /** The result for a set of interchangeable nodes, found with one example node. */
     private static final class Kind {
         private int example = -1;
         private @Nullable PlaceValue value;
         private boolean storageDown;
 
-        /** What excludes it. */
+        /** The verdict of {@link Exclusions}. */
         private byte excluded = NOT_JUDGED;
 
-        /** The greater, the more the place is worth; equal for equal values. */
+        /** A greater rank is better for the goals. Kinds with equal values have equal ranks. */
         private int rank = -1;
 
         private NodeScore score = NodeScore.EXCLUDED;
     }
 
     /**
-     * @param expected nodes that may come: places that the pod can wait for
+     * @param expected nodes that an autoscaler may add, and that the pod can wait for
      * @param roleIndices the roles whose rules the pod is placed by; not empty
      * @param now seconds since the epoch
-     * @param mostWork how many members may be looked at
+     * @param maxWork in the unit of {@link WorkLimit}
      */
     PolicyPlacement(
             ClusterView real,
@@ -95,9 +97,9 @@ final class PolicyPlacement {
             List<Integer> roleIndices,
             PodState pod,
             long now,
-            long mostWork) {
+            long maxWork) {
         this.view = expected.isEmpty() ? real : real.withNodes(expected);
-        this.realBound = real.nodeBound();
+        this.firstExpectedId = real.nodeBound();
         this.policy = policy;
         BitSet lost = PodNodes.lost(view, policy.policy(), now);
         PodNodes nodes = new PodNodes(view, policy.policy(), lost, now);
@@ -111,28 +113,28 @@ final class PolicyPlacement {
         this.severalGroups = roles.size() > roleIndices.size();
         RoleContext first = roles.getFirst().role();
         this.volumes = new VolumeRules(first, pod, lost);
-        OptionalInt home = DrainedMember.home(view, policy, pod, now);
+        OptionalInt requiredCell = DrainedMember.requiredCell(view, policy, pod, now);
         this.drainedUntil =
                 view.drainedFrom(pod, now)
-                        .filter(_ -> home.isPresent())
+                        .filter(_ -> requiredCell.isPresent())
                         .map(node -> Instant.ofEpochSecond(node.drained().until()));
-        this.exclusions = new Exclusions(view, roles, nodes, lost, volumes, pod, home);
-        this.alike = new InterchangeableNodes(classes, roles, pod);
+        this.exclusions = new Exclusions(view, roles, nodes, lost, volumes, pod, requiredCell);
+        this.interchangeable = new InterchangeableNodes(classes, roles, pod);
         this.exceptions = exclusions.exceptions();
-        alike.occupied().forEach(exceptions::set);
+        interchangeable.occupied().forEach(exceptions::set);
         this.inUse = VolumeInUse.of(view, pod).stream().findFirst();
         this.volumeNode = inUse.map(used -> view.nodeId(used.node().name())).orElse(-1);
         inUse.ifPresent(_ -> exceptions.set(volumeNode));
-        this.kinds = new Kind[alike.count()];
+        this.kinds = new Kind[interchangeable.count()];
         findExamples(true);
-        // Members that are tied to the same room of a Required spread must not keep each other out.
+        // Two pending members that are tied to one zone must not both wait for the other.
         if (Arrays.stream(kinds).allMatch(kind -> kind.example < 0)
                 && OtherMembers.onlyPlace(first, nodes, pod, Set.of()) != null) {
             findExamples(false);
         }
         for (Kind kind : kinds) {
             if (kind.example >= 0 && !tooMuchWork) {
-                kind.value = value(kind.example, mostWork);
+                kind.value = value(kind.example, maxWork);
             }
         }
         rank();
@@ -142,30 +144,32 @@ final class PolicyPlacement {
 
     // --- nodes that are alike
 
-    /** Finds a place of each kind; of a class whose nodes are all alike the first is enough. */
-    private void findExamples(boolean keepRoom) {
+    /** Finds one feasible node of each kind. */
+    private void findExamples(boolean countsPending) {
         Arrays.setAll(kinds, _ -> new Kind());
         @Nullable BitSet matched = exclusions.matched();
         if (matched != null) {
-            matched.stream().forEach(node -> example(node, keepRoom));
+            matched.stream().forEach(node -> example(node, countsPending));
             return;
         }
-        alike.occupied().forEach(node -> example(node, keepRoom));
+        interchangeable.occupied().forEach(node -> example(node, countsPending));
         for (int nodeClass = 0; nodeClass < classes.count(); nodeClass++) {
             int[] nodes =
-                    exclusions.ofClass(nodeClass) == PLACE ? classes.nodes(nodeClass) : new int[0];
+                    exclusions.ofClass(nodeClass) == FEASIBLE
+                            ? classes.nodes(nodeClass)
+                            : new int[0];
             for (int i = 0; i < nodes.length && kinds[nodeClass].excluded == NOT_JUDGED; i++) {
-                example(nodes[i], keepRoom);
+                example(nodes[i], countsPending);
             }
         }
     }
 
-    private void example(int node, boolean keepRoom) {
+    private void example(int node, boolean countsPending) {
         Kind kind = kind(node);
         if (kind != EXCLUDED && kind.excluded == NOT_JUDGED) {
-            kind.excluded = exclusions.ofAlike(node, keepRoom);
+            kind.excluded = exclusions.ofAlike(node, countsPending);
             @Nullable NodeState state = view.node(node);
-            if (kind.excluded == PLACE && state != null) {
+            if (kind.excluded == FEASIBLE && state != null) {
                 kind.example = node;
                 kind.storageDown = volumes.lacksStorage(state);
             }
@@ -174,14 +178,14 @@ final class PolicyPlacement {
 
     private Kind kind(int node) {
         int nodeClass = classes.of(node);
-        return exclusions.of(node, nodeClass) == PLACE
-                ? kinds[alike.of(node, nodeClass)]
+        return exclusions.of(node, nodeClass) == FEASIBLE
+                ? kinds[interchangeable.of(node, nodeClass)]
                 : EXCLUDED;
     }
 
     // --- the value of places
 
-    /** How many members were looked at. */
+    /** Returns the work that was done, in the unit of {@link WorkLimit}. */
     long work() {
         long work = 0;
         for (RoleValue role : roles) {
@@ -190,17 +194,22 @@ final class PolicyPlacement {
         return work;
     }
 
-    /** Null when it would take too much work. */
-    private @Nullable PlaceValue value(int node, long mostWork) {
+    /** Estimates the further work that the scores need. */
+    long rankingWork() {
+        return ranking.map(peers -> peers.get().work()).orElse(0L);
+    }
+
+    /** Evaluates the goals with the pod on a node. Returns null if that exceeds the limit. */
+    private @Nullable PlaceValue value(int node, long maxWork) {
         boolean split = false;
         boolean away = false;
         List<GoalValue> goals = new ArrayList<>();
         for (RoleValue role : roles) {
             split |= role.splitsRack(node);
             away |= role.isAwayFromRack(node);
-            goals.addAll(role.goals(node, mostWork - work()));
+            goals.addAll(role.goals(node, maxWork - work()));
         }
-        tooMuchWork = work() > mostWork;
+        tooMuchWork = work() > maxWork;
         if (tooMuchWork) {
             return null;
         }
@@ -235,7 +244,7 @@ final class PolicyPlacement {
                         new NodeScore(
                                 (kind.rank + 1.0) / ranks,
                                 Math.clamp(kind.value.leastMargin(), -1, 1),
-                                MemberRanking.crowd(roles, kind.example),
+                                MemberRanking.peers(roles, kind.example),
                                 NodeScore.Nearness.NONE,
                                 weight);
             }
@@ -245,22 +254,22 @@ final class PolicyPlacement {
     // --- answers
 
     /**
-     * The rank of the best place among the nodes that a pod is offered; -1 when none is a place.
+     * Returns the best rank among the offered nodes, or -1 if none is feasible.
      *
      * @param offered ids
-     * @param allowed one for each; others than {@link #PLACE} do not count
+     * @param allowed one for each; others than {@link #FEASIBLE} do not count
      */
     int bestOf(int[] offered, byte[] allowed) {
         int best = -1;
         for (int i = 0; i < allowed.length; i++) {
-            if (allowed[i] == PLACE && !kind(offered[i]).storageDown) {
+            if (allowed[i] == FEASIBLE && !kind(offered[i]).storageDown) {
                 best = Math.max(best, kind(offered[i]).rank);
             }
         }
         return best;
     }
 
-    /** The rank of the best place that is Ready and schedulable; -1 when there is none. */
+    /** Returns the best rank among the nodes that are Ready and schedulable, or -1. */
     int bestAvailable() {
         int best = -1;
         for (Kind kind : kinds) {
@@ -271,7 +280,7 @@ final class PolicyPlacement {
         return best;
     }
 
-    /** Whether a place that is Ready and schedulable is not among the best. */
+    /** Whether some feasible node is Ready and schedulable, but not among the best. */
     boolean hasLesserPlace() {
         int best = best();
         return Arrays.stream(kinds)
@@ -292,8 +301,8 @@ final class PolicyPlacement {
     }
 
     /**
-     * The rank of the best place of all. Where not all places were judged, a place that keeps all
-     * goals will do; without one the best is unknown, and no place has its rank.
+     * Returns the rank that a node needs. If the work limit cut the search short, a node that keeps
+     * all goals is good enough. Without such a node, no node reaches the result.
      */
     int best() {
         return tooMuchWork && !keepsAllGoals(ranks - 1) ? ranks : ranks - 1;
@@ -312,29 +321,29 @@ final class PolicyPlacement {
 
     /** Whether a node is not there, and only stands for those that may come. */
     boolean isExpected(int node) {
-        return node >= realBound;
+        return node >= firstExpectedId;
     }
 
     /**
      * The verdict on a node: 0, or the number of the first reason against it.
      *
-     * @param least the least rank that is allowed
+     * @param minRank the least rank that is allowed
      */
-    byte verdict(int node, int least) {
+    byte verdict(int node, int minRank) {
         if (inUse.isPresent() && node == volumeNode) {
             return exclusions.ofRequired(node, false);
         }
         Kind kind = kind(node);
-        if (kind.excluded != PLACE) {
+        if (kind.excluded != FEASIBLE) {
             return kind == EXCLUDED ? exclusions.of(node, classes.of(node)) : kind.excluded;
         }
         if (kind.storageDown) {
             return Exclusions.number(ReasonCode.STORAGE_DOWN);
         }
-        if (kind.rank >= least) {
-            return PLACE;
+        if (kind.rank >= minRank) {
+            return FEASIBLE;
         }
-        if (kind.value == null || least == ranks) {
+        if (kind.value == null || minRank == ranks) {
             return Exclusions.number(ReasonCode.TOO_MUCH_WORK);
         }
         return Exclusions.number(
@@ -346,11 +355,11 @@ final class PolicyPlacement {
      *
      * @param into gets them where it is 0
      */
-    void verdicts(int[] nodes, int least, byte[] into) {
+    void verdicts(int[] nodes, int minRank, byte[] into) {
         int[] ofClass = new int[classes.count()];
-        IntUnaryOperator verdict = node -> verdict(node, least);
+        IntUnaryOperator verdict = node -> verdict(node, minRank);
         for (int i = 0; i < into.length; i++) {
-            into[i] = into[i] == PLACE ? oncePerClass(verdict, nodes[i], ofClass) : into[i];
+            into[i] = into[i] == FEASIBLE ? oncePerClass(verdict, nodes[i], ofClass) : into[i];
         }
     }
 
@@ -369,16 +378,17 @@ final class PolicyPlacement {
     /** How good a node is. */
     NodeScore score(int node) {
         NodeScore ofKind = kind(node).score;
-        NodeScore usual = ranking.isPresent() ? ranking.get().get().addTo(ofKind, node) : ofKind;
+        NodeScore usual =
+                ranking.isPresent() ? ranking.get().get().nodes().addTo(ofKind, node) : ofKind;
         return inUse.isPresent() ? usual.given(inUse.get(), view, node) : usual;
     }
 
     /** The volume in use, if this policy keeps the pod from its node. */
     Optional<VolumeInUse> refusedVolume() {
-        return inUse.filter(_ -> enforced() && verdict(volumeNode, best()) != PLACE);
+        return inUse.filter(_ -> enforced() && verdict(volumeNode, best()) != FEASIBLE);
     }
 
-    /** The scores of the first of many nodes. */
+    /** Scores the first {@code count} of some nodes. */
     NodeScore[] scores(int[] nodes, int count) {
         NodeScore[] scores = new NodeScore[count];
         int[] lastOfClass = new int[classes.count()];
@@ -389,7 +399,7 @@ final class PolicyPlacement {
             boolean same =
                     last >= 0
                             && (ranking.isEmpty()
-                                    || ranking.get().get().areAlike(nodes[i], nodes[last]));
+                                    || ranking.get().get().nodes().areAlike(nodes[i], nodes[last]));
             scores[i] = same ? scores[last] : score(nodes[i]);
             if (nodeClass >= 0) {
                 lastOfClass[nodeClass] = i;
@@ -398,12 +408,12 @@ final class PolicyPlacement {
         return scores;
     }
 
-    /** What a place is worth; null for a node that is none. */
+    /** Returns how the goals stand with the pod on a node, or null for an infeasible node. */
     @Nullable PlaceValue valueOf(int node) {
         return kind(node).value;
     }
 
-    /** One node of each kind that has the best value; those that are there come first. */
+    /** Returns one node of each best kind. Existing nodes come before expected ones. */
     int[] bestNodes() {
         int best = best();
         return Arrays.stream(kinds)
@@ -425,8 +435,11 @@ final class PolicyPlacement {
         return volumes.dataNodes();
     }
 
-    /** Whether only a question has this policy, so that the extender does not. */
-    boolean isAssumed() {
+    /**
+     * Whether a preset made this policy for a question only. It is not stored, so the extender does
+     * not know it.
+     */
+    boolean isOnlySuggested() {
         return policy.policy().generated()
                 && policy.policy().kept().isEmpty()
                 && !policy.isEnforced();
@@ -440,7 +453,7 @@ final class PolicyPlacement {
         return roles.getFirst().role().topology();
     }
 
-    /** The spread that is full, or the domain whose label is missing, and so on: for people. */
+    /** Returns the path of the policy's field that causes a refusal, or an empty text. */
     String field(ReasonCode code) {
         int index = policy.policy().spec().roles().indexOf(roles.getFirst().role().role());
         String role = "spec.roles[" + index;

@@ -8,16 +8,16 @@ public enum Preference {
     BESIDE_DATA,
     /** A copy of unknown state is there, which may be current. */
     BESIDE_UNKNOWN_COPY,
-    /** More of them have one in its rack. */
+    /** More of the pod's volumes have a current copy in the node's rack. */
     DATA_IN_RACK,
-    /** More of them have one in its zone. */
+    /** More of the pod's volumes have a current copy in the node's zone. */
     DATA_IN_ZONE,
     /** More of the pods that follow can then be beside their own copies, and apart. */
     LEAVES_ROOM,
     /** The storage system serves there. */
     STORAGE,
-    /** Fewer of its siblings, or of the members of its replica group, are near. */
+    /** Fewer pods of the same controller or replica group are near the node. */
     APART,
-    /** The goals have a greater margin. */
+    /** The database survives the failures that its policy names with more members to spare. */
     MARGIN
 }

@@ -11,17 +11,20 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Says to people why a node is refused, with names. */
+/**
+ * Turns the code of a refused node into a {@link Reason} for users. In each list below, the first
+ * text is the cause, and the others are remedies.
+ */
 final class RefusalExplanation {
     private RefusalExplanation() {}
 
     static Reason of(ClusterView view, PolicyPlacement policy, int id, ReasonCode code) {
         @Nullable NodeState node = view.node(id);
         String name = node == null ? "the node" : node.name();
-        List<String> said =
+        List<String> texts =
                 switch (code) {
                     case DOMAIN_LABEL_MISSING -> {
-                        String label = node == null ? "" : missingLabel(policy.topology(), node);
+                        String label = missingLabel(policy.topology(), node);
                         yield List.of(
                                 name + " has no label " + label,
                                 "label the node: kubectl label node " + name + " " + label + "=...",
@@ -62,13 +65,13 @@ final class RefusalExplanation {
                                     code, Optional.ofNullable(node).flatMap(policy::missingDriver));
                 };
         return Reason.ofField(
-                code, said.getFirst(), policy.field(code), said.subList(1, said.size()));
+                code, texts.getFirst(), policy.field(code), texts.subList(1, texts.size()));
     }
 
-    /** The same for a rule about volumes that no policy has. */
+    /** Explains a refusal that follows from the pod's volumes, without a policy. */
     static Reason ofVolumes(ReasonCode code, Optional<String> missingDriver) {
-        List<String> said = aboutVolumes(code, missingDriver);
-        return Reason.ofField(code, said.getFirst(), "", said.subList(1, said.size()));
+        List<String> texts = aboutVolumes(code, missingDriver);
+        return Reason.ofField(code, texts.getFirst(), "", texts.subList(1, texts.size()));
     }
 
     private static List<String> aboutVolumes(ReasonCode code, Optional<String> missingDriver) {
@@ -95,10 +98,10 @@ final class RefusalExplanation {
 
     private static List<String> better(PolicyPlacement policy, int id, ReasonCode code) {
         int best = Arrays.stream(policy.bestNodes()).findFirst().orElse(-1);
-        @Nullable NodeState there = policy.view().node(best);
+        @Nullable NodeState bestNode = policy.view().node(best);
         @Nullable PlaceValue value = best < 0 ? null : policy.valueOf(best);
         @Nullable PlaceValue here = policy.valueOf(id);
-        if (there == null || value == null || here == null) {
+        if (bestNode == null || value == null || here == null) {
             return List.of(code.text());
         }
         String wait =
@@ -112,16 +115,16 @@ final class RefusalExplanation {
                     "or add a node in " + zone);
         }
         return List.of(
-                place(policy.topology(), id, best, there) + " " + value.advantageOver(here),
+                place(policy.topology(), id, best, bestNode) + " " + value.advantageOver(here),
                 wait,
                 "or free room on the better nodes");
     }
 
     /** The outermost domain in which two nodes differ, or the node itself. */
-    private static String place(Topology topology, int here, int there, NodeState node) {
+    private static String place(Topology topology, int refused, int best, NodeState node) {
         for (int domain = 0; domain < topology.labelled(); domain++) {
-            int value = topology.value(domain, there);
-            if (value >= 0 && value != topology.value(domain, here)) {
+            int value = topology.value(domain, best);
+            if (value >= 0 && value != topology.value(domain, refused)) {
                 return named(topology, domain, value);
             }
         }
@@ -132,7 +135,7 @@ final class RefusalExplanation {
         return topology.domains().get(domain).name() + " " + topology.name(domain, value);
     }
 
-    private static String missingLabel(Topology topology, NodeState node) {
-        return topology.missingLabel(node).orElse("");
+    private static String missingLabel(Topology topology, @Nullable NodeState node) {
+        return node == null ? "" : topology.missingLabel(node).orElse("");
     }
 }

@@ -26,60 +26,67 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * How the goals of one role stand with a pod on a node and the rest of its replica group running.
- * Members that wait, and those that are missing, are spread evenly: one by one, fewest choices
- * first, each on a fresh node of the zone (then rack) where the group has fewest.
+ * Evaluates the goals of one role as if a pod ran on a given node, and its whole replica group ran
+ * too.
+ *
+ * <p>Members without a node yet are assumed to spread evenly. The member with the fewest choices
+ * goes first, and each takes an empty node in the cell (zone, then rack) where the group has the
+ * fewest votes.
  */
 final class RoleValue {
     private final RoleContext role;
     private final PodNodes nodes;
     private final PodState pod;
     private final OtherMembers others;
-    private final List<Placed> mates;
-    private final List<Rest> rest = new ArrayList<>();
+    private final List<Placed> rackPeers;
+    private final List<UnplacedMember> unplaced = new ArrayList<>();
     private final int rackDomain;
-    private GroupBuilder worst;
+    private GroupBuilder worstCase;
     private long work;
 
-    /** A member that will run somewhere; a missing one votes and has data. */
-    private record Rest(int votes, int data, int[] cells) {}
+    /**
+     * A member without a node yet: its votes, its copies of the data, and the cells where it can
+     * run.
+     */
+    private record UnplacedMember(int votes, int data, int[] cells) {}
 
     RoleValue(RoleContext role, PodNodes nodes, PodState pod, OtherMembers others) {
         this.role = role;
         this.nodes = nodes;
         this.pod = pod;
-        this.worst = new GroupBuilder(role, Assume.WORST);
+        this.worstCase = new GroupBuilder(role, Assume.WORST);
         this.others = others;
         Replication replication = role.role().replication();
-        this.mates = others.rackMates(replication, pod);
+        this.rackPeers = others.rackMates(replication, pod);
         this.rackDomain = replication.rack().flatMap(rack -> role.domain(rack.domain())).orElse(-1);
         fillUp(replication);
     }
 
     /**
-     * Whom the group still waits for, as far as it has room: pending members, then missing ones.
+     * Fills the group up to its replication factor: with pending members first, then with members
+     * that do not exist yet.
      */
     private void fillUp(Replication replication) {
-        int have = replication.votes(pod.labels());
+        int placedVotes = replication.votes(pod.labels());
         for (Placed other : others.placed()) {
-            have += replication.votes(other.pod().labels());
+            placedVotes += replication.votes(other.pod().labels());
         }
-        int room = Math.max(0, replication.factor() - replication.external() - have);
+        int missingVotes = Math.max(0, replication.factor() - replication.external() - placedVotes);
         for (PodState waiting : others.waiting()) {
             int votes = replication.votes(waiting.labels());
-            if (votes <= room) {
-                room -= votes;
+            if (votes <= missingVotes) {
+                missingVotes -= votes;
                 int data = replication.data(waiting.labels());
-                rest.add(new Rest(votes, data, nodes.cellsOf(waiting)));
+                unplaced.add(new UnplacedMember(votes, data, nodes.cellsOf(waiting)));
             }
         }
-        int[] anywhere = room > 0 ? nodes.allCells() : new int[0];
+        int[] anywhere = missingVotes > 0 ? nodes.allCells() : new int[0];
         int units = replication.unitsPerMember();
-        for (int i = 0; i < room / units; i++) {
-            rest.add(new Rest(units, units, anywhere));
+        for (int i = 0; i < missingVotes / units; i++) {
+            unplaced.add(new UnplacedMember(units, units, anywhere));
         }
-        rest.removeIf(each -> each.cells.length == 0);
-        rest.sort(Comparator.comparingInt(each -> each.cells.length));
+        unplaced.removeIf(each -> each.cells.length == 0);
+        unplaced.sort(Comparator.comparingInt(each -> each.cells.length));
     }
 
     RoleContext role() {
@@ -109,8 +116,11 @@ final class RoleValue {
         return count;
     }
 
-    /** How many of them the pod would rather stay apart from. */
-    int crowd(int domain, int node) {
+    /**
+     * Counts the other members in a node's domain, without a terminating pod that this pod
+     * replaces.
+     */
+    int peers(int domain, int node) {
         return inSameValue(domain, node, other -> !precedes(other.pod()));
     }
 
@@ -140,14 +150,14 @@ final class RoleValue {
     /**
      * The answers of the role's goals with the pod on a node.
      *
-     * @param mostWork when it is done, the goals that are left get no answer
+     * @param maxWork once this much work is done, the remaining goals get no answer
      */
-    List<GoalValue> goals(int node, long mostWork) {
-        worst = worst.emptied();
-        GroupBounds group = GroupBounds.of(role, worst, builder -> fill(builder, node));
+    List<GoalValue> goals(int node, long maxWork) {
+        worstCase = worstCase.emptied();
+        GroupBounds group = GroupBounds.of(role, worstCase, builder -> fill(builder, node));
         List<GoalValue> values = new ArrayList<>();
         for (Goal goal : role.role().survive()) {
-            if (group.work() > mostWork) {
+            if (group.work() > maxWork) {
                 break;
             }
             OptionalInt margin = group.margin(role.question(goal));
@@ -166,16 +176,16 @@ final class RoleValue {
     }
 
     private void fill(GroupBuilder builder, int node) {
-        Crowd crowd = new Crowd();
+        VoteCounts counts = new VoteCounts();
         builder.add(pod, builder.sites().of(node), true);
-        crowd.add(role.topology().cell(node), pod);
+        counts.add(role.topology().cell(node), pod);
         Iterator<Integer> free = freeNodes(node);
         for (Placed other : others.placed()) {
             Spot spot = other.spot();
             if (isAway(other, node) && follows(other, node)) {
                 spot = new Spot.OnNode(free.hasNext() ? free.next() : node);
             }
-            int there =
+            int site =
                     switch (spot) {
                         case Spot.OnNode(int id) -> builder.sites().of(id);
                         case Spot.InCell(int cell) -> builder.sites().fresh(cell);
@@ -183,14 +193,14 @@ final class RoleValue {
                     };
             builder.add(
                     other.pod(),
-                    there,
+                    site,
                     !other.pod().terminating() || AbsentMembers.returns(role.view(), other.pod()));
-            crowd.add(cellOf(spot), other.pod());
+            counts.add(cellOf(spot), other.pod());
         }
-        for (Rest each : rest) {
-            int cell = crowd.least(each.cells);
+        for (UnplacedMember each : unplaced) {
+            int cell = counts.least(each.cells);
             builder.addLocal(each.votes, each.data, builder.sites().fresh(cell));
-            crowd.add(cell, each.votes);
+            counts.add(cell, each.votes);
         }
     }
 
@@ -204,9 +214,10 @@ final class RoleValue {
 
     // --- the rack
 
-    /** Whether a member of the pod's rack is in another value of the rack's domain than a node. */
+    /** Whether a member has the pod's rack label, and runs in another zone or rack than a node. */
     private boolean isAway(Placed other, int node) {
-        return mates.contains(other) && rackValue(other.spot()) != rackValue(new Spot.OnNode(node));
+        return rackPeers.contains(other)
+                && rackValue(other.spot()) != rackValue(new Spot.OnNode(node));
     }
 
     private int rackValue(Spot spot) {
@@ -226,7 +237,7 @@ final class RoleValue {
 
     /** The nodes of the pod's rack that no member is on, for those who move there. */
     private Iterator<Integer> freeNodes(int own) {
-        if (mates.isEmpty()) {
+        if (rackPeers.isEmpty()) {
             return Collections.emptyIterator();
         }
         int rack = rackValue(new Spot.OnNode(own));
@@ -245,20 +256,23 @@ final class RoleValue {
 
     /** Whether all other members of the pod's rack are elsewhere. */
     boolean isAwayFromRack(int node) {
-        return !mates.isEmpty() && mates.stream().allMatch(mate -> isAway(mate, node));
+        return !rackPeers.isEmpty() && rackPeers.stream().allMatch(mate -> isAway(mate, node));
     }
 
-    /** Whether they are, and one of them cannot follow. */
+    /**
+     * Whether all other members of the pod's rack are elsewhere, and one of them cannot follow the
+     * pod.
+     */
     boolean splitsRack(int node) {
-        return isAwayFromRack(node) && mates.stream().anyMatch(mate -> !follows(mate, node));
+        return isAwayFromRack(node) && rackPeers.stream().anyMatch(mate -> !follows(mate, node));
     }
 
     /** How many votes each domain value has, to find the cell where a group has fewest. */
-    private final class Crowd {
+    private final class VoteCounts {
         private final Topology topology = role.topology();
         private final int[][] votes = new int[topology.labelled()][];
 
-        Crowd() {
+        VoteCounts() {
             Arrays.setAll(votes, domain -> new int[topology.valueBound(domain)]);
         }
 

@@ -22,7 +22,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What the volumes of a pod say about a node, besides their node affinity. */
+/**
+ * Applies a role's rules about volumes to a node: a {@code Required} locality needs a current copy
+ * there, and {@code volume.within} keeps the pod in the zone with most of its copies.
+ */
 final class VolumeRules {
     private final ClusterView view;
     private final Role role;
@@ -36,15 +39,15 @@ final class VolumeRules {
     private final List<Integer> withinValues;
 
     /**
-     * @param first the role that speaks for the pod's volumes
+     * @param firstRole the pod's first role, whose rules about volumes count
      * @param lost nodes whose copies are gone
      */
-    VolumeRules(RoleContext first, PodState pod, BitSet lost) {
-        this.view = first.view();
-        this.role = first.role();
+    VolumeRules(RoleContext firstRole, PodState pod, BitSet lost) {
+        this.view = firstRole.view();
+        this.role = firstRole.role();
         this.lost = lost;
         this.pod = pod;
-        this.topology = first.topology();
+        this.topology = firstRole.topology();
 
         if (!role.volume().opaque()) {
             data.addAll(DataVolume.of(view, role, pod));
@@ -54,7 +57,7 @@ final class VolumeRules {
                 role.dataLocality().mode() == DataLocality.Mode.Required
                         ? data
                         : PodLocality.required(view, pod);
-        int domain = role.volume().within().flatMap(first::domain).orElse(-1);
+        int domain = role.volume().within().flatMap(firstRole::domain).orElse(-1);
         this.within = domain < topology.labelled() ? domain : -1;
         this.withinValues = this.within < 0 ? List.of() : valuesWithMostCopies();
     }
@@ -62,7 +65,7 @@ final class VolumeRules {
     private List<Integer> valuesWithMostCopies() {
         Map<Integer, Integer> copies = new HashMap<>();
         data.stream()
-                .flatMapToInt(this::attracting)
+                .flatMapToInt(this::nodesWithCopy)
                 .filter(node -> !lost.get(node))
                 .map(node -> topology.value(within, node))
                 .filter(value -> value >= 0)
@@ -137,20 +140,20 @@ final class VolumeRules {
         }
         List<DataVolume> listed = data.stream().filter(DataVolume::isListed).toList();
         BitSet common = new BitSet();
-        listed.stream().limit(1).flatMapToInt(this::attracting).forEach(common::set);
+        listed.stream().limit(1).flatMapToInt(this::nodesWithCopy).forEach(common::set);
         for (DataVolume each : listed) {
             BitSet current = new BitSet();
-            attracting(each).forEach(current::set);
+            nodesWithCopy(each).forEach(current::set);
             common.and(current);
         }
         return common.stream().toArray();
     }
 
     /**
-     * The ids of the nodes whose copies attract the pod. One that is asked to move does only a pod
-     * that needs it.
+     * Returns the nodes with a current copy. A copy that is being moved away counts only for {@code
+     * Required} locality.
      */
-    private IntStream attracting(DataVolume volume) {
+    private IntStream nodesWithCopy(DataVolume volume) {
         if (!(volume.copies() instanceof VolumeState.Copies.Listed listed)) {
             return IntStream.empty();
         }

@@ -17,19 +17,22 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * In which zones new nodes would let waiting members start. Members are asked about one after the
- * other, and each counts as on its new node from then on, so that three members of one group ask
- * for three zones. For one thread.
+ * Tells in which zone an autoscaler should add a node for a pending member. Each member that was
+ * asked about counts as on its new node afterwards, so three members of one group get three zones.
+ * For one thread.
  */
 public final class WantedNodes {
-    /** Zones with nodes that are tried for one member, besides the listed ones. */
-    private static final int MOST_ZONES = 16;
+    /**
+     * Limits the existing zones that are tried for one member, besides the zones that the policy
+     * lists.
+     */
+    private static final int MAX_ZONES = 16;
 
     private final long now;
     private final Set<String> awaited = new HashSet<>();
     private ClusterView view;
 
-    /** A value of a policy's outermost domain, as the label that nodes there have. */
+    /** A zone, as the label that its nodes have. */
     public record Zone(String key, String value) {}
 
     public WantedNodes(ClusterView view, Instant now) {
@@ -38,38 +41,43 @@ public final class WantedNodes {
     }
 
     /**
-     * The zone where a new node would be among the best places of a pod. Empty if no new node would
-     * be, if a node that will do is starting, or if no policy refuses the pod any node.
+     * Returns the zone in which a new node would be among the best for a pod. It is empty if a new
+     * node would not help, if a suitable node is starting already, or if no policy is enforced.
      *
-     * @param asked the zone where a node was asked for before; it is kept while it is among the
-     *     best
+     * @param previousZone the zone where a node was asked for before; it is kept while it is among
+     *     the best
      */
-    public Optional<Zone> of(PodState pod, Optional<Zone> asked) {
+    public Optional<Zone> of(PodState pod, Optional<Zone> previousZone) {
         for (PolicyMembers policy : view.policies(pod.namespace())) {
-            InitializedMember as = Placement.placedAs(view, policy, pod);
+            InitializedMember placed = Placement.placedAs(view, policy, pod);
             boolean hasZones = policy.policy().spec().domains().size() > 1;
-            if (policy.enforcesAny(as.roles()) && hasZones) {
-                return of(policy, as, asked);
+            if (policy.enforcesAny(placed.roles()) && hasZones) {
+                return of(policy, placed, previousZone);
             }
         }
         return Optional.empty();
     }
 
-    private Optional<Zone> of(PolicyMembers policy, InitializedMember as, Optional<Zone> asked) {
+    private Optional<Zone> of(
+            PolicyMembers policy, InitializedMember placed, Optional<Zone> previousZone) {
         String key = policy.policy().spec().domains().getFirst().key();
-        PolicyPlacement asItIs = placement(policy, as, ExpectedNodes.of(view, policy, as, now));
-        List<String> zones = bestZones(policy, as, asItIs);
+        PolicyPlacement current =
+                placement(policy, placed, ExpectedNodes.of(view, policy, placed, now));
+        List<String> zones = bestZones(policy, placed, current);
         Optional<String> kept =
-                asked.filter(zone -> zone.key.equals(key)).map(Zone::value).filter(zones::contains);
-        for (NodeState node : starting(policy, asItIs)) {
+                previousZone
+                        .filter(zone -> zone.key.equals(key))
+                        .map(Zone::value)
+                        .filter(zones::contains);
+        for (NodeState node : starting(policy, current)) {
             if (kept.isEmpty() || kept.get().equals(node.labels().get(key))) {
-                reserve(as.member(), node);
+                reserve(placed.member(), node);
                 return Optional.empty();
             }
         }
         Optional<String> zone = kept.or(() -> zones.stream().findFirst());
         if (zone.isPresent()) {
-            PodState member = as.member();
+            PodState member = placed.member();
             NodeState node =
                     new ExpectedNodes(view, policy, member).node(zone.get(), "for " + member.key());
             view = view.withNodes(List.of(node));
@@ -80,29 +88,29 @@ public final class WantedNodes {
 
     /** Tries new nodes in the zones of the best places, and then in the listed ones. */
     private List<String> bestZones(
-            PolicyMembers policy, InitializedMember as, PolicyPlacement asItIs) {
+            PolicyMembers policy, InitializedMember placed, PolicyPlacement current) {
         Domain domain = policy.policy().spec().domains().getFirst();
         Set<String> zones = new LinkedHashSet<>();
-        for (int id : asItIs.bestNodes()) {
-            @Nullable NodeState node = asItIs.view().node(id);
+        for (int id : current.bestNodes()) {
+            @Nullable NodeState node = current.view().node(id);
             String zone = node == null ? "" : node.labels().getOrDefault(domain.key(), "");
-            if (!zone.isEmpty() && zones.size() < MOST_ZONES) {
+            if (!zone.isEmpty() && zones.size() < MAX_ZONES) {
                 zones.add(zone);
             }
         }
         zones.addAll(ExpectedNodes.listed(policy));
-        ExpectedNodes expected = new ExpectedNodes(view, policy, as.member());
+        ExpectedNodes expected = new ExpectedNodes(view, policy, placed.member());
         PolicyPlacement withNew =
                 placement(
                         policy,
-                        as,
+                        placed,
                         zones.stream().flatMap(zone -> expected.in(zone).stream()).toList());
         zones.removeIf(zone ->
                 !isBest(withNew, withNew.view().nodeId(expected.in(zone).getLast().name())));
         return List.copyOf(zones);
     }
 
-    /** The best places that no other member waits for, and whose kubelet says: not Ready yet. */
+    /** Returns the best nodes that are still starting, and that no other member waits for. */
     private List<NodeState> starting(PolicyMembers policy, PolicyPlacement placement) {
         List<NodeState> starting = new ArrayList<>();
         NodeClasses classes = view.classes(policy.policy());
@@ -125,13 +133,13 @@ public final class WantedNodes {
     }
 
     private static boolean isBest(PolicyPlacement placement, int node) {
-        return placement.verdict(node, placement.best()) == PlacementDecision.ALLOWED;
+        return placement.verdict(node, placement.best()) == NodeFilter.ALLOWED;
     }
 
     private PolicyPlacement placement(
-            PolicyMembers policy, InitializedMember as, List<NodeState> expected) {
+            PolicyMembers policy, InitializedMember placed, List<NodeState> expected) {
         return new PolicyPlacement(
-                view, expected, policy, as.roles(), as.member(), now, Placement.MOST_WORK);
+                view, expected, policy, placed.roles(), placed.member(), now, WorkLimit.FULL.units);
     }
 
     private void reserve(PodState member, NodeState node) {

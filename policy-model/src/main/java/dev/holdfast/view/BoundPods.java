@@ -39,7 +39,7 @@ record BoundPods(Grouped<PodState> byNode, NodeRequests requested, Grouped<PodSt
                 && is != null
                 && was.node().equals(is.node())
                 && was.needs().equals(is.needs())
-                && is.needs().apart().isEmpty()) {
+                && is.needs().antiAffinity().isEmpty()) {
             return this;
         }
         BoundPods without = was == null ? this : count(was, -1);
@@ -52,7 +52,7 @@ record BoundPods(Grouped<PodState> byNode, NodeRequests requested, Grouped<PodSt
 
     private BoundPods count(PodState pod, int sign) {
         Grouped<PodState> away = keepingAway;
-        for (PodNeeds.Apart term : pod.needs().apart()) {
+        for (PodNeeds.AffinityTerm term : pod.needs().antiAffinity()) {
             for (String namespace : term.namespacesFor(pod.namespace())) {
                 away =
                         sign > 0

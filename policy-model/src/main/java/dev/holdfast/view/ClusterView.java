@@ -320,7 +320,7 @@ public final class ClusterView {
      */
     public List<PodState> keepingAway(String namespace) {
         List<PodState> pods = parts.bound.keepingAway().valuesOf(namespace);
-        pods.addAll(parts.bound.keepingAway().valuesOf(PodNeeds.Apart.ANY_NAMESPACE));
+        pods.addAll(parts.bound.keepingAway().valuesOf(PodNeeds.AffinityTerm.ANY_NAMESPACE));
         return pods;
     }
 

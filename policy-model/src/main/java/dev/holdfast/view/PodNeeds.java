@@ -11,7 +11,7 @@ import java.util.Set;
  * look at it.
  *
  * @param requests by resource, in thousandths of its unit; {@code pods} counts one
- * @param apart the terms of its required podAntiAffinity
+ * @param antiAffinity the terms of its required podAntiAffinity
  * @param notModelled fields of the pod's spec that may exclude nodes and that nothing here follows,
  *     each with what it does
  * @param mayPreempt whether the pod may take the room of others
@@ -20,12 +20,12 @@ import java.util.Set;
  * @param storesInPod whether it has no claim, and a volume that is deleted with it: an emptyDir
  * @param emptyDir whether it has one, with claims or without
  * @param priority what it may preempt, and what may preempt it
- * @param near the terms of its required podAffinity
+ * @param affinity the terms of its required podAffinity
  * @param hostPorts each as {@code address/protocol/port}; the address is empty for all
  */
 public record PodNeeds(
         Map<String, Long> requests,
-        List<Apart> apart,
+        List<AffinityTerm> antiAffinity,
         List<String> notModelled,
         boolean mayPreempt,
         List<Spread> spread,
@@ -33,7 +33,7 @@ public record PodNeeds(
         boolean storesInPod,
         boolean emptyDir,
         Priority priority,
-        List<Apart> near,
+        List<AffinityTerm> affinity,
         Set<String> hostPorts) {
     /** Among {@link #notModelled} where a pod has such constraints, read or not. */
     public static final String SPREAD = "its topologySpreadConstraints with DoNotSchedule";
@@ -58,22 +58,22 @@ public record PodNeeds(
 
     public PodNeeds {
         requests = Map.copyOf(requests);
-        apart = List.copyOf(apart);
+        antiAffinity = List.copyOf(antiAffinity);
         notModelled = List.copyOf(notModelled);
         spread = List.copyOf(spread);
-        near = List.copyOf(near);
+        affinity = List.copyOf(affinity);
         hostPorts = Set.copyOf(hostPorts);
     }
 
     /** Without topologySpreadConstraints. */
     public PodNeeds(
             Map<String, Long> requests,
-            List<Apart> apart,
+            List<AffinityTerm> antiAffinity,
             List<String> notModelled,
             boolean mayPreempt) {
         this(
                 requests,
-                apart,
+                antiAffinity,
                 notModelled,
                 mayPreempt,
                 List.of(),
@@ -144,7 +144,7 @@ public record PodNeeds(
      * @param namespaces where they are; empty without a selector: that of the pod whose term it is
      * @param namespaceSelector selects further namespaces
      */
-    public record Apart(
+    public record AffinityTerm(
             LabelSelector selector,
             String topologyKey,
             List<String> namespaces,
@@ -155,12 +155,12 @@ public record PodNeeds(
         /** The label that every namespace has. */
         public static final String NAMESPACE_NAME = "kubernetes.io/metadata.name";
 
-        public Apart {
+        public AffinityTerm {
             namespaces = List.copyOf(namespaces);
         }
 
         /** Without a namespaceSelector. */
-        public Apart(LabelSelector selector, String topologyKey, List<String> namespaces) {
+        public AffinityTerm(LabelSelector selector, String topologyKey, List<String> namespaces) {
             this(selector, topologyKey, namespaces, Optional.empty());
         }
 

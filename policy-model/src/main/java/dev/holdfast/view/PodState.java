@@ -212,8 +212,8 @@ public record PodState(
                 || made.needs.requests().entrySet().stream()
                         .anyMatch(one ->
                                 one.getValue() > needs.requests().getOrDefault(one.getKey(), 0L))
-                || !made.needs.apart().equals(needs.apart())
-                || !made.needs.near().equals(needs.near())
+                || !made.needs.antiAffinity().equals(needs.antiAffinity())
+                || !made.needs.affinity().equals(needs.affinity())
                 || !needs.hostPorts().containsAll(made.needs.hostPorts())
                 || !needs.spread().containsAll(made.needs.spread())
                 || !needs.notModelled().containsAll(made.needs.notModelled())

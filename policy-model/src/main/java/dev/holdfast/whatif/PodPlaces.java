@@ -4,6 +4,8 @@ import dev.holdfast.fit.NodeFit;
 import dev.holdfast.fit.Obstacle;
 import dev.holdfast.fit.Obstacle.Kind;
 import dev.holdfast.placement.LocalityLimits;
+import dev.holdfast.placement.LocalityScorer;
+import dev.holdfast.placement.NodeFilter;
 import dev.holdfast.placement.Placement;
 import dev.holdfast.placement.PlacementDecision;
 import dev.holdfast.policy.Domain;
@@ -81,7 +83,7 @@ public final class PodPlaces {
         /** Whether the policies allow it, enforced or not. */
         public boolean allowedByPolicy() {
             return afterItsWait.contains(node.name())
-                    || decision.refusal(id).isEmpty()
+                    || decision.objections().refusal(id).isEmpty()
                     || (onlyStart
                             && obstacle().isEmpty()
                             && !UsableNodes.lacksStorage(view, pod, node));
@@ -147,7 +149,7 @@ public final class PodPlaces {
 
     /** What is good for the pod's database, where the extender has no policy for it. */
     public PodPlaces byPolicies() {
-        return decision.locality().isEmpty()
+        return !(decision.scorer() instanceof LocalityScorer)
                 ? this
                 : new PodPlaces(view, room, pod, now, Placement.byPolicies(view, pod, now), inUse);
     }
@@ -158,13 +160,13 @@ public final class PodPlaces {
      */
     public PodPlaces withoutGuesses() {
         PodPlaces plain = new PodPlaces(view, room, pod, now, decision, inUse);
-        plain.onlyStart = !decision.enforced();
+        plain.onlyStart = !(decision instanceof PlacementDecision.ScoresAndRefusals);
         return plain;
     }
 
     /** Orders nodes from the worst to the best. */
     public Comparator<OfNode> byScore() {
-        return (one, other) -> decision.compare(one.id, other.id);
+        return (one, other) -> decision.scorer().compare(one.id, other.id);
     }
 
     /** By the id of a node, its score among those that kube-scheduler would offer; else 0. */
@@ -175,7 +177,7 @@ public final class PodPlaces {
                         .mapToInt(OfNode::id)
                         .toArray();
         byte[] points = new byte[offered.length];
-        decision.scores(offered, points);
+        decision.scorer().scores(offered, points);
         int[] scores = new int[view.nodeBound()];
         for (int i = 0; i < offered.length; i++) {
             scores[offered[i]] = points[i];
@@ -188,9 +190,10 @@ public final class PodPlaces {
         List<OfNode> offered = nodes.stream().filter(one -> one.obstacle().isEmpty()).toList();
         byte[] verdicts = new byte[offered.size()];
         Placement.decide(view, asked, now)
+                .objections()
                 .verdicts(offered.stream().mapToInt(OfNode::id).toArray(), verdicts);
         return IntStream.range(0, verdicts.length)
-                .filter(i -> verdicts[i] == PlacementDecision.ALLOWED)
+                .filter(i -> verdicts[i] == NodeFilter.ALLOWED)
                 .mapToObj(i -> offered.get(i).node.name())
                 .toList();
     }
@@ -207,7 +210,7 @@ public final class PodPlaces {
 
     /** Why the policies refuse a node; empty if they allow it. */
     public List<Reason> reasons(OfNode node) {
-        return node.allowedByPolicy() ? List.of() : decision.reasons(node.id);
+        return node.allowedByPolicy() ? List.of() : decision.objections().reasons(node.id);
     }
 
     /** The names of the nodes where the pod may run once it has waited for maxWait, sorted. */
@@ -221,7 +224,9 @@ public final class PodPlaces {
     }
 
     private boolean isPossible(OfNode one) {
-        return decision.enforced() ? one.allowed() : one.obstacle().isEmpty();
+        return decision instanceof PlacementDecision.ScoresAndRefusals
+                ? one.allowed()
+                : one.obstacle().isEmpty();
     }
 
     /**
@@ -231,7 +236,7 @@ public final class PodPlaces {
     public Optional<NodeState> best() {
         @Nullable OfNode best = null;
         for (OfNode one : nodes) {
-            if ((best == null || decision.compare(one.id, best.id) > 0) && one.allowed()) {
+            if ((best == null || decision.scorer().compare(one.id, best.id) > 0) && one.allowed()) {
                 best = one;
             }
         }
@@ -244,7 +249,7 @@ public final class PodPlaces {
     }
 
     private Optional<NodeState> bestOf(Stream<OfNode> some) {
-        Map<String, Long> siblings = decision.applies() ? Map.of() : siblingsByZone();
+        Map<String, Long> siblings = decision.isOfMember() ? Map.of() : siblingsByZone();
         return some.max(
                         byScore()
                                 .thenComparingLong(

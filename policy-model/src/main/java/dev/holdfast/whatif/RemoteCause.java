@@ -81,11 +81,11 @@ public record RemoteCause(Kind kind, String subject, Optional<Obstacle> obstacle
         }
         int own = view.nodeId(pod.node().orElseThrow());
         int id = view.nodeId(node.name());
-        if (own >= 0 && decision.preferences(own, id).contains(Preference.APART)) {
+        if (own >= 0 && decision.scorer().preferences(own, id).contains(Preference.APART)) {
             return of(Kind.SIBLINGS, node.name());
         }
         return of(
-                own >= 0 && decision.applies() && decision.compare(own, id) >= 0
+                own >= 0 && decision.isOfMember() && decision.scorer().compare(own, id) >= 0
                         ? Kind.POLICY
                         : Kind.NOT_CHOSEN,
                 node.name());

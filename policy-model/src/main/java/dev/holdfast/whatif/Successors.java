@@ -114,7 +114,9 @@ public final class Successors {
 
     private static boolean dependsOnOtherPods(PodState pod) {
         PodNeeds needs = pod.needs();
-        return !needs.spread().isEmpty() || !needs.apart().isEmpty() || !needs.near().isEmpty();
+        return !needs.spread().isEmpty()
+                || !needs.antiAffinity().isEmpty()
+                || !needs.affinity().isEmpty();
     }
 
     /** A pod that only waits for a cordoned node will even out the spread again. */

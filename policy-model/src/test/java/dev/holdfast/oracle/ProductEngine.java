@@ -76,7 +76,7 @@ final class ProductEngine implements Engine {
                 Placement.decide(view, pod(view, world, pod), waited ? LATE : SOON);
         Set<String> allowed = new TreeSet<>();
         for (Tree node : world.all("Node")) {
-            if (decision.refusal(view.nodeId(World.name(node))).isEmpty()) {
+            if (decision.objections().refusal(view.nodeId(World.name(node))).isEmpty()) {
                 allowed.add(World.name(node));
             }
         }
@@ -98,16 +98,16 @@ final class ProductEngine implements Engine {
         int[] nodes = IntStream.range(0, view.nodeBound()).toArray();
         byte[] verdicts = new byte[nodes.length];
         byte[] scores = new byte[nodes.length];
-        decision.verdicts(nodes, verdicts);
-        decision.scores(nodes, scores);
+        decision.objections().verdicts(nodes, verdicts);
+        decision.scorer().scores(nodes, scores);
         for (int node : nodes) {
-            int alone = decision.refusal(node).map(ReasonCode::number).orElse(0);
+            int alone = decision.objections().refusal(node).map(ReasonCode::number).orElse(0);
             assertThat((int) verdicts[node]).as("verdict on node %d", node).isEqualTo(alone);
             // Only the lowest points stand for several scores.
             if (scores[node] != 1 || scores[0] != 1) {
                 assertThat(Integer.signum(scores[node] - scores[0]))
                         .as("score of node %d", node)
-                        .isEqualTo(Integer.signum(decision.compare(node, 0)));
+                        .isEqualTo(Integer.signum(decision.scorer().compare(node, 0)));
             }
         }
     }

@@ -49,7 +49,8 @@ class ClaimedPlacesTest {
                 Placement.decide(cluster.view(), cluster.pod(pod), Answers.NOW);
         return NODES.stream()
                 .filter(node -> cluster.view().node(node) != null)
-                .filter(node -> decision.refusal(cluster.view().nodeId(node)).isEmpty())
+                .filter(node ->
+                        decision.objections().refusal(cluster.view().nodeId(node)).isEmpty())
                 .toList();
     }
 

@@ -32,7 +32,7 @@ final class CopyAssignmentTest {
                     List.of("a1", "a2", "b1", "b2", "c1", "c2"));
 
     @Test
-    void theyAreAsFarApartAndAsOftenBesideACopyAsCanBeWhicheverBindingsTheViewHasSeen() {
+    void theAssignmentIsOptimalWhicheverBindingsTheViewHasSeen() {
         for (int seed = 0; seed < Effort.of(100, 1000); seed++) {
             Random random = new Random(seed);
             List<String> nodes = new ArrayList<>(CLUSTERS.get(seed % CLUSTERS.size()));

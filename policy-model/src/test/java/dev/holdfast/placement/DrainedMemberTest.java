@@ -24,27 +24,27 @@ class DrainedMemberTest {
                     .change(node -> node.cordoned().with(MARK), "a1");
 
     @Test
-    void itMayStartOnlyInItsZone() {
+    void aDrainedMemberMayStartOnlyInItsZone() {
         assertThat(allowed(cluster, "db-0")).containsExactly("a1", "a2");
         assertThat(code(cluster, "db-0", "b2")).isEqualTo(ReasonCode.DRAINED_ELSEWHERE);
     }
 
     @Test
-    void maxWaitDoesNotEndThat() {
+    void aDrainedMemberKeepsItsZoneAfterMaxWait() {
         cluster.change("db-0", pod -> pod.created = 1).change(NodeState::cordoned, "a2");
 
         assertThat(allowed(cluster, "db-0")).doesNotContain("b2", "c2");
     }
 
     @Test
-    void itDoesNotWaitWhileItsDatabaseIsDown() {
+    void aDrainedMemberStartsAnywhereWhileItsDatabaseIsDown() {
         cluster.change("db-1", pod -> pod.ready = false);
 
         assertThat(allowed(cluster, "db-0")).contains("c2");
     }
 
     @Test
-    void aMarkThatIsOverOrRemovedHoldsNobody() {
+    void theWaitEndsWithTheDrainsAnnotation() {
         for (Drained mark :
                 List.of(new Drained(MARK.members(), NOW.getEpochSecond()), Drained.NOBODY)) {
             cluster.change(node -> node.with(mark), "a1");
@@ -54,7 +54,7 @@ class DrainedMemberTest {
     }
 
     @Test
-    void theMarkOfANodeThatWasDeclaredDeadHoldsNobody() {
+    void ignoresTheAnnotationOfADeadNode() {
         cluster.taint(NodeState.Taint.OUT_OF_SERVICE, "NoExecute", "a1")
                 .change(node -> node.with(MARK), "a1");
 

@@ -80,9 +80,11 @@ class ListedZonesTest {
                 .change("db-2", pod -> pod.created = NOW.getEpochSecond() - 601);
         byte[] verdict = {-1};
 
-        place(cluster, "db-2").verdicts(new int[] {cluster.view().nodeId("a2")}, verdict);
+        place(cluster, "db-2")
+                .objections()
+                .verdicts(new int[] {cluster.view().nodeId("a2")}, verdict);
 
-        assertThat(verdict).containsExactly(PlacementDecision.ALLOWED);
+        assertThat(verdict).containsExactly(NodeFilter.ALLOWED);
         assertThat(allowed(cluster, "db-2")).contains("a2");
     }
 
@@ -91,7 +93,7 @@ class ListedZonesTest {
         cluster.db("db-0@a1", "db-1");
 
         assertThat(allowed(cluster, "db-1")).containsExactly("b1");
-        assertThat(place(cluster, "db-1").passed(cluster.view().nodeId("b1")))
+        assertThat(place(cluster, "db-1").scorer().goalResults(cluster.view().nodeId("b1")))
                 .containsExactly("lose 1 zone: holds, 0 to spare");
     }
 

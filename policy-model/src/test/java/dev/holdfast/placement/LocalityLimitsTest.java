@@ -42,8 +42,8 @@ final class LocalityLimitsTest {
     private String verdicts() {
         PlacementDecision decision = Answers.place(cluster, "db-0");
         byte[] verdicts = new byte[3];
-        if (decision.enforced()) {
-            decision.verdicts(new int[] {0, 1, 2}, verdicts);
+        if (decision instanceof PlacementDecision.ScoresAndRefusals) {
+            decision.objections().verdicts(new int[] {0, 1, 2}, verdicts);
         }
         return IntStream.range(0, 3)
                 .mapToObj(id ->
@@ -138,7 +138,7 @@ final class LocalityLimitsTest {
         namespace("Required");
         cluster.db("old@c1").mount("old", "data-db-0");
 
-        assertThat(Answers.place(cluster, "db-0").refusedVolume())
+        assertThat(Answers.place(cluster, "db-0").objections().refusedVolume())
                 .map(used -> used.node().name())
                 .contains("c1");
     }
@@ -153,9 +153,9 @@ final class LocalityLimitsTest {
         alias();
         assertThat(verdicts()).isEqualTo(ONLY_COPY);
         annotate("disableHyperconvergence");
-        assertThat(Answers.place(cluster, "db-0").hasScores()).isFalse();
+        assertThat(Answers.place(cluster, "db-0").scorer().hasScores()).isFalse();
         annotate("disable-admission-controller");
-        assertThat(Answers.place(cluster, "db-0").hasScores())
+        assertThat(Answers.place(cluster, "db-0").scorer().hasScores())
                 .as("it names the scheduler itself")
                 .isTrue();
     }

@@ -57,7 +57,7 @@ final class LocalityTest {
                                 -scores[view.nodeId(node.name())],
                                 node.name(),
                                 (one, other) -> one + " " + other));
-        return decision.hasScores() ? String.join(" > ", byScore.values()) : "none";
+        return decision.scorer().hasScores() ? String.join(" > ", byScore.values()) : "none";
     }
 
     private static String order(SmallCluster cluster, String pod) {
@@ -103,6 +103,7 @@ final class LocalityTest {
         byte[] scores = new byte[2];
 
         Answers.place(cluster, "db-0")
+                .scorer()
                 .scores(
                         new int[] {cluster.view().nodeId("a2"), cluster.view().nodeId("c1")},
                         scores);
@@ -218,8 +219,8 @@ final class LocalityTest {
         SmallCluster cluster = withoutDriver(single(false), "c1");
         PlacementDecision decision = Answers.place(cluster, "db-0");
 
-        assertThat(decision.refusal(cluster.view().nodeId("c1"))).isEmpty();
-        assertThat(decision.applies()).isFalse();
+        assertThat(decision.objections().refusal(cluster.view().nodeId("c1"))).isEmpty();
+        assertThat(decision.isOfMember()).isFalse();
     }
 
     @ParameterizedTest

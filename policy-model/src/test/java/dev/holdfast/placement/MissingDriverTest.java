@@ -41,7 +41,9 @@ final class MissingDriverTest {
                         cluster.view().nodes().stream()
                                 .map(NodeState::name)
                                 .filter(node ->
-                                        decision.refusal(cluster.view().nodeId(node)).isEmpty())
+                                        decision.objections()
+                                                .refusal(cluster.view().nodeId(node))
+                                                .isEmpty())
                                 .collect(Collectors.joining(" ")))
                 .isEqualTo(allowed);
     }

@@ -30,7 +30,8 @@ final class NeededMemberTest {
 
     private boolean startsAtOnce() {
         return List.of("a1", "a2", "b1").stream()
-                .anyMatch(node -> decision().refusal(cluster.view().nodeId(node)).isEmpty());
+                .anyMatch(node ->
+                        decision().objections().refusal(cluster.view().nodeId(node)).isEmpty());
     }
 
     private void fail(String member) {
@@ -40,7 +41,7 @@ final class NeededMemberTest {
     @Test
     void aMemberThatTheOthersCanSpareWaitsAndTheHoldSaysUntilWhen() {
         assertThat(startsAtOnce()).isFalse();
-        assertThat(decision().hold().map(PlacementHold::text))
+        assertThat(decision().objections().hold().map(PlacementHold::text))
                 .contains(
                         "Holdfast holds db-2 for a better place, until 2026-03-01T10:10:00Z; \"holdfast why ns/db-2\" says why");
     }
@@ -50,7 +51,7 @@ final class NeededMemberTest {
         fail("db-1");
 
         assertThat(startsAtOnce()).isTrue();
-        assertThat(decision().hold()).isEmpty();
+        assertThat(decision().objections().hold()).isEmpty();
     }
 
     @Test
@@ -78,25 +79,26 @@ final class NeededMemberTest {
                         .formatted(THREE));
 
         assertThat(startsAtOnce()).isFalse();
-        assertThat(decision().hold().map(PlacementHold::until)).contains(Optional.empty());
+        assertThat(decision().objections().hold().map(PlacementHold::until))
+                .contains(Optional.empty());
     }
 
     @Test
     void whereTheBestNodesAreOpenOnlyTheSchedulerTellsOfAHold() {
         cluster.nodes("c1");
-        assertThat(decision().hold()).isEmpty();
+        assertThat(decision().objections().hold()).isEmpty();
 
         cluster.change("db-2", pod -> pod.refused = true);
 
-        assertThat(decision().hold().map(PlacementHold::cause))
+        assertThat(decision().objections().hold().map(PlacementHold::cause))
                 .contains(PlacementHold.Cause.BETTER_PLACE);
     }
 
     @Test
-    void aRoleThatOnlyWarnsHoldsNobody() {
+    void aMemberOfARoleUnderWarnNeverWaits() {
         cluster.enforce(THREE + ", enforcement: Warn");
 
-        assertThat(decision().enforced()).isFalse();
-        assertThat(decision().hold()).isEmpty();
+        assertThat(decision() instanceof PlacementDecision.ScoresAndRefusals).isFalse();
+        assertThat(decision().objections().hold()).isEmpty();
     }
 }

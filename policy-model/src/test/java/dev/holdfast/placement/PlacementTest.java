@@ -110,7 +110,7 @@ class PlacementTest {
                 .isEqualTo(
                         "HF1007: zone c is better: it lets the database survive the loss of 1 zone");
         assertThat(refusal(cluster, "db-2", "a2").field()).isEqualTo("spec.roles[0].survive");
-        assertThat(place(cluster, "db-2").passed(cluster.view().nodeId("c1")))
+        assertThat(place(cluster, "db-2").scorer().goalResults(cluster.view().nodeId("c1")))
                 .containsExactly(
                         "lose 1 zone: holds, 0 to spare", "lose 1 node: holds, 0 to spare");
     }
@@ -243,19 +243,19 @@ class PlacementTest {
                 "{selector: {}, roles: [{replication: {factor: 3}, spread: [{domain: node, max: 1, mode: Required}]}]}");
 
         assertThat(allowed(cluster, "db-2")).containsExactly("c1", "c2");
-        assertThat(place(cluster, "db-2").passed(cluster.view().nodeId("c1")))
+        assertThat(place(cluster, "db-2").scorer().goalResults(cluster.view().nodeId("c1")))
                 .contains("HF1013: two policies select this pod; the stricter rules hold");
     }
 
     @Test
     void podWithoutAPolicyMayRunAnywhereAndSoMayMembersOfWarn() {
         SmallCluster cluster = cluster(ZONE).pod("web", "a1", Map.of("app", "web"));
-        assertThat(place(cluster, "web").applies()).isFalse();
+        assertThat(place(cluster, "web").isOfMember()).isFalse();
 
         cluster.policy("p", "{selector: {}, roles: [{replication: {factor: 3}}]}");
 
-        assertThat(place(cluster, "web").applies()).isTrue();
-        assertThat(place(cluster, "web").enforced()).isFalse();
+        assertThat(place(cluster, "web").isOfMember()).isTrue();
+        assertThat(place(cluster, "web") instanceof PlacementDecision.ScoresAndRefusals).isFalse();
     }
 
     @Test

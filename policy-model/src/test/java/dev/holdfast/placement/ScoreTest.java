@@ -66,13 +66,13 @@ class ScoreTest {
     @Test
     void nodesWithACopyOfEveryVolumeAreNamed() {
         SmallCluster cluster = cluster(ANY_NODE).db("db-0");
-        assertThat(place(cluster, "db-0").dataNodes()).isEmpty();
+        assertThat(place(cluster, "db-0").scorer().dataNodes()).isEmpty();
 
         cluster.replicated("db-0", Amount.Word.One, "a1", "b1")
                 .replicated("db-0", Amount.Word.One, "b1", "b2");
 
         ClusterView view = cluster.view();
-        assertThat(Arrays.stream(place(cluster, "db-0").dataNodes()))
+        assertThat(Arrays.stream(place(cluster, "db-0").scorer().dataNodes()))
                 .containsExactly(view.nodeId("b1"));
         assertThat(Placement.dataNodes(view, Objects.requireNonNull(view.pod("ns", "db-0"))))
                 .containsExactly(view.nodeId("b1"));

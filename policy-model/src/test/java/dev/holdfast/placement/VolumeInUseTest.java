@@ -45,12 +45,14 @@ final class VolumeInUseTest {
 
     private byte[] scores(String... offered) {
         byte[] scores = new byte[offered.length];
-        decision().scores(Stream.of(offered).mapToInt(cluster.view()::nodeId).toArray(), scores);
+        decision()
+                .scorer()
+                .scores(Stream.of(offered).mapToInt(cluster.view()::nodeId).toArray(), scores);
         return scores;
     }
 
     private Optional<ReasonCode> refusal(String node) {
-        return decision().refusal(cluster.view().nodeId(node));
+        return decision().objections().refusal(cluster.view().nodeId(node));
     }
 
     private List<String> inUseOn() {
@@ -69,7 +71,7 @@ final class VolumeInUseTest {
                 ONE + ", spread: [{domain: node, max: 1, mode: Required}]",
                 "replication: {factor: 3}, survive: [{lose: {zone: 1}}]"
             })
-    void itsNodeGetsAllPointsAndNoOtherNodeIsRefusedForIt(String role) {
+    void theNodeOfAVolumeInUseIsPreferredButNotRequired(String role) {
         if (!role.isEmpty()) {
             cluster.enforce(role);
         }
@@ -78,30 +80,31 @@ final class VolumeInUseTest {
         assertThat(scores("a1", "c2")).containsExactly(0, 0);
         assertThat(refusal("c1")).isEmpty();
         assertThat(refusal("a1")).isEmpty();
-        assertThat(decision().refusedVolume()).isEmpty();
+        assertThat(decision().objections().refusedVolume()).isEmpty();
     }
 
     @Test
-    void aBetterZoneDoesNotKeepAMemberFromIt() {
+    void aBetterZoneDoesNotKeepAMemberFromItsVolumeInUse() {
         cluster.db("db-1@c2", "db-2@b1")
                 .enforce("replication: {factor: 3}, survive: [{lose: {zone: 1}}]");
         byte[] verdicts = new byte[2];
 
         decision()
+                .objections()
                 .verdicts(
                         new int[] {cluster.view().nodeId("c2"), cluster.view().nodeId("c1")},
                         verdicts);
 
         assertThat(verdicts)
-                .containsExactly(ReasonCode.BETTER_ELSEWHERE.number(), PlacementDecision.ALLOWED);
+                .containsExactly(ReasonCode.BETTER_ELSEWHERE.number(), NodeFilter.ALLOWED);
     }
 
     @Test
-    void requiredLocalityRefusesItAndTellsOfTheVolume() {
+    void aRefusalByRequiredLocalityNamesTheVolumeInUse() {
         cluster.enforce(ONE + ", dataLocality: {mode: Required}");
 
         assertThat(refusal("c1")).contains(ReasonCode.NO_CURRENT_COPY);
-        assertThat(decision().refusedVolume().map(VolumeInUse::text))
+        assertThat(decision().objections().refusedVolume().map(VolumeInUse::text))
                 .contains("pod db-old uses the volume of claim data-db-old on c1");
     }
 

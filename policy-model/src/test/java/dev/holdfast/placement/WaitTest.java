@@ -32,7 +32,7 @@ class WaitTest {
             nodes[i] = cluster.view().nodeId(offered[i]);
         }
         byte[] verdicts = new byte[offered.length];
-        place(cluster, "db-2").verdicts(nodes, verdicts);
+        place(cluster, "db-2").objections().verdicts(nodes, verdicts);
         return verdicts;
     }
 
@@ -57,9 +57,8 @@ class WaitTest {
 
         cluster.change("db-2", pod -> pod.created = ago(11));
 
-        assertThat(verdicts("a1", "a2")).containsExactly(better, PlacementDecision.ALLOWED);
-        assertThat(verdicts("a1", "a2", "c1"))
-                .containsExactly(better, better, PlacementDecision.ALLOWED);
+        assertThat(verdicts("a1", "a2")).containsExactly(better, NodeFilter.ALLOWED);
+        assertThat(verdicts("a1", "a2", "c1")).containsExactly(better, better, NodeFilter.ALLOWED);
     }
 
     @Test

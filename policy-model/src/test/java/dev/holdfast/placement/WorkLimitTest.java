@@ -58,7 +58,7 @@ class WorkLimitTest {
     }
 
     @Test
-    void withoutOneTheBestPlaceIsUnknownAndNoneIsAllowed() {
+    void allowsNoNodeIfTheLimitIsReachedBeforeOneKeepsAllGoals() {
         SmallCluster cluster = cluster(30);
 
         assertThat(allowed(cluster, "big-39")).isEmpty();
@@ -66,13 +66,17 @@ class WorkLimitTest {
     }
 
     @Test
-    void onlyAWholeDecisionIsQuick() {
+    void theQuickLimitGivesNoPartialDecision() {
         SmallCluster big = cluster(2);
         SmallCluster small =
                 new SmallCluster().nodes("a1", "b1").enforce("replication: {factor: 3}").db("db-0");
 
-        assertThat(Placement.ifQuick(big.view(), big.pod("big-39"), Instant.EPOCH)).isEmpty();
-        assertThat(Placement.ifQuick(small.view(), small.pod("db-0"), Instant.EPOCH)).isPresent();
+        assertThat(Placement.decide(WorkLimit.QUICK, big.view(), big.pod("big-39"), Instant.EPOCH))
+                .isEmpty();
+        assertThat(
+                        Placement.decide(
+                                WorkLimit.QUICK, small.view(), small.pod("db-0"), Instant.EPOCH))
+                .isPresent();
     }
 
     /** Members looked at for a decision about the last of 300, on volumes with three copies. */
@@ -106,7 +110,7 @@ class WorkLimitTest {
                         List.of(0),
                         cluster.pod(pod),
                         0,
-                        Placement.MOST_WORK)
+                        WorkLimit.FULL.units)
                 .work();
     }
 
@@ -150,7 +154,12 @@ class WorkLimitTest {
         IntStream.range(0, running).forEach(i -> cluster.db("db-%d@n%d".formatted(i, i)));
         cluster.db("db-15");
 
-        assertThat(Placement.ifQuick(cluster.view(), cluster.pod("db-15"), Instant.EPOCH))
+        assertThat(
+                        Placement.decide(
+                                WorkLimit.QUICK,
+                                cluster.view(),
+                                cluster.pod("db-15"),
+                                Instant.EPOCH))
                 .isPresent();
     }
 }

@@ -55,7 +55,7 @@ public final class Answers {
         Set<String> allowed = new TreeSet<>();
         for (int id = 0; id < view.nodeBound(); id++) {
             @Nullable NodeState node = view.node(id);
-            if (node != null && decision.refusal(id).isEmpty()) {
+            if (node != null && decision.objections().refusal(id).isEmpty()) {
                 allowed.add(node.name());
             }
         }
@@ -64,7 +64,7 @@ public final class Answers {
 
     /** Why a node is refused. */
     public static Reason refusal(SmallCluster cluster, String pod, String node) {
-        return place(cluster, pod).reasons(cluster.view().nodeId(node)).getFirst();
+        return place(cluster, pod).objections().reasons(cluster.view().nodeId(node)).getFirst();
     }
 
     /** The code of the reason why a node is refused. */
@@ -85,7 +85,7 @@ public final class Answers {
     /** The scores by the id of a node, if all nodes are offered. */
     public static byte[] scores(ClusterView view, PlacementDecision decision) {
         byte[] scores = new byte[view.nodeBound()];
-        decision.scores(IntStream.range(0, scores.length).toArray(), scores);
+        decision.scorer().scores(IntStream.range(0, scores.length).toArray(), scores);
         return scores;
     }
 }

@@ -40,7 +40,7 @@ final class BoundPodsTest {
                     .containsExactlyInAnyOrderElementsOf(
                             bound.stream()
                                     .filter(it ->
-                                            it.needs().apart().stream()
+                                            it.needs().antiAffinity().stream()
                                                     .anyMatch(term ->
                                                             term.namespacesFor(it.namespace())
                                                                     .contains("a")))
@@ -50,7 +50,7 @@ final class BoundPodsTest {
 
     private static PodState randomPod(Random random) {
         var term =
-                new PodNeeds.Apart(
+                new PodNeeds.AffinityTerm(
                         new LabelSelector(Map.of(), List.of()),
                         "zone",
                         NAMESPACES.subList(random.nextInt(3), 2));

@@ -28,7 +28,9 @@ class NominatedNodeTest {
         PlacementDecision decision = Placement.decide(cluster.view(), pod(name), Instant.EPOCH);
         List<String> refused = new ArrayList<>();
         for (String node : List.of("a1", "a2", "b1", "c1")) {
-            if (decision.refusal(cluster.view().nodeId(node)).equals(BETTER_ELSEWHERE)) {
+            if (decision.objections()
+                    .refusal(cluster.view().nodeId(node))
+                    .equals(BETTER_ELSEWHERE)) {
                 refused.add(node);
             }
         }

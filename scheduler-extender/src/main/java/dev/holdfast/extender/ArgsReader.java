@@ -51,13 +51,13 @@ final class ArgsReader {
             throw new BadRequest(Kind.MISSING_FIELD, "Pod", cursor.at(), "missing");
         }
         if (offered == null && whole != null) {
-            return new ExtenderArgs(pod, whole.names(table), Optional.of(whole));
+            return new ExtenderArgs(pod, table, whole.names(table), Optional.of(whole));
         }
         if (offered == null) {
             throw new BadRequest(
                     Kind.MISSING_FIELD, "NodeNames", cursor.at(), "missing, and so is Nodes");
         }
-        return new ExtenderArgs(pod, offered, Optional.empty());
+        return new ExtenderArgs(pod, table, offered, Optional.empty());
     }
 
     private void readField(Set<String> seen) throws BadRequest {

@@ -4,15 +4,16 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * The nodes of one request, each once: those that the view knows, and where in the body the names
- * of the others stand. Filled by {@link NamesReader}, then only read.
+ * The nodes that one request offers, without duplicates. A node that the view knows is kept as its
+ * id, and any other as the position of its name in the body, so no strings are made. {@link
+ * NamesReader} fills it.
  */
 final class CandidateNodes {
-    private static final int FEW = 16;
+    private static final int INITIAL_CAPACITY = 16;
 
     private final byte[] body;
     private final long[] known;
-    private int[] ids = new int[FEW];
+    private int[] ids = new int[INITIAL_CAPACITY];
     private int knownCount;
     private int[] unknown = new int[0];
     private int unknownCount;
@@ -35,10 +36,10 @@ final class CandidateNodes {
         }
     }
 
-    /** A name, with its quotes. */
+    /** Adds an unknown node by the position of its quoted name in the body. */
     void addUnknown(int offset, int length) {
         if (unknownCount * 2 == unknown.length) {
-            unknown = Arrays.copyOf(unknown, Math.max(FEW, unknown.length * 2));
+            unknown = Arrays.copyOf(unknown, Math.max(INITIAL_CAPACITY, unknown.length * 2));
         }
         unknown[2 * unknownCount] = offset;
         unknown[2 * unknownCount + 1] = length;
@@ -52,8 +53,8 @@ final class CandidateNodes {
     }
 
     /**
-     * The array as an order to compare others with; empty when it has a node that the table does
-     * not know, one twice, or a name with an escape.
+     * Returns this list as a {@link NameOrder}, which speeds up later requests. It is empty if a
+     * name is unknown, repeated or escaped.
      */
     Optional<NameOrder> order(NodeTable table) {
         if (unknownCount > 0 || knownCount == 0) {
@@ -111,12 +112,15 @@ final class CandidateNodes {
         return knownCount;
     }
 
-    /** Their ids, as they came, and more: for reading only. */
+    /**
+     * Returns the ids of the known nodes in the order of the request. The array may be longer, and
+     * must not be changed.
+     */
     int[] known() {
         return ids;
     }
 
-    /** The i-th of them. */
+    /** Returns the id of the i-th known node. */
     int known(int i) {
         return ids[i];
     }

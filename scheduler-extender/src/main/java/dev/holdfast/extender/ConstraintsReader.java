@@ -6,6 +6,7 @@ import dev.holdfast.view.SchedulingConstraints.Toleration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Reads where a pod may run by its own spec: nodeSelector, required node affinity, tolerations. */
 final class ConstraintsReader {
@@ -24,7 +25,7 @@ final class ConstraintsReader {
     boolean read(String key, String at, int maxEntries) throws BadRequest {
         switch (key) {
             case "nodeSelector" -> nodeSelector = in.strings(at, maxEntries);
-            case "affinity" -> within(at, "nodeAffinity", this::readNodeAffinity);
+            case "affinity" -> in.field(at, "nodeAffinity", this::readNodeAffinity);
             case "tolerations" -> in.each(at, this::readToleration);
             default -> {
                 return false;
@@ -39,25 +40,12 @@ final class ConstraintsReader {
                 : new SchedulingConstraints(NodeAffinity.of(nodeSelector, terms), tolerations);
     }
 
-    /** Reads one field of an object and skips all others. */
-    private void within(String at, String field, WireObjectReader.Element read) throws BadRequest {
-        in.object(
-                at,
-                key -> {
-                    if (!key.equals(field)) {
-                        return false;
-                    }
-                    read.read(at + "." + field);
-                    return true;
-                });
-    }
-
     private void readNodeAffinity(String at) throws BadRequest {
-        within(
+        in.field(
                 at,
                 REQUIRED,
                 required ->
-                        within(
+                        in.field(
                                 required,
                                 "nodeSelectorTerms",
                                 list -> in.each(list, this::readTerm)));
@@ -115,35 +103,12 @@ final class ConstraintsReader {
     }
 
     private void readToleration(String at) throws BadRequest {
-        TolerationFields read = new TolerationFields(at);
-        in.object(at, read);
-        tolerations.add(new Toleration(read.taint, read.operator, read.value, read.effect));
-    }
-
-    /** One of {@code tolerations}. */
-    private final class TolerationFields implements WireObjectReader.Field {
-        private final String at;
-        private String taint = "";
-        private String operator = "";
-        private String value = "";
-        private String effect = "";
-
-        TolerationFields(String at) {
-            this.at = at;
-        }
-
-        @Override
-        public boolean read(String key) throws BadRequest {
-            switch (key) {
-                case "key" -> taint = in.textOr(at + ".key", "");
-                case "operator" -> operator = in.textOr(at + ".operator", "");
-                case "value" -> value = in.textOr(at + ".value", "");
-                case "effect" -> effect = in.textOr(at + ".effect", "");
-                default -> {
-                    return false;
-                }
-            }
-            return true;
-        }
+        var field = in.texts(at, Set.of("key", "operator", "value", "effect"));
+        tolerations.add(
+                new Toleration(
+                        field.apply("key"),
+                        field.apply("operator"),
+                        field.apply("value"),
+                        field.apply("effect")));
     }
 }

@@ -2,8 +2,11 @@ package dev.holdfast.extender;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.holdfast.eviction.Eviction;
+import dev.holdfast.placement.AssumedPods;
+import dev.holdfast.placement.LocalityScorer;
+import dev.holdfast.placement.NodeFilter;
 import dev.holdfast.placement.PlacementDecision;
+import dev.holdfast.placement.WorkLimit;
 import dev.holdfast.policy.document.Printable;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.replica.PodLocality;
@@ -12,6 +15,7 @@ import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyWait;
 import dev.holdfast.view.ViewState;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.BitSet;
 import java.util.Map;
@@ -20,296 +24,156 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * The verbs of a kube-scheduler extender, from body to answer. May be called from any thread and
- * any number of times. What a body does wrong is answered with 400, never thrown.
+ * The verbs of a <a
+ * href="https://github.com/kubernetes/kubernetes/blob/v1.37.2/pkg/scheduler/extender.go">kube-scheduler
+ * extender</a>. Each verb decodes the request against a snapshot of the cluster, decides, and
+ * encodes the answer.
+ *
+ * <p>Safe for concurrent use. A bad request is answered with status 400, and never throws.
  */
 public final class Extender {
     private final Supplier<ViewState> views;
-    private final PlacementRules rules;
-    private final Preemption preemption;
-    private final FailurePolicy failurePolicy;
     private final InstantSource clock;
-    private final ClosedNodes closedNodes;
-    private final Optional<ViewLag> lag;
-    private final RecentChoices choices = new RecentChoices();
-    private final PodMemory pods = new PodMemory();
+    private final FailurePolicy failurePolicy;
+    private final PlacementRules rules;
+    private final ClusterActivity activity;
+    private final Preemption preemption;
+    private final PodMemory lastPod = new PodMemory();
     private volatile NodeTable table = NodeTable.of(ClusterView.EMPTY);
 
-    /**
-     * @param views the cluster as far as it is known at the time of a call
-     * @param clock tells how long a pod has waited, and how long a node has been NotReady
-     */
-    public Extender(Supplier<ViewState> views, InstantSource clock, FailurePolicy failurePolicy) {
-        this(views, clock, failurePolicy, ClosedNodes.NONE, Optional.empty());
+    /** A decoded request, with the snapshot whose node ids it uses. */
+    private record Call(ExtenderArgs args, ViewState snapshot, WorkLimit limit, Instant now) {
+        PodState pod() {
+            return args.pod();
+        }
     }
 
     /**
-     * The same beside other schedulers.
+     * Creates an extender.
      *
-     * @param lag present for a watched cluster
+     * @param views gives the cluster as far as it is known at the time of a call
      */
     public Extender(
             Supplier<ViewState> views,
             InstantSource clock,
             FailurePolicy failurePolicy,
-            ClosedNodes closedNodes,
-            Optional<ViewLag> lag) {
-        this(
-                views,
-                (view, pod, effort) -> effort.decide(view, pod, clock.instant()),
-                (view, victims) -> Eviction.mayPreempt(view, victims, clock.instant()),
-                failurePolicy,
-                clock,
-                closedNodes,
-                lag);
-    }
-
-    /** With other rules than the engine's, for tests of the protocol. */
-    Extender(
-            Supplier<ViewState> views,
             PlacementRules rules,
-            VictimCheck victims,
-            FailurePolicy failurePolicy) {
-        this(
-                views,
-                rules,
-                victims,
-                failurePolicy,
-                InstantSource.system(),
-                ClosedNodes.NONE,
-                Optional.empty());
-    }
-
-    private Extender(
-            Supplier<ViewState> views,
-            PlacementRules rules,
-            VictimCheck victims,
-            FailurePolicy failurePolicy,
-            InstantSource clock,
-            ClosedNodes closedNodes,
-            Optional<ViewLag> lag) {
-        this.clock = clock;
-        this.lag = lag;
-        this.closedNodes = closedNodes;
+            ClusterActivity activity) {
         this.views = views;
-        this.rules = rules;
-        this.preemption = new Preemption(victims, failurePolicy);
+        this.clock = clock;
         this.failurePolicy = failurePolicy;
+        this.rules = rules;
+        this.activity = activity;
+        this.preemption = new Preemption(rules, clock, failurePolicy);
     }
 
-    /** ExtenderArgs to ExtenderFilterResult: which of the nodes the pod may run on. */
+    /** Creates an extender that answers from its views alone, and assumes no bindings. */
+    public static Extender offline(
+            Supplier<ViewState> views, InstantSource clock, FailurePolicy failurePolicy) {
+        return new Extender(
+                views, clock, failurePolicy, PlacementRules.ENGINE, ClusterActivity.NONE);
+    }
+
+    /** Answers which of the offered nodes the pod may run on, with an ExtenderFilterResult. */
     public ExtenderAnswer filter(byte[] body) {
         return filter(body, WorkLimit.FULL).orElseThrow();
     }
 
-    /** The same; empty if the decision takes more than this effort. */
-    public Optional<ExtenderAnswer> filter(byte[] body, WorkLimit effort) {
-        ViewState state = views.get();
-        NodeTable names = tableOf(state);
-        ExtenderArgs args;
+    /** Answers a filter call, or returns empty if that needs more work than the limit allows. */
+    public Optional<ExtenderAnswer> filter(byte[] body, WorkLimit limit) {
         try {
-            args = ArgsReader.read(body, names, pods);
+            return decode(body, limit).flatMap(call -> filter(call).map(call.args::filtered));
         } catch (BadRequest e) {
             return Optional.of(ExtenderAnswer.badRequest("filter", e));
         }
-        if (isBehind(state, args.pod())) {
-            return afterWait(args.pod(), effort, () -> filter(body, effort));
+    }
+
+    private Optional<ExtenderAnswer> filter(Call call) {
+        return switch (call.snapshot) {
+            case ViewState.Incomplete(String reason) ->
+                    Optional.of(notReady(text(ReasonCode.VIEW_INCOMPLETE, reason), call.args));
+            case ViewState.Stale stale -> Optional.of(filterOnStaleView(call, stale));
+            case ViewState.Ready(ClusterView view) when isHeldForPolicy(call.pod()) ->
+                    Optional.of(refuseHeldPod(call.args, view));
+            case ViewState.Ready(ClusterView view) ->
+                    rules.decide(call.limit, view, call.pod(), call.now)
+                            .map(decision -> filter(call, view, decision));
+        };
+    }
+
+    private ExtenderAnswer filter(Call call, ClusterView view, PlacementDecision decision) {
+        if (policyIsLoading(decision, view, call.pod())) {
+            return byFailurePolicy(call.args, ReasonCode.POLICY_PENDING.text());
         }
-        Optional<ExtenderAnswer> answer =
-                switch (state) {
-                    case ViewState.Ready(ClusterView view) when isHeld(args.pod()) ->
-                            Optional.of(hold(names, args, view));
-                    case ViewState.Ready(ClusterView view) ->
-                            rules.decide(view, args.pod(), effort)
-                                    .map(decision ->
-                                            filter(
-                                                    names,
-                                                    args,
-                                                    view,
-                                                    decision,
-                                                    closed(view, args, body)));
-                    case ViewState.Incomplete(String reason) ->
-                            Optional.of(notReady(text(ReasonCode.VIEW_INCOMPLETE, reason), args));
-                    case ViewState.Stale stale -> Optional.of(filterOnStaleView(args, stale));
+        BitSet reserved = reservedNodes(call, view);
+        ExtenderAnswer answer =
+                switch (decision) {
+                    case PlacementDecision.ScoresAndRefusals(_, NodeFilter refusals) ->
+                            FilterAnswer.judged(
+                                    call.args, Optional.of(refusals), reserved, failurePolicy);
+                    case PlacementDecision.ScoresOnly _, PlacementDecision.Unconcerned _ ->
+                            reserved.isEmpty()
+                                    ? FilterAnswer.all(ExtenderOutcome.of(decision), call.args)
+                                    : FilterAnswer.judged(
+                                            call.args, Optional.empty(), reserved, failurePolicy);
                 };
-        return answer.map(args::filtered);
-    }
-
-    private boolean isBehind(ViewState state, PodState pod) {
-        return state instanceof ViewState.Ready && lag.filter(its -> its.isBehind(pod)).isPresent();
-    }
-
-    private Optional<ExtenderAnswer> afterWait(
-            PodState pod, WorkLimit effort, Supplier<Optional<ExtenderAnswer>> again) {
-        if (effort == WorkLimit.QUICK) {
-            return Optional.empty();
-        }
-        lag.orElseThrow().await(pod);
-        return again.get();
-    }
-
-    private boolean isHeld(PodState pod) {
-        return PolicyWait.heldUntil(pod, clock.instant()).isPresent();
+        return answer.with(
+                Sampling.of(call.args, decision.scorer(), view),
+                decision.objections().refusedVolume());
     }
 
     /**
-     * The leader wakes a refused pod only if it watches the namespace. After an error,
-     * kube-scheduler tries again by itself.
-     */
-    private static ExtenderAnswer hold(NodeTable names, ExtenderArgs args, ClusterView view) {
-        return view.protection(args.pod().namespace()).isPresent()
-                ? FilterAnswer.none(names, args, ReasonCode.AWAITS_POLICY)
-                : notReady(ReasonCode.AWAITS_POLICY.text(), args);
-    }
-
-    private ExtenderAnswer filterOnStaleView(ExtenderArgs args, ViewState.Stale stale) {
-        boolean free = !isHeld(args.pod()) && mayRunAnywhere(args.pod(), stale.policies());
-        return failurePolicy == FailurePolicy.Ignore || free
-                ? FilterAnswer.all(ExtenderOutcome.UNCHECKED, args)
-                : notReady(text(ReasonCode.VIEW_STALE, stale.reason()), args);
-    }
-
-    /**
-     * What filter says to a body above the limit. kube-scheduler shows the texts of answers with
-     * status 200 only, and whole nodes are the reason why a body is that long.
+     * Answers a filter call whose body is above the size limit. The status is 200, because
+     * kube-scheduler shows the text of no other answer.
      */
     public static ExtenderAnswer filterTooLong() {
-        return FilterAnswer.error(
-                        ExtenderOutcome.MISCONFIGURED, ReasonCode.CALL_TOO_LONG.text(), "", 0)
-                .because("too_large");
-    }
-
-    /** The ids of the offered nodes that are closed to the pod. */
-    private BitSet closed(ClusterView view, ExtenderArgs args, byte[] body) {
-        BitSet ids = new BitSet();
-        for (String node : closedNodes.of(view, body, Set.of())) {
-            int id = view.nodeId(node);
-            if (id >= 0 && args.nodes().has(id)) {
-                ids.set(id);
-            }
-        }
-        return ids;
-    }
-
-    private ExtenderAnswer filter(
-            NodeTable names,
-            ExtenderArgs args,
-            ClusterView view,
-            PlacementDecision decision,
-            BitSet closed) {
-        if (isPending(decision, view, args.pod())) {
-            return failurePolicy == FailurePolicy.Ignore
-                    ? FilterAnswer.all(ExtenderOutcome.UNCHECKED, args)
-                    : notReady(ReasonCode.POLICY_PENDING.text(), args);
-        }
-        ExtenderAnswer answer =
-                decision.enforced() || !closed.isEmpty()
-                        ? FilterAnswer.judged(names, args, decision, closed, failurePolicy)
-                        : FilterAnswer.all(
-                                decision.applies() ? ExtenderOutcome.OK : ExtenderOutcome.NO_POLICY,
-                                args);
-        return answer.with(sampling(args, decision, view), decision.refusedVolume());
-    }
-
-    /** Policies that warn refuse nothing, whatever else is not known. */
-    private boolean mayRunAnywhere(PodState pod, Optional<ClusterView> policies) {
-        return policies.map(view ->
-                        !view.mayRefuse(pod)
-                                && !PodLocality.isRequired(view, pod)
-                                && !PolicyWait.lacksPolicy(view, pod, clock.instant()))
-                .orElse(false);
-    }
-
-    /** Whether no policy applies to the pod only because one cannot be applied yet. */
-    private boolean isPending(PlacementDecision decision, ClusterView view, PodState pod) {
-        return !decision.applies()
-                && (view.awaitsPolicy(pod) || PolicyWait.lacksPolicy(view, pod, clock.instant()));
-    }
-
-    /** A nominated node is asked about alone, which says nothing about what is offered. */
-    private static Optional<Sampling> sampling(
-            ExtenderArgs args, PlacementDecision decision, ClusterView view) {
-        int[] dataNodes = decision.dataNodes();
-        boolean nominated = args.pod().reservedNode().isPresent() && args.nodes().count() == 1;
-        if (dataNodes.length == 0 || nominated) {
-            return Optional.empty();
-        }
-        int found = 0;
-        for (int id : dataNodes) {
-            found += args.nodes().has(id) ? 1 : 0;
-        }
-        return Optional.of(
-                new Sampling(
-                        args.pod(),
-                        dataNodes.length,
-                        found,
-                        args.nodes().count(),
-                        view.nodeCount()));
-    }
-
-    private static String text(ReasonCode code, String cause) {
-        return code.text() + ": " + Printable.escape(cause);
-    }
-
-    private static ExtenderAnswer notReady(String text, ExtenderArgs args) {
-        return FilterAnswer.error(
-                ExtenderOutcome.NOT_READY, text, args.pod().key(), args.nodes().count());
+        byte[] body = FilterAnswer.error(ReasonCode.CALL_TOO_LONG.text());
+        return new ExtenderAnswer(
+                200, body, ExtenderOutcome.MISCONFIGURED, "too_large", "", 0, Map.of());
     }
 
     /**
-     * ExtenderArgs to HostPriorityList: 0 to 10 for each node, higher is better. Nodes without an
-     * entry count as 0, so there is none where nothing is known.
+     * Scores the offered nodes from 0 to 10, with a HostPriorityList. A node without an entry
+     * counts as 0.
      */
     public ExtenderAnswer prioritize(byte[] body) {
         return prioritize(body, WorkLimit.FULL).orElseThrow();
     }
 
-    /** The same; empty if the decision takes more than this effort. */
-    public Optional<ExtenderAnswer> prioritize(byte[] body, WorkLimit effort) {
-        ViewState state = views.get();
-        NodeTable names = tableOf(state);
-        ExtenderArgs args;
+    /**
+     * Answers a prioritize call, or returns empty if that needs more work than the limit allows.
+     */
+    public Optional<ExtenderAnswer> prioritize(byte[] body, WorkLimit limit) {
         try {
-            args = ArgsReader.read(body, names, pods);
+            return decode(body, limit).flatMap(this::prioritize);
         } catch (BadRequest e) {
             return Optional.of(ExtenderAnswer.badRequest("prioritize", e));
         }
-        if (isBehind(state, args.pod())) {
-            return afterWait(args.pod(), effort, () -> prioritize(body, effort));
-        }
-        return state instanceof ViewState.Ready(ClusterView view)
-                ? rules.decide(
-                                choices.applied(view, args.pod(), clock.instant()),
-                                args.pod(),
-                                effort)
-                        .map(decision -> args.scored(prioritize(names, args, view, decision)))
-                : Optional.of(PrioritizeAnswer.none(ExtenderOutcome.NOT_READY, args));
     }
 
-    private ExtenderAnswer prioritize(
-            NodeTable names, ExtenderArgs args, ClusterView view, PlacementDecision decision) {
-        return isPending(decision, view, args.pod())
-                ? PrioritizeAnswer.none(ExtenderOutcome.NOT_READY, args)
-                : PrioritizeAnswer.of(
-                        names,
-                        args,
-                        decision,
-                        best -> {
-                            if (lag.isPresent()
-                                    && decision.locality()
-                                            .filter(its -> its.abstention().isEmpty())
-                                            .isPresent()) {
-                                choices.add(
-                                        args.pod(),
-                                        requireNonNull(view.node(best)).name(),
-                                        clock.instant());
-                            }
-                        });
+    private Optional<ExtenderAnswer> prioritize(Call call) {
+        if (!(call.snapshot instanceof ViewState.Ready(ClusterView view))) {
+            return Optional.of(PrioritizeAnswer.none(ExtenderOutcome.NOT_READY, call.args));
+        }
+        return rules.decide(call.limit, withAssumedSiblings(call, view), call.pod(), call.now)
+                .filter(decision -> call.limit.allows(decision.scorer().work()))
+                .map(decision -> call.args.scored(prioritize(call, view, decision)));
+    }
+
+    private ExtenderAnswer prioritize(Call call, ClusterView view, PlacementDecision decision) {
+        if (policyIsLoading(decision, view, call.pod())) {
+            return PrioritizeAnswer.none(ExtenderOutcome.NOT_READY, call.args);
+        }
+        return PrioritizeAnswer.of(
+                call.args,
+                decision.scorer(),
+                best -> assumeOnNode(call, decision, requireNonNull(view.node(best)).name()));
     }
 
     /**
-     * ExtenderPreemptionArgs to ExtenderPreemptionResult: the nodes where the victims may die for
-     * the pod. A node that filter would refuse is dropped, or victims would die for nothing.
+     * Answers on which nodes the proposed victims may be preempted, with an
+     * ExtenderPreemptionResult. A node that filter would refuse is dropped, because its victims
+     * would be evicted for nothing.
      */
     public ExtenderAnswer preempt(byte[] body) {
         PreemptionArgs args;
@@ -319,27 +183,139 @@ public final class Extender {
             return ExtenderAnswer.badRequest("preempt", e);
         }
         return switch (views.get()) {
-            case ViewState.Ready _ when isHeld(args.pod()) ->
-                    Preemption.none(args, ReasonCode.AWAITS_POLICY);
-            case ViewState.Ready(ClusterView view) ->
-                    preempt(args, view, closedNodes.of(view, body, args.victims()));
             case ViewState.Incomplete(String reason) ->
                     unavailable(text(ReasonCode.VIEW_INCOMPLETE, reason), args);
-            case ViewState.Stale(String reason, var _) ->
+            case ViewState.Stale(String reason, _) ->
                     unavailable(text(ReasonCode.VIEW_STALE, reason), args);
+            case ViewState.Ready _ when isHeldForPolicy(args.pod()) ->
+                    Preemption.none(args, ReasonCode.AWAITS_POLICY);
+            case ViewState.Ready(ClusterView view) -> preempt(args, view);
         };
     }
 
-    private ExtenderAnswer preempt(PreemptionArgs args, ClusterView view, Set<String> closed) {
-        PlacementDecision decision = rules.decide(view, args.pod(), WorkLimit.FULL).orElseThrow();
-        return isPending(decision, view, args.pod())
-                ? unavailable(ReasonCode.POLICY_PENDING.text(), args)
-                : preemption.answer(args, view, decision, closed);
+    private ExtenderAnswer preempt(PreemptionArgs args, ClusterView view) {
+        PlacementDecision decision =
+                rules.decide(WorkLimit.FULL, view, args.pod(), clock.instant()).orElseThrow();
+        if (policyIsLoading(decision, view, args.pod())) {
+            return unavailable(ReasonCode.POLICY_PENDING.text(), args);
+        }
+        Set<String> reserved =
+                activity.reservedNodes(view, args.pod(), args.victims(), WorkLimit.FULL);
+        return preemption.answer(args, view, decision, reserved);
     }
 
     /**
-     * The result has no field for an error. No pod is preempted on a guess, whatever the
-     * failurePolicy.
+     * Decodes a request and takes a snapshot. Returns empty if the call must wait, and the limit
+     * forbids that.
+     */
+    private Optional<Call> decode(byte[] body, WorkLimit limit) throws BadRequest {
+        Call call = withSnapshot(body, limit);
+        if (!(call.snapshot instanceof ViewState.Ready) || !activity.needsRead(call.pod())) {
+            return Optional.of(call);
+        }
+        if (limit == WorkLimit.QUICK) {
+            return Optional.empty();
+        }
+        activity.awaitVolumes(call.pod());
+        return Optional.of(withSnapshot(body, limit));
+    }
+
+    private Call withSnapshot(byte[] body, WorkLimit limit) throws BadRequest {
+        ViewState snapshot = views.get();
+        return new Call(
+                ArgsReader.read(body, tableOf(snapshot), lastPod),
+                snapshot,
+                limit,
+                clock.instant());
+    }
+
+    /** Whether admission has marked the pod to wait until Holdfast has generated its policy. */
+    private boolean isHeldForPolicy(PodState pod) {
+        return PolicyWait.heldUntil(pod, clock.instant()).isPresent();
+    }
+
+    /**
+     * The leader wakes a refused pod only in a namespace that it watches. Elsewhere the answer is
+     * an error, after which kube-scheduler tries again by itself.
+     */
+    private static ExtenderAnswer refuseHeldPod(ExtenderArgs args, ClusterView view) {
+        return view.protection(args.pod().namespace()).isPresent()
+                ? FilterAnswer.none(args, ReasonCode.AWAITS_POLICY)
+                : notReady(ReasonCode.AWAITS_POLICY.text(), args);
+    }
+
+    /** Whether the pod may have a policy that this instance has not loaded yet. */
+    private boolean policyIsLoading(PlacementDecision decision, ClusterView view, PodState pod) {
+        return !decision.isOfMember()
+                && (view.awaitsPolicy(pod) || PolicyWait.lacksPolicy(view, pod, clock.instant()));
+    }
+
+    /** A pod for which no node would be refused anyway need not wait for a fresh view. */
+    private ExtenderAnswer filterOnStaleView(Call call, ViewState.Stale stale) {
+        boolean passes =
+                !isHeldForPolicy(call.pod())
+                        && stale.policies().filter(view -> refusesNothing(call, view)).isPresent();
+        return passes
+                ? FilterAnswer.all(ExtenderOutcome.UNCHECKED, call.args)
+                : byFailurePolicy(call.args, text(ReasonCode.VIEW_STALE, stale.reason()));
+    }
+
+    private static boolean refusesNothing(Call call, ClusterView view) {
+        return !view.mayRefuse(call.pod())
+                && !PodLocality.isRequired(view, call.pod())
+                && !PolicyWait.lacksPolicy(view, call.pod(), call.now);
+    }
+
+    private ExtenderAnswer byFailurePolicy(ExtenderArgs args, String problem) {
+        return failurePolicy == FailurePolicy.Ignore
+                ? FilterAnswer.all(ExtenderOutcome.UNCHECKED, args)
+                : notReady(problem, args);
+    }
+
+    /** Returns the ids of the offered nodes that are reserved for another scheduler's pods. */
+    private BitSet reservedNodes(Call call, ClusterView view) {
+        BitSet ids = new BitSet();
+        for (String node : activity.reservedNodes(view, call.pod(), Set.of(), call.limit)) {
+            int id = view.nodeId(node);
+            if (id >= 0 && call.args.nodes().has(id)) {
+                ids.set(id);
+            }
+        }
+        return ids;
+    }
+
+    /**
+     * kube-scheduler asks about the next pod of a controller before any watch shows the last
+     * binding.
+     */
+    private ClusterView withAssumedSiblings(Call call, ClusterView view) {
+
+        return activity.assumedPods()
+                .map(assumed -> assumed.withSiblingsOf(call.pod(), view, call.now))
+                .orElse(view);
+    }
+
+    private void assumeOnNode(Call call, PlacementDecision decision, String node) {
+        if (decision.scorer() instanceof LocalityScorer locality
+                && locality.abstention().isEmpty()) {
+            activity.assumedPods()
+                    .ifPresent(assumed ->
+                            assumed.assume(
+                                    call.pod(), node, AssumedPods.Stage.PREFERRED, call.now));
+        }
+    }
+
+    private static String text(ReasonCode code, String cause) {
+        return code.text() + ": " + Printable.escape(cause);
+    }
+
+    private static ExtenderAnswer notReady(String text, ExtenderArgs args) {
+        return FilterAnswer.error(ExtenderOutcome.NOT_READY, text, args);
+    }
+
+    /**
+     * An ExtenderPreemptionResult has no field for an error. No pod is preempted on a guess,
+     * whatever the failurePolicy.
      */
     private static ExtenderAnswer unavailable(String text, PreemptionArgs args) {
         return new ExtenderAnswer(

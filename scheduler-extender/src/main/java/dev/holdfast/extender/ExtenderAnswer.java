@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What a verb answers.
+ * The HTTP answer of a verb, with the facts that metrics, logs and events need.
  *
  * @param status the HTTP status: 200 with JSON, or 4xx with one line of text
  * @param body owned by the receiver
@@ -32,8 +32,8 @@ public record ExtenderAnswer(
         Optional<VolumeInUse> refusedVolume,
         boolean wholeNodes) {
     /**
-     * About so many nodes an answer says everything, as people want to read it. About more it
-     * leaves out what kube-scheduler has no use for.
+     * Up to this many nodes, an answer lists every node. A larger answer has only what
+     * kube-scheduler uses.
      */
     static final int READABLE = 100;
 
@@ -65,20 +65,6 @@ public record ExtenderAnswer(
     ExtenderAnswer with(Optional<Sampling> seen, Optional<VolumeInUse> volume) {
         return new ExtenderAnswer(
                 status, body, outcome, problem, pod, offered, refused, seen, volume, wholeNodes);
-    }
-
-    ExtenderAnswer because(String mistake) {
-        return new ExtenderAnswer(
-                status,
-                body,
-                outcome,
-                mistake,
-                pod,
-                offered,
-                refused,
-                sampling,
-                refusedVolume,
-                wholeNodes);
     }
 
     ExtenderAnswer toWholeNodes(byte[] written) {

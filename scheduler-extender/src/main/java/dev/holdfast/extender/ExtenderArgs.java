@@ -4,17 +4,20 @@ import dev.holdfast.view.PodState;
 import java.util.Optional;
 
 /**
- * extender/v1 ExtenderArgs: a pod to be placed and the names of the nodes that it fits so far. Go
- * sends it without json tags, hence the capitals of its keys.
+ * A decoded <a
+ * href="https://github.com/kubernetes/kubernetes/blob/v1.37.2/staging/src/k8s.io/kube-scheduler/extender/v1/types.go">ExtenderArgs</a>:
+ * the pod, and the nodes that have passed kube-scheduler's own filters. {@code whole} is present if
+ * the request had Node objects instead of names.
  */
-record ExtenderArgs(PodState pod, CandidateNodes nodes, Optional<WholeNodes> whole) {
-    /** An answer of filter in the form of the call. */
+record ExtenderArgs(
+        PodState pod, NodeTable table, CandidateNodes nodes, Optional<WholeNodes> whole) {
+    /** Returns a filter answer with Node objects instead of names, if the request had them. */
     ExtenderAnswer filtered(ExtenderAnswer answer) {
         return whole.map(list -> answer.toWholeNodes(list.inPlaceOfNames(answer.body())))
                 .orElse(answer);
     }
 
-    /** An answer of prioritize, which has one form. */
+    /** Marks a prioritize answer if the request had Node objects. Its body stays the same. */
     ExtenderAnswer scored(ExtenderAnswer answer) {
         return whole.isPresent() ? answer.toWholeNodes(answer.body()) : answer;
     }

@@ -12,7 +12,10 @@ import tools.jackson.core.TokenStreamFactory;
 import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.core.json.JsonFactory;
 
-/** The streaming parser with its limits, and its failures as ours. */
+/**
+ * Creates the extender's JSON parsers with limits on depth and size, and turns their exceptions
+ * into a {@link BadRequest}.
+ */
 final class ExtenderJson {
     /** A Pod is about twelve levels deep. */
     static final int MAX_DEPTH = 64;
@@ -37,7 +40,9 @@ final class ExtenderJson {
         return FACTORY.createParser(ObjectReadContext.empty(), body, offset, body.length - offset);
     }
 
-    /** A text that the answer repeats; half of a surrogate pair cannot be written. */
+    /**
+     * Returns a text that the answer will repeat, after checking that it can be written as UTF-8.
+     */
     static String unicode(String text, String path, long offset) throws BadRequest {
         if (!StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
             throw new BadRequest(Kind.NOT_JSON, path, offset, "half of a surrogate pair");

@@ -1,5 +1,6 @@
 package dev.holdfast.extender;
 
+import dev.holdfast.placement.PlacementDecision;
 import java.util.Locale;
 
 /** How a call ended, for metrics and logs. */
@@ -25,5 +26,9 @@ public enum ExtenderOutcome {
     /** The value of the metrics' label {@code outcome}. */
     public String label() {
         return name().toLowerCase(Locale.ROOT);
+    }
+
+    static ExtenderOutcome of(PlacementDecision decision) {
+        return decision.isOfMember() ? OK : NO_POLICY;
     }
 }

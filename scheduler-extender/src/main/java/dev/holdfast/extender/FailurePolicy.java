@@ -1,12 +1,15 @@
 package dev.holdfast.extender;
 
-/** What to do where the truth is unknown, as in the API of admission webhooks. */
+/**
+ * What {@code filter} answers while Holdfast's view of the cluster is stale, or lacks a node or the
+ * pod's policy. The values are those of a webhook's {@code failurePolicy}.
+ */
 public enum FailurePolicy {
-    /** Members wait: unknown nodes are refused, and a view that is too old answers an error. */
+    /** Members wait: an unknown node is refused, and a stale view gives an error. */
     Fail,
     /**
-     * Members go on with what native constraints say: unknown nodes pass, a view that is too old
-     * refuses nothing.
+     * Members are scheduled by their own constraints alone: an unknown node passes, and a stale
+     * view refuses nothing.
      */
     Ignore
 }

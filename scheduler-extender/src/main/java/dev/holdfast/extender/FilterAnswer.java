@@ -1,12 +1,12 @@
 package dev.holdfast.extender;
 
-import dev.holdfast.placement.PlacementDecision;
+import dev.holdfast.placement.NodeFilter;
 import dev.holdfast.reason.ReasonCode;
 import java.nio.charset.StandardCharsets;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
-import tools.jackson.core.io.JsonStringEncoder;
+import java.util.Optional;
 
 /**
  * Writes extender/v1 ExtenderFilterResult. {@code NodeNames} is always there: with it and {@code
@@ -21,7 +21,7 @@ import tools.jackson.core.io.JsonStringEncoder;
  * the rest still finds every reason in the pod's event.
  */
 final class FilterAnswer {
-    /** As many different texts as people can read in one event, this one included. */
+    /** Limits the different reasons in one answer, so that the pod's event stays readable. */
     static final int MAX_TEXTS = 8;
 
     /** Stands for the reasons beyond that. */
@@ -41,38 +41,39 @@ final class FilterAnswer {
 
     private static final byte[] MORE_TEXT = encode(MORE);
 
-    /** What a refused node takes, more or less. */
+    /** An estimate of the bytes for one refused node. */
     private static final int USUAL_LENGTH = 160;
 
     /** Stands for a node's id: the first that the view does not know. */
     private static final int FIRST_UNKNOWN = -1;
 
     private static final int UNKNOWN = ReasonCode.NODE_UNKNOWN.number();
-    private static final byte CLOSED = (byte) ReasonCode.ROOM_CLEARED.number();
+    private static final byte RESERVED = (byte) ReasonCode.ROOM_CLEARED.number();
 
     private final NodeTable table;
     private final ExtenderArgs args;
-    private final PlacementDecision decision;
-    private final BitSet closed;
+    private final Optional<NodeFilter> refusals;
+    private final BitSet reserved;
 
     /**
-     * An error makes kube-scheduler drop the pod's nomination, or under Ignore all our refusals.
+     * Whether an error may be answered. It makes kube-scheduler drop the pod's nomination, and
+     * under Ignore all refusals.
      */
     private final boolean errorIsHarmless;
 
-    /** Of a node that the view does not know. */
-    private final int ofUnknown;
+    /** The verdict on each node that the view does not know. */
+    private final int unknownNodeVerdict;
 
-    /** Of the nodes that the view knows, as they came. */
+    /** The verdict on each known node, in the order of the request. */
     private final byte[] verdicts;
 
-    /** By verdict. */
+    /** The encoded reason of each verdict. */
     private final byte[][] texts = TEXTS.clone();
 
     private final int[] nodes = new int[TEXTS.length];
 
     /** By verdict, the first node with it; only where there is one. */
-    private final int[] first = new int[TEXTS.length];
+    private final int[] firstNodeByVerdict = new int[TEXTS.length];
 
     /** What the names of all nodes that pass take in the answer, commas included. */
     private int allowedLength;
@@ -81,21 +82,20 @@ final class FilterAnswer {
     private int refusedNames;
 
     private FilterAnswer(
-            NodeTable table,
             ExtenderArgs args,
-            PlacementDecision decision,
-            BitSet closed,
+            Optional<NodeFilter> refusals,
+            BitSet reserved,
             FailurePolicy failurePolicy) {
-        this.table = table;
+        this.table = args.table();
         this.args = args;
-        this.decision = decision;
-        this.closed = closed;
+        this.refusals = refusals;
+        this.reserved = reserved;
         this.errorIsHarmless =
                 failurePolicy == FailurePolicy.Fail && args.pod().reservedNode().isEmpty();
         this.verdicts = new byte[args.nodes().knownCount()];
-        this.ofUnknown =
-                failurePolicy == FailurePolicy.Ignore || !decision.enforced()
-                        ? PlacementDecision.ALLOWED
+        this.unknownNodeVerdict =
+                failurePolicy == FailurePolicy.Ignore || refusals.isEmpty()
+                        ? NodeFilter.ALLOWED
                         : UNKNOWN;
     }
 
@@ -111,13 +111,13 @@ final class FilterAnswer {
     }
 
     /** No node passes, all for the same reason. */
-    static ExtenderAnswer none(NodeTable table, ExtenderArgs args, ReasonCode reason) {
+    static ExtenderAnswer none(ExtenderArgs args, ReasonCode reason) {
         CandidateNodes offered = args.nodes();
         byte[] text = TEXTS[reason.number()];
         GrowingBytes out = new GrowingBytes(USUAL_LENGTH * (1 + offered.count()));
         out.append(START).append("[]").append(FAILED).append('{');
         for (int i = 0; i < offered.knownCount(); i++) {
-            table.appendQuoted(out, offered.known(i));
+            args.table().appendQuoted(out, offered.known(i));
             out.append(text);
         }
         for (int i = 0; i < offered.unknownCount(); i++) {
@@ -133,46 +133,45 @@ final class FilterAnswer {
      *
      * @param text must not vary while the cause stays the same
      */
-    static ExtenderAnswer error(ExtenderOutcome outcome, String text, String pod, int offered) {
+    static ExtenderAnswer error(ExtenderOutcome outcome, String text, ExtenderArgs args) {
+        return ExtenderAnswer.json(outcome, error(text), args.pod().key(), args.nodes().count());
+    }
+
+    static byte[] error(String text) {
         GrowingBytes out = new GrowingBytes(256);
         out.append(START).append("[]").append(FAILED).append("{},\"Error\":");
-        out.append('"').append(JsonStringEncoder.getInstance().quoteAsUTF8(text)).append("\"}");
-        return ExtenderAnswer.json(outcome, out.toArray(), pod, offered);
+        return out.appendQuoted(text).append('}').toArray();
     }
 
     /**
-     * The nodes that an enforced decision allows, and that are not closed; what the view does not
-     * know is judged by the failurePolicy.
+     * Passes the nodes that are neither refused nor reserved. If there are refusals, the
+     * failurePolicy decides about nodes that the view does not know.
      */
     static ExtenderAnswer judged(
-            NodeTable table,
             ExtenderArgs args,
-            PlacementDecision decision,
-            BitSet closed,
+            Optional<NodeFilter> refusals,
+            BitSet reserved,
             FailurePolicy failurePolicy) {
-        return new FilterAnswer(table, args, decision, closed, failurePolicy).write();
+        return new FilterAnswer(args, refusals, reserved, failurePolicy).write();
     }
 
     private ExtenderAnswer write() {
         judge();
         limitTexts();
         int count = args.nodes().count();
-        // kube-scheduler hears nothing when a hold ends. After an error it tries again by itself.
-        if (nodes[PlacementDecision.ALLOWED] == 0 && nodes[CLOSED] > 0 && errorIsHarmless) {
-            return error(
-                    ExtenderOutcome.REFUSED_ALL,
-                    ReasonCode.ROOM_CLEARED.text(),
-                    args.pod().key(),
-                    count);
+        // No event wakes the pod when a reservation ends, but kube-scheduler retries after an
+        // error.
+        if (nodes[NodeFilter.ALLOWED] == 0 && nodes[RESERVED] > 0 && errorIsHarmless) {
+            return error(ExtenderOutcome.REFUSED_ALL, ReasonCode.ROOM_CLEARED.text(), args);
         }
-        boolean inFull = count <= ExtenderAnswer.READABLE || nodes[PlacementDecision.ALLOWED] == 0;
+        boolean inFull = count <= ExtenderAnswer.READABLE || nodes[NodeFilter.ALLOWED] == 0;
         GrowingBytes refused = inFull ? everyRefused() : oneOfEachReason();
         int lists = 1 + Math.max(1, allowedLength) + refused.length();
         GrowingBytes out = new GrowingBytes(START.length + FAILED.length + END.length + lists);
         out.append(START).append('[');
         writeAllowed(out);
         out.close(']').append(FAILED).append(refused).append(END);
-        boolean none = nodes[PlacementDecision.ALLOWED] == 0 && count > 0;
+        boolean none = nodes[NodeFilter.ALLOWED] == 0 && count > 0;
         return new ExtenderAnswer(
                 200,
                 out.toArray(),
@@ -188,26 +187,24 @@ final class FilterAnswer {
      */
     private void judge() {
         CandidateNodes offered = args.nodes();
-        if (decision.enforced()) {
-            decision.verdicts(offered.known(), verdicts);
-        }
+        refusals.ifPresent(filter -> filter.verdicts(offered.known(), verdicts));
         for (int i = 0; i < verdicts.length; i++) {
             int id = offered.known(i);
-            if (closed.get(id) && verdicts[i] == PlacementDecision.ALLOWED) {
-                verdicts[i] = CLOSED;
+            if (reserved.get(id) && verdicts[i] == NodeFilter.ALLOWED) {
+                verdicts[i] = RESERVED;
             }
             count(verdicts[i], id, table.elementLength(id));
         }
         for (int i = 0; i < offered.unknownCount(); i++) {
-            count(ofUnknown, FIRST_UNKNOWN, offered.unknownLength(i) + 1);
+            count(unknownNodeVerdict, FIRST_UNKNOWN, offered.unknownLength(i) + 1);
         }
     }
 
     private void count(int verdict, int id, int length) {
         if (nodes[verdict]++ == 0) {
-            first[verdict] = id;
+            firstNodeByVerdict[verdict] = id;
         }
-        if (verdict == PlacementDecision.ALLOWED) {
+        if (verdict == NodeFilter.ALLOWED) {
             allowedLength += length;
         } else {
             refusedNames += length - 1;
@@ -215,8 +212,8 @@ final class FilterAnswer {
     }
 
     /**
-     * The reasons are shown as themselves or, when there are too many, the first in their own
-     * order, so that the choice does not depend on the order of the nodes.
+     * Replaces the reasons beyond {@link #MAX_TEXTS} by one text. Lower codes stay, whatever the
+     * order of the nodes.
      */
     private void limitTexts() {
         int reasons = 0;
@@ -234,11 +231,13 @@ final class FilterAnswer {
     private void writeAllowed(GrowingBytes out) {
         CandidateNodes offered = args.nodes();
         for (int i = 0; i < verdicts.length; i++) {
-            if (verdicts[i] == PlacementDecision.ALLOWED) {
+            if (verdicts[i] == NodeFilter.ALLOWED) {
                 table.appendElement(out, offered.known(i));
             }
         }
-        for (int i = 0; ofUnknown == PlacementDecision.ALLOWED && i < offered.unknownCount(); i++) {
+        for (int i = 0;
+                unknownNodeVerdict == NodeFilter.ALLOWED && i < offered.unknownCount();
+                i++) {
             offered.appendUnknown(out, i);
             out.append(',');
         }
@@ -252,14 +251,16 @@ final class FilterAnswer {
         CandidateNodes offered = args.nodes();
         GrowingBytes out = new GrowingBytes(1 + Math.max(1, length)).append('{');
         for (int i = 0; i < verdicts.length; i++) {
-            if (verdicts[i] != PlacementDecision.ALLOWED) {
+            if (verdicts[i] != NodeFilter.ALLOWED) {
                 table.appendQuoted(out, offered.known(i));
                 out.append(texts[verdicts[i]]);
             }
         }
-        for (int i = 0; ofUnknown != PlacementDecision.ALLOWED && i < offered.unknownCount(); i++) {
+        for (int i = 0;
+                unknownNodeVerdict != NodeFilter.ALLOWED && i < offered.unknownCount();
+                i++) {
             offered.appendUnknown(out, i);
-            out.append(texts[ofUnknown]);
+            out.append(texts[unknownNodeVerdict]);
         }
         return out.close('}');
     }
@@ -270,10 +271,10 @@ final class FilterAnswer {
             if (nodes[verdict] == 0) {
                 continue;
             }
-            if (first[verdict] == FIRST_UNKNOWN) {
+            if (firstNodeByVerdict[verdict] == FIRST_UNKNOWN) {
                 args.nodes().appendUnknown(out, 0);
             } else {
-                table.appendQuoted(out, first[verdict]);
+                table.appendQuoted(out, firstNodeByVerdict[verdict]);
             }
             out.append(texts[verdict]);
         }
@@ -300,8 +301,7 @@ final class FilterAnswer {
     }
 
     private static byte[] encode(String text) {
-        return ascii(
-                ":\"" + new String(JsonStringEncoder.getInstance().quoteAsCharArray(text)) + "\",");
+        return new GrowingBytes(USUAL_LENGTH).append(':').appendQuoted(text).append(',').toArray();
     }
 
     private static byte[] ascii(String text) {

@@ -2,6 +2,7 @@ package dev.holdfast.extender;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import tools.jackson.core.io.JsonStringEncoder;
 
 /** A byte array that grows. */
 final class GrowingBytes {
@@ -36,6 +37,11 @@ final class GrowingBytes {
     /** Text that needs no escapes in JSON, or is JSON already. */
     GrowingBytes append(String text) {
         return append(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Appends a text as a JSON string, with quotes and escapes. */
+    GrowingBytes appendQuoted(String text) {
+        return append('"').append(JsonStringEncoder.getInstance().quoteAsUTF8(text)).append('"');
     }
 
     /** Overwrites a trailing comma, if there is one, by this character; else appends it. */

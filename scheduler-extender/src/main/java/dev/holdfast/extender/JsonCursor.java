@@ -6,7 +6,11 @@ import java.util.Arrays;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 
-/** A place in a JSON body: reads the punctuation between values that others read. */
+/**
+ * An offset in the bytes of a JSON request. It reads the punctuation and the top-level keys, so
+ * that each value can go to its own reader: the pod to Jackson, and the node names to {@link
+ * NamesReader}.
+ */
 final class JsonCursor {
     private final byte[] body;
     private int at;
@@ -134,7 +138,7 @@ final class JsonCursor {
         return new BadRequest(Kind.NOT_JSON, path, at, message);
     }
 
-    /** What stands here, for messages. */
+    /** Describes the byte at the cursor, for an error message. */
     String seen() {
         if (at >= body.length) {
             return "the body ends";

@@ -3,30 +3,33 @@ package dev.holdfast.extender;
 import java.util.Arrays;
 
 /**
- * A request's array of node names as it came, with the id of each. kube-scheduler sends the nodes
- * in much the same order again and again, so whole stretches of the next request are compared with
- * this one at once. Immutable.
+ * The bytes of an earlier request's array of node names, with the id of each name. kube-scheduler
+ * lists the nodes in nearly the same order every time, so a whole stretch of the next request can
+ * be decoded with one comparison of bytes. Immutable.
  */
 final class NameOrder {
-    /** Places after the expected one that are looked at: nodes between may have been left out. */
+    /**
+     * How many positions are tried for a name, since kube-scheduler may have filtered out some
+     * nodes.
+     */
     private static final int AHEAD = 3;
 
     private final byte[] bytes;
 
-    /** Where the quotes of each name begin. */
+    /** By position, the offset of the name's opening quote. */
     private final int[] starts;
 
-    /** Behind the closing quotes of each name. */
+    /** By position, the offset after the name's closing quote. */
     private final int[] ends;
 
     private final int[] ids;
 
-    /** Where a node stands, by id; -1 for one that does not. */
-    private final int[] places;
+    /** By node id, its position in the array, or -1. */
+    private final int[] positions;
 
     /**
      * @param bytes from the first opening quote on
-     * @param ids without one that stands twice
+     * @param ids the node id at each position, without duplicates
      * @param bound above all ids
      */
     NameOrder(byte[] bytes, int[] starts, int[] ends, int[] ids, int bound) {
@@ -34,10 +37,10 @@ final class NameOrder {
         this.starts = starts;
         this.ends = ends;
         this.ids = ids;
-        this.places = new int[bound];
-        Arrays.fill(places, -1);
-        for (int place = 0; place < ids.length; place++) {
-            places[ids[place]] = place;
+        this.positions = new int[bound];
+        Arrays.fill(positions, -1);
+        for (int position = 0; position < ids.length; position++) {
+            positions[ids[position]] = position;
         }
     }
 
@@ -45,22 +48,23 @@ final class NameOrder {
         return ids.length;
     }
 
-    /** Where a node stands, or -1. */
-    int place(int id) {
-        return places[id];
+    /** Returns the position of a node in the array, or -1. */
+    int position(int id) {
+        return positions[id];
     }
 
-    int id(int place) {
-        return ids[place];
+    int id(int position) {
+        return ids[position];
     }
 
     /**
-     * Which of the next places has the name that the body has at an offset; -1 if none.
+     * Returns the position, at or shortly after the expected one, of the name that the body has at
+     * an offset, or -1.
      *
      * @param offset of the opening quote
      */
-    int near(byte[] body, int offset, int place) {
-        for (int near = place; near < Math.min(place + AHEAD, ids.length); near++) {
+    int near(byte[] body, int offset, int position) {
+        for (int near = position; near < Math.min(position + AHEAD, ids.length); near++) {
             int length = ends[near] - starts[near];
             if (offset + length <= body.length
                     && Arrays.equals(
@@ -72,21 +76,14 @@ final class NameOrder {
     }
 
     /**
-     * Behind the last place of the stretch that begins at this one and stands in the body just so,
-     * with what is between the names; the place itself if not even its own name does.
+     * Returns the first position, from the given one on, at which the body differs from this array.
      */
-    int endOfStretch(byte[] body, int offset, int place) {
-        int length = Math.min(body.length - offset, bytes.length - starts[place]);
-        int differs =
-                Arrays.mismatch(
-                        body,
-                        offset,
-                        offset + length,
-                        bytes,
-                        starts[place],
-                        starts[place] + length);
-        int same = starts[place] + (differs < 0 ? length : differs);
-        int end = place;
+    int endOfStretch(byte[] body, int offset, int position) {
+        int length = Math.min(body.length - offset, bytes.length - starts[position]);
+        int start = starts[position];
+        int differs = Arrays.mismatch(body, offset, offset + length, bytes, start, start + length);
+        int same = start + (differs < 0 ? length : differs);
+        int end = position;
         while (end < ids.length && ends[end] <= same) {
             end++;
         }
@@ -94,7 +91,7 @@ final class NameOrder {
     }
 
     /** How many bytes a stretch takes, from its first opening to its last closing quote. */
-    int length(int place, int end) {
-        return ends[end - 1] - starts[place];
+    int length(int position, int end) {
+        return ends[end - 1] - starts[position];
     }
 }

@@ -12,15 +12,15 @@ import tools.jackson.core.JsonParser;
 final class NamesReader {
     private static final String PATH = "NodeNames";
 
-    /** Each may come back with a reason that is much longer than a short name. */
-    private static final int MOST_NAMES = 100_000;
+    /** Limits the size of the answer, in which each name may have a long reason. */
+    private static final int MAX_NAMES = 100_000;
 
     private final JsonCursor cursor;
     private final NodeTable table;
     private final @Nullable NameOrder order;
 
-    /** Where the next name is expected to stand in the order. */
-    private int place;
+    /** The position in the cached order at which the next name is expected. */
+    private int position;
 
     private int lookUps;
 
@@ -41,9 +41,9 @@ final class NamesReader {
         if (!cursor.take(']')) {
             do {
                 readNames(offered);
-                if (offered.count() > MOST_NAMES) {
+                if (offered.count() > MAX_NAMES) {
                     throw new BadRequest(
-                            Kind.TOO_MANY, PATH, cursor.at(), "more than " + MOST_NAMES + " names");
+                            Kind.TOO_MANY, PATH, cursor.at(), "more than " + MAX_NAMES + " names");
                 }
             } while (cursor.take(','));
             cursor.expect(']', PATH);
@@ -53,7 +53,7 @@ final class NamesReader {
         return offered;
     }
 
-    /** Reads one name, or as many as stand in the order just so. */
+    /** Reads as many names as match the cached order, or else looks up one name. */
     private void readNames(CandidateNodes offered) throws BadRequest {
         if (cursor.peek() != '"') {
             throw new BadRequest(
@@ -73,11 +73,11 @@ final class NamesReader {
             return;
         }
         offered.addKnown(id);
-        place = order == null ? 0 : order.place(id) + 1;
+        position = order == null ? 0 : order.position(id) + 1;
     }
 
     private boolean readStretch(NameOrder order, int start, CandidateNodes offered) {
-        int first = order.near(cursor.body(), start, place);
+        int first = order.near(cursor.body(), start, position);
         if (first < 0) {
             return false;
         }
@@ -86,7 +86,7 @@ final class NamesReader {
             offered.addKnown(order.id(at));
         }
         cursor.moveTo(start + order.length(first, end));
-        place = end;
+        position = end;
         return true;
     }
 

@@ -11,44 +11,51 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.io.JsonStringEncoder;
 
 /**
- * The names of one view's nodes as bytes: from a name in a request to its dense id, and from an id
- * to its name as JSON. Immutable but for {@link #order}, whose races are harmless.
+ * Translates between node names as JSON bytes and the integer node ids of one view. A request may
+ * list 5,000 names, so they are looked up in a hash table over bytes, without creating strings.
+ *
+ * <p>Safe for concurrent use: only the cached {@link NameOrder} changes, and a race on it merely
+ * costs look-ups.
  */
 final class NodeTable {
     private static final VarHandle LONGS =
             MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
-    /** So many look-ups are not worth learning. */
-    private static final int FEW = 16;
+    /** A request with no more look-ups than this is too cheap to cache its order. */
+    private static final int CHEAP_LOOK_UPS = 16;
 
-    /** Requests in another order than the known one until that one is learnt. */
-    private static final int PATIENCE = 16;
+    /** How many requests must differ from the cached order before it is replaced. */
+    private static final int MISSES_BEFORE_REPLACING = 16;
 
     /** What stands before a name in a HostPriorityList. */
     static final byte[] HOST = "{\"Host\":".getBytes(StandardCharsets.US_ASCII);
 
     private final ClusterView view;
 
-    /** Every name after {@link #HOST}, in quotes, with a comma. */
+    /**
+     * For each node in turn: {@link #HOST}, its quoted name and a comma. Answers copy slices of
+     * this.
+     */
     private final byte[] names;
 
-    /** Where the quotes of each name begin. */
+    /** By node id, the offset of the opening quote in {@link #names}. */
     private final int[] starts;
 
     private final int[] lengths;
+
+    /**
+     * An open-addressing hash table of the names. A slot has the node id plus one, or 0 if free.
+     */
     private final int[] slots;
 
     /** Which nodes the view has, by id. */
     private final long[] present;
 
-    /**
-     * How a long request had the names. Read and written without synchronisation: an old one costs
-     * look-ups, nothing else.
-     */
+    /** The order of the names in an earlier request. */
     private @Nullable NameOrder order;
 
-    /** Requests since then that needed too many look-ups. */
-    private int unlike;
+    /** Counts the requests that differed much from {@link #order}. */
+    private int misses;
 
     private NodeTable(ClusterView view, byte[] names, int[] starts, int[] lengths, int[] slots) {
         this.view = view;
@@ -67,7 +74,7 @@ final class NodeTable {
         this.slots = base.slots;
         this.present = base.view.sharesNodesWith(view) ? base.present : presentIn(view);
         this.order = Arrays.equals(present, base.present) ? base.order : null;
-        this.unlike = base.unlike;
+        this.misses = base.misses;
     }
 
     /** The table of a view. */
@@ -104,10 +111,8 @@ final class NodeTable {
         if (next == view) {
             return this;
         }
-        if (view.sharesNodesWith(next)) {
-            return new NodeTable(this, next);
-        }
-        return namesAllOf(next) ? new NodeTable(this, next) : of(next);
+        boolean sameNames = view.sharesNodesWith(next) || namesAllOf(next);
+        return sameNames ? new NodeTable(this, next) : of(next);
     }
 
     private boolean namesAllOf(ClusterView next) {
@@ -132,26 +137,29 @@ final class NodeTable {
         return present;
     }
 
-    /** Ids are below this. */
+    /** Returns a number above all node ids. */
     int bound() {
         return lengths.length;
     }
 
-    /** How the names probably come; null when nobody knows. */
+    /**
+     * Returns the order in which the next request probably lists the names, or null if none is
+     * cached.
+     */
     @Nullable NameOrder order() {
         return order;
     }
 
     /**
-     * Learns from a request how the names come: at once when it is the first, else when it had to
-     * look up many, is not about a few nodes only, and was not the only one of late.
+     * Caches the order of a request that needed many look-ups. A cached order is replaced only
+     * after several such requests, and never by a much shorter one.
      */
     void learn(CandidateNodes offered, int lookUps) {
         @Nullable NameOrder known = order;
-        boolean many = lookUps > Math.max(FEW, offered.count() / 4);
+        boolean many = lookUps > Math.max(CHEAP_LOOK_UPS, offered.count() / 4);
         boolean small = known != null && offered.count() < known.size() / 2;
-        if (many && !small && (known == null || ++unlike >= PATIENCE)) {
-            unlike = 0;
+        if (many && !small && (known == null || ++misses >= MISSES_BEFORE_REPLACING)) {
+            misses = 0;
             order = offered.order(this).orElse(known);
         }
     }
@@ -163,14 +171,10 @@ final class NodeTable {
         int slot = hash(body, offset, length) & slots.length - 1;
         while (slots[slot] != 0) {
             int id = slots[slot] - 1;
-            if (lengths[id] - 3 == length
-                    && Arrays.equals(
-                            body,
-                            offset,
-                            offset + length,
-                            names,
-                            starts[id] + 1,
-                            starts[id] + 1 + length)) {
+            int from = starts[id] + 1;
+            // The stored length includes two quotes and a comma.
+            int to = from + lengths[id] - 3;
+            if (Arrays.equals(body, offset, offset + length, names, from, to)) {
                 return has(id) ? id : -1;
             }
             slot = slot + 1 & slots.length - 1;

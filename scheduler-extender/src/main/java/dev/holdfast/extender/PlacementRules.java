@@ -1,13 +1,32 @@
 package dev.holdfast.extender;
 
+import dev.holdfast.eviction.Eviction;
+import dev.holdfast.placement.Placement;
 import dev.holdfast.placement.PlacementDecision;
+import dev.holdfast.placement.WorkLimit;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
+import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
-/** The rules for placing a pod, as far as this protocol needs them. */
+/**
+ * The questions that the extender asks of the engine. Tests of the protocol give made-up answers.
+ */
 @FunctionalInterface
-interface PlacementRules {
-    /** What the policies say about every node; empty if that takes more than the effort. */
-    Optional<PlacementDecision> decide(ClusterView view, PodState pod, WorkLimit effort);
+public interface PlacementRules {
+    /** The rules of {@code policy-model}. */
+    PlacementRules ENGINE = Placement::decide;
+
+    /**
+     * Decides about all nodes for a pod, or returns empty if that needs more work than the limit
+     * allows.
+     */
+    Optional<PlacementDecision> decide(
+            WorkLimit limit, ClusterView view, PodState pod, Instant now);
+
+    /** Whether the policies of some pods on one node allow that all of them are preempted. */
+    default boolean mayPreempt(ClusterView view, List<PodState> victims, Instant now) {
+        return Eviction.mayPreempt(view, victims, now);
+    }
 }

@@ -5,13 +5,12 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The pod that was read last, with its text: kube-scheduler asks about the same pod twice, to
- * filter and to prioritize, and a pod's text is kilobytes. May be used by any number of threads,
- * each of which may find another's pod.
+ * Caches the last pod that was parsed, with its bytes. kube-scheduler sends the same pod to filter
+ * and then to prioritize, so the second call only compares bytes. Safe for concurrent use.
  */
 final class PodMemory {
     /** Longer texts, in bytes, are not kept. */
-    private static final int LONGEST = 1 << 16;
+    private static final int MAX_BYTES = 1 << 16;
 
     private volatile @Nullable Read last;
 
@@ -22,7 +21,7 @@ final class PodMemory {
      */
     record Read(byte[] text, PodState pod) {}
 
-    /** The pod whose text the body has at an offset; null if it is another. */
+    /** Returns the cached pod if the body has exactly its bytes at an offset, or else null. */
     @Nullable Read at(byte[] body, int offset) {
         Read read = last;
         if (read == null) {
@@ -37,7 +36,7 @@ final class PodMemory {
 
     /** Keeps what was read from these offsets of a body. */
     void keep(byte[] body, int from, int to, PodState pod) {
-        if (to - from <= LONGEST) {
+        if (to - from <= MAX_BYTES) {
             last = new Read(Arrays.copyOfRange(body, from, to), pod);
         }
     }

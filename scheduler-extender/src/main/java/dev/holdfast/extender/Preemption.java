@@ -1,6 +1,7 @@
 package dev.holdfast.extender;
 
 import dev.holdfast.extender.PreemptionArgs.Candidate;
+import dev.holdfast.placement.NodeFilter;
 import dev.holdfast.placement.PlacementDecision;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.view.ClusterView;
@@ -10,32 +11,36 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.io.JsonStringEncoder;
 
 /**
- * Which nodes stay candidates for preemption, as extender/v1 ExtenderPreemptionResult. The answer
- * is in the form {@code NodeNameToMetaVictims} whichever form was asked in; a dropped node is no
- * candidate any more.
+ * Answers the verb preempt. kube-scheduler proposes nodes with their victims. A node is dropped if
+ * the pod may not run there, or if a database cannot spare the victims. The answer always has the
+ * form {@code NodeNameToMetaVictims}.
  */
 final class Preemption {
-    /** What the tally calls a node whose victims must not be lost. */
+    /** The code under which a node is counted whose victims must stay. */
     static final String VICTIMS = ReasonCode.VICTIMS.code();
 
-    /** kube-scheduler proposes a tenth of all nodes, and few of them with members as victims. */
-    private static final int MOST_CHECKS = 1000;
+    /**
+     * Limits the nodes whose victims are judged in one call. Further nodes with members as victims
+     * are dropped.
+     */
+    private static final int MAX_CHECKS = 1000;
 
-    private final VictimCheck check;
+    private final PlacementRules rules;
+    private final InstantSource clock;
     private final FailurePolicy failurePolicy;
     private final RecentVictims recent = new RecentVictims(InstantSource.system());
 
-    Preemption(VictimCheck check, FailurePolicy failurePolicy) {
-        this.check = check;
+    Preemption(PlacementRules rules, InstantSource clock, FailurePolicy failurePolicy) {
+        this.rules = rules;
+        this.clock = clock;
         this.failurePolicy = failurePolicy;
     }
 
@@ -48,65 +53,61 @@ final class Preemption {
                 reason);
     }
 
-    /** One call after the other: none may miss whom another one lets die. */
+    /** Answers one call at a time, so that each call sees the victims of the calls before it. */
     synchronized ExtenderAnswer answer(
-            PreemptionArgs args, ClusterView view, PlacementDecision decision, Set<String> closed) {
+            PreemptionArgs args,
+            ClusterView view,
+            PlacementDecision decision,
+            Set<String> reserved) {
         Map<String, PodState> members = membersAmongVictims(args, view);
         Map<String, Integer> dropped = new HashMap<>();
         GrowingBytes out = new GrowingBytes(1024).append("{\"NodeNameToMetaVictims\":{");
         List<Optional<ReasonCode>> refusals = refusals(args.candidates(), view, decision);
-        ClusterView now = recent.without(view, args.pod());
+        ClusterView withoutEarlierVictims = recent.without(view, args.pod());
         Set<PodState> offered = new HashSet<>();
         int checks = 0;
         for (int i = 0; i < refusals.size(); i++) {
             Candidate candidate = args.candidates().get(i);
-            Set<PodState> lost = new LinkedHashSet<>();
-            for (String uid : candidate.victims()) {
-                @Nullable PodState member = members.get(uid);
-                if (member != null) {
-                    lost.add(member);
-                }
-            }
+            List<PodState> memberVictims =
+                    candidate.victims().stream()
+                            .distinct()
+                            .map(members::get)
+                            .filter(Objects::nonNull)
+                            .toList();
             @Nullable String reason = null;
             if (refusals.get(i).isPresent()) {
                 reason = refusals.get(i).get().code();
-            } else if (closed.contains(candidate.node())) {
+            } else if (reserved.contains(candidate.node())) {
                 reason = ReasonCode.ROOM_CLEARED.code();
-            } else if (!lost.isEmpty() && (++checks > MOST_CHECKS || !mayLose(now, lost))) {
+            } else if (!memberVictims.isEmpty()
+                    && (++checks > MAX_CHECKS || !mayLose(withoutEarlierVictims, memberVictims))) {
                 reason = VICTIMS;
             }
             if (reason == null) {
                 write(candidate, out);
-                offered.addAll(lost);
+                offered.addAll(memberVictims);
             } else {
                 dropped.merge(reason, 1, Integer::sum);
             }
         }
         offered.removeIf(pod -> view.policiesOf(pod).isEmpty());
         recent.offered(args.pod(), offered);
-        int left = args.candidates().size() - dropped.values().stream().mapToInt(n -> n).sum();
+        int droppedNodes = dropped.values().stream().mapToInt(n -> n).sum();
+        boolean noneLeft = droppedNodes > 0 && droppedNodes == args.candidates().size();
         return new ExtenderAnswer(
                 200,
                 out.close('}').append('}').toArray(),
-                outcome(args, decision, left),
+                noneLeft ? ExtenderOutcome.REFUSED_ALL : ExtenderOutcome.of(decision),
                 "",
                 args.pod().key(),
                 args.candidates().size(),
                 dropped);
     }
 
-    private static ExtenderOutcome outcome(
-            PreemptionArgs args, PlacementDecision decision, int left) {
-        if (left == 0 && !args.candidates().isEmpty()) {
-            return ExtenderOutcome.REFUSED_ALL;
-        }
-        return decision.applies() ? ExtenderOutcome.OK : ExtenderOutcome.NO_POLICY;
-    }
-
     /** What filter says about the candidates when all of them are offered together. */
     private List<Optional<ReasonCode>> refusals(
             List<Candidate> candidates, ClusterView view, PlacementDecision decision) {
-        if (!decision.enforced()) {
+        if (!(decision instanceof PlacementDecision.ScoresAndRefusals(_, NodeFilter filter))) {
             return Collections.nCopies(candidates.size(), Optional.empty());
         }
         int[] ids =
@@ -115,14 +116,14 @@ final class Preemption {
                         .filter(id -> id >= 0)
                         .toArray();
         byte[] verdicts = new byte[ids.length];
-        decision.verdicts(ids, verdicts);
+        filter.verdicts(ids, verdicts);
         List<Optional<ReasonCode>> refusals = new ArrayList<>();
         int known = 0;
         for (Candidate candidate : candidates) {
             if (view.nodeId(candidate.node()) >= 0) {
                 byte verdict = verdicts[known++];
                 refusals.add(
-                        verdict == PlacementDecision.ALLOWED
+                        verdict == NodeFilter.ALLOWED
                                 ? Optional.empty()
                                 : Optional.of(ReasonCode.of(verdict)));
             } else {
@@ -135,13 +136,14 @@ final class Preemption {
         return refusals;
     }
 
-    private boolean mayLose(ClusterView view, Set<PodState> lost) {
-        return allKnown(view, lost) && check.mayLose(view, List.copyOf(lost));
+    private boolean mayLose(ClusterView view, List<PodState> memberVictims) {
+        return allKnown(view, memberVictims)
+                && rules.mayPreempt(view, memberVictims, clock.instant());
     }
 
-    /** Whether no policy may object to the loss that cannot be followed yet. */
-    private static boolean allKnown(ClusterView view, Set<PodState> lost) {
-        return lost.stream()
+    /** Whether no victim may belong to a policy that is still loading. */
+    private static boolean allKnown(ClusterView view, List<PodState> memberVictims) {
+        return memberVictims.stream()
                 .noneMatch(pod -> view.awaitsPolicy(pod) && view.policiesOf(pod).isEmpty());
     }
 
@@ -171,19 +173,8 @@ final class Preemption {
     }
 
     private static void write(Candidate candidate, GrowingBytes out) {
-        quoted(candidate.node(), out);
-        out.append(":{\"Pods\":[");
-        for (String uid : candidate.victims()) {
-            out.append("{\"UID\":");
-            quoted(uid, out);
-            out.append("},");
-        }
-        out.close(']');
-        out.append(",\"NumPDBViolations\":").append(Long.toString(candidate.violations()));
-        out.append("},");
-    }
-
-    private static void quoted(String text, GrowingBytes out) {
-        out.append('"').append(JsonStringEncoder.getInstance().quoteAsUTF8(text)).append('"');
+        out.appendQuoted(candidate.node()).append(":{\"Pods\":[");
+        candidate.victims().forEach(uid -> out.append("{\"UID\":").appendQuoted(uid).append("},"));
+        out.close(']').append(",\"NumPDBViolations\":" + candidate.violations() + "},");
     }
 }

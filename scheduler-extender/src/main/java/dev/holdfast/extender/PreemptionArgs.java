@@ -5,13 +5,16 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** extender/v1 ExtenderPreemptionArgs: a pod to be placed and where others could die for it. */
+/**
+ * ExtenderPreemptionArgs of extender/v1: a pending pod, and the nodes on which kube-scheduler could
+ * preempt other pods for it.
+ */
 record PreemptionArgs(PodState pod, List<Candidate> candidates) {
     PreemptionArgs {
         candidates = List.copyOf(candidates);
     }
 
-    /** The UIDs of those of all candidates. */
+    /** Returns the UIDs of the victims on all candidate nodes. */
     Set<String> victims() {
         return candidates.stream()
                 .flatMap(each -> each.victims().stream())

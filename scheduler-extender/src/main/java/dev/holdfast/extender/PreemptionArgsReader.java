@@ -125,19 +125,11 @@ final class PreemptionArgsReader {
         public boolean read(String key) throws BadRequest {
             switch (key) {
                 case "UID" -> uid = in.text(at + ".UID");
-                case "metadata" -> in.object(at + ".metadata", this::readMetadata);
+                case "metadata" -> in.field(at + ".metadata", "uid", path -> uid = in.text(path));
                 default -> {
                     return false;
                 }
             }
-            return true;
-        }
-
-        private boolean readMetadata(String key) throws BadRequest {
-            if (!key.equals("uid")) {
-                return false;
-            }
-            uid = in.text(at + ".metadata.uid");
             return true;
         }
     }

@@ -1,22 +1,24 @@
 package dev.holdfast.extender;
 
-import dev.holdfast.placement.PlacementDecision;
+import dev.holdfast.placement.NodeScorer;
 import java.nio.charset.StandardCharsets;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 
 /**
- * Writes extender/v1 HostPriorityList: a bare array of {@code {"Host":"n","Score":5}}.
+ * Writes a <a
+ * href="https://github.com/kubernetes/kubernetes/blob/v1.37.2/staging/src/k8s.io/kube-scheduler/extender/v1/types.go">HostPriorityList</a>:
+ * an array of {@code {"Host":"n","Score":5}}.
  *
- * <p>A node without an entry counts as 0, and what all scores have in common chooses no node. So an
- * answer about more nodes than {@link ExtenderAnswer#READABLE} has only what nodes are better than
- * the worst of them: nothing where all are equally good, as most nodes are for most members.
+ * <p>A node without an entry counts as 0. So for more than {@link ExtenderAnswer#READABLE} nodes,
+ * the lowest score is subtracted from all, and the nodes with 0 are left out. That keeps the order,
+ * and most of the answer is saved.
  */
 final class PrioritizeAnswer {
     /** MaxExtenderPriority; kube-scheduler does not check the range. */
     static final int MAX_SCORE = 10;
 
-    /** What an entry takes, more or less. */
+    /** An estimate of the bytes for one entry. */
     private static final int USUAL_LENGTH = 64;
 
     private static final byte[][] SCORES = new byte[MAX_SCORE + 1][];
@@ -40,18 +42,17 @@ final class PrioritizeAnswer {
      *
      * @param best is told the id of the first node with the top score
      */
-    static ExtenderAnswer of(
-            NodeTable table, ExtenderArgs args, PlacementDecision decision, IntConsumer best) {
-        if (!decision.hasScores()) {
+    static ExtenderAnswer of(ExtenderArgs args, NodeScorer scorer, IntConsumer best) {
+        if (!scorer.hasScores()) {
             return none(ExtenderOutcome.NO_POLICY, args);
         }
         CandidateNodes nodes = args.nodes();
         byte[] scores = new byte[nodes.knownCount()];
-        decision.scores(nodes.known(), scores);
-        int least = nodes.unknownCount() > 0 ? 0 : MAX_SCORE;
+        scorer.scores(nodes.known(), scores);
+        int lowest = nodes.unknownCount() > 0 ? 0 : MAX_SCORE;
         for (int i = 0; i < scores.length; i++) {
             scores[i] = (byte) Math.clamp(scores[i], 0, MAX_SCORE);
-            least = Math.min(least, scores[i]);
+            lowest = Math.min(lowest, scores[i]);
         }
         IntStream.range(0, scores.length)
                 .filter(i -> scores[i] == MAX_SCORE)
@@ -60,8 +61,8 @@ final class PrioritizeAnswer {
                 .ifPresent(best);
         byte[] answer =
                 nodes.count() > ExtenderAnswer.READABLE
-                        ? better(table, nodes, scores, least)
-                        : all(table, nodes, scores);
+                        ? aboveLowest(args.table(), nodes, scores, lowest)
+                        : all(args.table(), nodes, scores);
         return ExtenderAnswer.json(ExtenderOutcome.OK, answer, args.pod().key(), nodes.count());
     }
 
@@ -77,31 +78,34 @@ final class PrioritizeAnswer {
         return out.close(']').toArray();
     }
 
-    private static byte[] better(NodeTable table, CandidateNodes nodes, byte[] scores, int least) {
+    private static byte[] aboveLowest(
+            NodeTable table, CandidateNodes nodes, byte[] scores, int lowest) {
         int length = 0;
         for (int i = 0; i < scores.length; i++) {
-            if (scores[i] > least) {
-                length += table.hostLength(nodes.known(i)) + SCORES[scores[i] - least].length;
+            if (scores[i] > lowest) {
+                length += table.hostLength(nodes.known(i)) + SCORES[scores[i] - lowest].length;
             }
         }
         GrowingBytes out = new GrowingBytes(1 + Math.max(1, length));
         out.append('[');
-        append(out, table, nodes, scores, least, least);
+        append(out, table, nodes, scores, lowest, lowest);
         return out.close(']').toArray();
     }
 
-    /** Appends the nodes that score above a number, with what is left of it less another. */
+    /**
+     * Appends the nodes that score more than {@code above}, each with {@code offset} subtracted.
+     */
     private static void append(
             GrowingBytes out,
             NodeTable table,
             CandidateNodes nodes,
             byte[] scores,
             int above,
-            int less) {
+            int offset) {
         for (int i = 0; i < scores.length; i++) {
             if (scores[i] > above) {
                 table.appendHost(out, nodes.known(i));
-                out.append(SCORES[scores[i] - less]);
+                out.append(SCORES[scores[i] - offset]);
             }
         }
     }

@@ -12,16 +12,21 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who may have been preempted a moment ago. kube-scheduler deletes victims in the background
- * (SchedulerAsyncPreemption) and goes on with the next pod, before any watch shows that they go.
+ * Remembers the members that the extender has just accepted as victims. kube-scheduler <a
+ * href="https://github.com/kubernetes/kubernetes/blob/v1.37.2/pkg/scheduler/framework/preemption/preemption.go">deletes
+ * victims in the background</a> and goes on, so the next preemption could otherwise take a second
+ * member of the same quorum.
  */
 final class RecentVictims {
-    /** By then the watch shows who goes. */
+    /** After this time the watch shows which victims were deleted. */
     static final Duration SHOWN = Duration.ofSeconds(10);
 
     private final InstantSource time;
 
-    /** By the pod that they may go for. Only the last answer to it counts. */
+    /**
+     * The accepted victims, by the key of the preempting pod. Only the last answer for a pod
+     * counts.
+     */
     private final Map<String, Offer> offers = new HashMap<>();
 
     private record Offer(Set<PodState> victims, Instant until) {}
@@ -30,7 +35,7 @@ final class RecentVictims {
         this.time = time;
     }
 
-    /** The view without all who may go for others than this pod. */
+    /** Returns the view in which the victims of all other preempting pods are terminating. */
     ClusterView without(ClusterView view, PodState preemptor) {
         Instant now = time.instant();
         offers.remove(preemptor.key());
@@ -47,7 +52,7 @@ final class RecentVictims {
         return then;
     }
 
-    /** Takes note of members that may go for a pod now. */
+    /** Records the members that may now be preempted for a pod. */
     void offered(PodState preemptor, Set<PodState> victims) {
         if (!victims.isEmpty()) {
             offers.put(preemptor.key(), new Offer(Set.copyOf(victims), time.instant().plus(SHOWN)));

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
@@ -21,7 +22,7 @@ import tools.jackson.core.JsonToken;
  * One reader reads one pod.
  */
 final class RequestPodReader {
-    /** Far above what any pod has; a body full of keys shall not become a map full of strings. */
+    /** Limits the memory that the labels or annotations of one request can take. */
     private static final int MAX_ENTRIES = 10_000;
 
     private final WireObjectReader in;
@@ -205,7 +206,8 @@ final class RequestPodReader {
         public boolean read(String key) throws BadRequest {
             switch (key) {
                 case "name" -> name = in.text(at + ".name");
-                case "persistentVolumeClaim" -> in.object(at + "." + key, this::readClaim);
+                case "persistentVolumeClaim" ->
+                        in.field(at + "." + key, "claimName", name -> claim = in.text(name));
                 case "ephemeral" -> {
                     ephemeral = in.token() == JsonToken.START_OBJECT;
                     return false;
@@ -214,14 +216,6 @@ final class RequestPodReader {
                     return false;
                 }
             }
-            return true;
-        }
-
-        private boolean readClaim(String key) throws BadRequest {
-            if (!key.equals("claimName")) {
-                return false;
-            }
-            claim = in.text(at + ".persistentVolumeClaim.claimName");
             return true;
         }
     }
@@ -243,36 +237,11 @@ final class RequestPodReader {
     }
 
     private void readCondition(String at) throws BadRequest {
-        ConditionFields condition = new ConditionFields(at);
-        in.object(at, condition);
-        if (condition.type.equals("Ready")) {
-            ready = condition.status.equals("True");
-            readySince = ready ? secondsOf(condition.since, at + ".lastTransitionTime") : 0;
-        }
-    }
-
-    /** One of {@code conditions}. */
-    private final class ConditionFields implements WireObjectReader.Field {
-        private final String at;
-        private String type = "";
-        private String status = "";
-        private String since = "";
-
-        ConditionFields(String at) {
-            this.at = at;
-        }
-
-        @Override
-        public boolean read(String key) throws BadRequest {
-            switch (key) {
-                case "type" -> type = in.textOr(at + ".type", "");
-                case "status" -> status = in.textOr(at + ".status", "");
-                case "lastTransitionTime" -> since = in.textOr(at + ".lastTransitionTime", "");
-                default -> {
-                    return false;
-                }
-            }
-            return true;
+        var field = in.texts(at, Set.of("type", "status", "lastTransitionTime"));
+        if (field.apply("type").equals("Ready")) {
+            ready = field.apply("status").equals("True");
+            String since = ready ? field.apply("lastTransitionTime") : "";
+            readySince = secondsOf(since, at + ".lastTransitionTime");
         }
     }
 

@@ -1,6 +1,9 @@
 package dev.holdfast.extender;
 
+import dev.holdfast.placement.NodeScorer;
+import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
+import java.util.Optional;
 
 /**
  * How many of a pod's data nodes kube-scheduler offered: it looks at a part of the nodes of a large
@@ -43,5 +46,25 @@ public record Sampling(PodState pod, int dataNodes, int dataNodesOffered, int of
         nodes do not fit the pod.\
         """
                 .formatted(offered, nodes, dataNodes);
+    }
+
+    /** A nominated node is asked about alone, which says nothing about what is offered. */
+    static Optional<Sampling> of(ExtenderArgs args, NodeScorer scorer, ClusterView view) {
+        int[] dataNodes = scorer.dataNodes();
+        boolean nominated = args.pod().reservedNode().isPresent() && args.nodes().count() == 1;
+        if (dataNodes.length == 0 || nominated) {
+            return Optional.empty();
+        }
+        int found = 0;
+        for (int id : dataNodes) {
+            found += args.nodes().has(id) ? 1 : 0;
+        }
+        return Optional.of(
+                new Sampling(
+                        args.pod(),
+                        dataNodes.length,
+                        found,
+                        args.nodes().count(),
+                        view.nodeCount()));
     }
 }

@@ -10,16 +10,15 @@ import java.util.function.IntSupplier;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
-import tools.jackson.core.io.JsonStringEncoder;
 
 /**
  * The NodeList that kube-scheduler sends without {@code nodeCacheCapable}. Only the names are read:
- * the view knows the nodes. Those that pass go back as they came, because kube-scheduler scores
- * what it gets.
+ * Holdfast watches the nodes itself. Those that pass go back as they came, because kube-scheduler
+ * scores what it gets.
  */
 final class WholeNodes {
     private static final String PATH = "Nodes";
-    private static final int MOST = 100_000;
+    private static final int MAX_NODES = 100_000;
 
     private final byte[] body;
     private final Map<String, Span> nodes = new LinkedHashMap<>();
@@ -39,14 +38,10 @@ final class WholeNodes {
             parser.nextToken();
             WireObjectReader wire = new WireObjectReader(parser, start);
             IntSupplier offset = () -> start + (int) parser.currentLocation().getByteOffset();
-            wire.object(
+            wire.field(
                     PATH,
-                    key -> {
-                        if (key.equals("items")) {
-                            wire.each(PATH + ".items", path -> whole.add(wire, path, offset));
-                        }
-                        return key.equals("items");
-                    });
+                    "items",
+                    items -> wire.each(items, path -> whole.add(wire, path, offset)));
             cursor.moveTo(offset.getAsInt());
             return whole;
         } catch (JacksonException e) {
@@ -55,38 +50,32 @@ final class WholeNodes {
     }
 
     private void add(WireObjectReader wire, String path, IntSupplier offset) throws BadRequest {
+        // The parser has just read the opening brace.
         int from = offset.getAsInt() - 1;
         String field = path + ".metadata.name";
         List<String> name = new ArrayList<>();
-        wire.object(
+        wire.field(
                 path,
-                key ->
-                        key.equals("metadata")
-                                && wire.object(
-                                        path + ".metadata",
-                                        inner ->
-                                                inner.equals("name")
-                                                        && name.add(wire.textOr(field, ""))));
+                "metadata",
+                metadata -> wire.field(metadata, "name", at -> name.add(wire.textOr(at, ""))));
         nodes.put(
                 ExtenderJson.unicode(wire.required(String.join("", name), field), field, from),
                 new Span(from, offset.getAsInt()));
-        if (nodes.size() > MOST) {
-            throw wire.problem(BadRequest.Kind.TOO_MANY, PATH, "more than " + MOST + " nodes");
+        if (nodes.size() > MAX_NODES) {
+            throw wire.problem(BadRequest.Kind.TOO_MANY, PATH, "more than " + MAX_NODES + " nodes");
         }
     }
 
-    /** The same nodes as if only their names had come. */
+    /** Returns the nodes as if the request had listed only their names. */
     CandidateNodes names(NodeTable table) throws BadRequest {
         GrowingBytes names = new GrowingBytes(256).append('[');
-        nodes.keySet()
-                .forEach(name ->
-                        names.append('"')
-                                .append(JsonStringEncoder.getInstance().quoteAsUTF8(name))
-                                .append("\","));
+        nodes.keySet().forEach(name -> names.appendQuoted(name).append(','));
         return new NamesReader(new JsonCursor(names.close(']').toArray()), table).read();
     }
 
-    /** A {@link FilterAnswer} with the Nodes in place of their names. */
+    /**
+     * Rewrites a {@link FilterAnswer}, replacing each feasible node's name with its Node object.
+     */
     byte[] inPlaceOfNames(byte[] answer) {
         GrowingBytes out =
                 new GrowingBytes(answer.length).append("{\"Nodes\":{\"metadata\":{},\"items\":[");

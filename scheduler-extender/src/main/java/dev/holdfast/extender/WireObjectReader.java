@@ -3,11 +3,16 @@ package dev.holdfast.extender;
 import dev.holdfast.extender.BadRequest.Kind;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 
-/** Reads the values of a streaming parser with the path of each at hand, for messages. */
+/**
+ * Reads typed values from a streaming JSON parser. Each method takes the value's path, such as
+ * {@code Pod.metadata.name}, to name it in an error.
+ */
 final class WireObjectReader {
     private final JsonParser parser;
     private final int start;
@@ -26,13 +31,16 @@ final class WireObjectReader {
         boolean read(String key) throws BadRequest;
     }
 
-    /** Reads one element of an array. */
+    /** Reads the value at the parser. */
     @FunctionalInterface
     interface Element {
         void read(String path) throws BadRequest;
     }
 
-    /** Reads an object, or null, which counts as empty. Always true. */
+    /**
+     * Reads an object, or null as an empty one. Returns true, so that a {@link Field} can return
+     * its result.
+     */
     boolean object(String path, Field field) throws BadRequest {
         if (token() == JsonToken.VALUE_NULL) {
             return true;
@@ -48,6 +56,32 @@ final class WireObjectReader {
             }
         }
         return true;
+    }
+
+    /** Reads one field of an object, and skips all others. */
+    void field(String path, String name, Element value) throws BadRequest {
+        object(
+                path,
+                key -> {
+                    if (key.equals(name)) {
+                        value.read(path + "." + name);
+                    }
+                    return key.equals(name);
+                });
+    }
+
+    /** Reads the named string fields of an object. The result gives "" for a missing field. */
+    UnaryOperator<String> texts(String path, Set<String> names) throws BadRequest {
+        Map<String, String> values = new HashMap<>();
+        object(
+                path,
+                key -> {
+                    if (names.contains(key)) {
+                        values.put(key, textOr(path + "." + key, ""));
+                    }
+                    return names.contains(key);
+                });
+        return name -> values.getOrDefault(name, "");
     }
 
     /** Reads an array, or null, which counts as empty. */

@@ -93,11 +93,11 @@ final class CodecDifferentialTest {
         AtomicReference<@Nullable PodState> seen = new AtomicReference<>();
         Decision decision = bodies.decision(view);
         Extender extender =
-                new Extender(
+                Fixture.extender(
                         () -> new ViewState.Ready(view),
-                        (_, pod, _) -> {
+                        (_, _, pod, _) -> {
                             seen.set(withSortedClaims(pod));
-                            return Optional.of(decision);
+                            return Optional.of(decision.asDecision());
                         },
                         (_, _) -> true,
                         FailurePolicy.Fail);

@@ -3,6 +3,7 @@ package dev.holdfast.extender;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.extender.Fixture.Decision;
+import dev.holdfast.placement.WorkLimit;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
@@ -60,7 +61,7 @@ final class FilterTest {
     }
 
     @Test
-    void aNodeThatTheViewDoesNotKnowIsRefusedByStrictAndPassesLenient() {
+    void theFailurePolicyDecidesAboutAnUnknownNode() {
         byte[] body = Fixture.args("n0", "new-node");
 
         ExtenderAnswer strict =
@@ -145,7 +146,7 @@ final class FilterTest {
     }
 
     @Test
-    void ofManyNodesThatTheViewDoesNotKnowALongAnswerNamesOne() {
+    void aLongAnswerNamesOnlyOneUnknownNode() {
         String[] names = Fixture.names(150);
         Extender extender = Fixture.extender(VIEW, new Decision(), FailurePolicy.Fail);
 
@@ -207,10 +208,10 @@ final class FilterTest {
     }
 
     @Test
-    void anIncompleteViewIsAnErrorForBothStances() {
+    void anIncompleteViewIsAnErrorUnderEitherFailurePolicy() {
         for (FailurePolicy failurePolicy : FailurePolicy.values()) {
             Extender extender =
-                    new Extender(
+                    Fixture.extender(
                             () -> new ViewState.Incomplete("nodes are not listed"),
                             Fixture.always(new Decision()),
                             (_, _) -> true,
@@ -225,7 +226,7 @@ final class FilterTest {
     }
 
     @Test
-    void aStaleViewIsAnErrorForStrictAndRefusesNothingForLenient() {
+    void theFailurePolicyDecidesWhileTheViewIsStale() {
         ExtenderAnswer strict = stale(FailurePolicy.Fail).filter(Fixture.args("n0"));
         ExtenderAnswer lenient = stale(FailurePolicy.Ignore).filter(Fixture.args("n0"));
 
@@ -235,7 +236,7 @@ final class FilterTest {
     }
 
     @Test
-    void ofAStaleViewPoliciesThatWarnStillRefuseNothingWhileTheyAreKnown() {
+    void aMemberUnderWarnPassesWhileTheViewIsStale() {
         ClusterView warning = VIEW.apply(new Change.PolicyPut(PendingPolicyTest.policy("Warn")));
         ClusterView enforcing =
                 VIEW.apply(new Change.PolicyPut(PendingPolicyTest.policy("Enforce")));
@@ -255,7 +256,7 @@ final class FilterTest {
     }
 
     private static Extender knowing(Optional<ClusterView> policies) {
-        return new Extender(
+        return Fixture.extender(
                 () -> new ViewState.Stale("nodes cannot be watched", policies),
                 Fixture.always(new Decision().refuse(0, ReasonCode.SPREAD)),
                 (_, _) -> true,
@@ -263,7 +264,7 @@ final class FilterTest {
     }
 
     private static Extender stale(FailurePolicy failurePolicy) {
-        return new Extender(
+        return Fixture.extender(
                 () -> new ViewState.Stale("\"pods\" watch is down", Optional.empty()),
                 Fixture.always(new Decision().refuse(0, ReasonCode.SPREAD)),
                 (_, _) -> true,
@@ -274,7 +275,7 @@ final class FilterTest {
     void nodesThatComeAndGoAreFollowed() {
         AtomicReference<ClusterView> view = new AtomicReference<>(VIEW);
         Extender extender =
-                new Extender(
+                Fixture.extender(
                         () -> new ViewState.Ready(view.get()),
                         Fixture.always(new Decision()),
                         (_, _) -> true,
@@ -308,13 +309,13 @@ final class FilterTest {
     }
 
     @Test
-    void aDecisionThatTakesLongIsAnsweredWithFullEffortOnly() {
+    void anExpensiveDecisionNeedsTheFullWorkLimit() {
         Extender extender =
-                new Extender(
+                Fixture.extender(
                         () -> new ViewState.Ready(Fixture.view("n0")),
-                        (_, _, effort) ->
+                        (effort, _, _, _) ->
                                 effort == WorkLimit.FULL
-                                        ? Optional.of(new Decision())
+                                        ? Optional.of(new Decision().asDecision())
                                         : Optional.empty(),
                         (_, _) -> true,
                         FailurePolicy.Fail);

@@ -2,16 +2,20 @@ package dev.holdfast.extender;
 
 import dev.holdfast.placement.PlacementDecision;
 import dev.holdfast.placement.Preference;
+import dev.holdfast.placement.WorkLimit;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
+import dev.holdfast.view.PodState;
 import dev.holdfast.view.ViewState;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -19,6 +23,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -41,14 +47,37 @@ final class Fixture {
         return new Change.NodePut(NodeState.ready(name, Map.of()));
     }
 
-    static Extender extender(
-            ClusterView view, PlacementDecision decision, FailurePolicy failurePolicy) {
-        return new Extender(
+    static Extender extender(ClusterView view, NodeByNode decision, FailurePolicy failurePolicy) {
+        return extender(
                 () -> new ViewState.Ready(view), always(decision), (_, _) -> true, failurePolicy);
     }
 
-    static PlacementRules always(PlacementDecision decision) {
-        return (_, _, _) -> Optional.of(decision);
+    /** Creates an extender with made-up decisions, and a made-up check of victims. */
+    static Extender extender(
+            Supplier<ViewState> views,
+            PlacementRules decisions,
+            BiPredicate<ClusterView, List<PodState>> mayPreempt,
+            FailurePolicy failurePolicy) {
+        PlacementRules rules =
+                new PlacementRules() {
+                    @Override
+                    public Optional<PlacementDecision> decide(
+                            WorkLimit limit, ClusterView view, PodState pod, Instant now) {
+                        return decisions.decide(limit, view, pod, now);
+                    }
+
+                    @Override
+                    public boolean mayPreempt(
+                            ClusterView view, List<PodState> victims, Instant now) {
+                        return mayPreempt.test(view, victims);
+                    }
+                };
+        return new Extender(
+                views, InstantSource.system(), failurePolicy, rules, ClusterActivity.NONE);
+    }
+
+    static PlacementRules always(NodeByNode nodes) {
+        return (_, _, _, _) -> Optional.of(nodes.asDecision());
     }
 
     static byte[] args(String... names) {
@@ -113,7 +142,7 @@ final class Fixture {
         }
 
         @Override
-        public boolean applies() {
+        public boolean isOfPolicy() {
             return involved;
         }
 
@@ -139,11 +168,6 @@ final class Fixture {
 
         @Override
         public List<Reason> reasons(int node) {
-            return List.of();
-        }
-
-        @Override
-        public List<String> passed(int node) {
             return List.of();
         }
     }

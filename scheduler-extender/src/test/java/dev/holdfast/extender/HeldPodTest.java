@@ -44,7 +44,7 @@ final class HeldPodTest {
     }
 
     private static Extender extender(ViewState state, FailurePolicy failurePolicy) {
-        return new Extender(() -> state, InstantSource.fixed(NOW), failurePolicy);
+        return Extender.offline(() -> state, InstantSource.fixed(NOW), failurePolicy);
     }
 
     private static JsonNode filter(ClusterView view, String annotations) {
@@ -88,7 +88,7 @@ final class HeldPodTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"2026-12-17T12:00:00Z", "2027-12-17T12:00:00Z", "soon", ""})
-    void aTimeThatIsOverOrNotFromTheHookHoldsNothing(String time) {
+    void ignoresAnExpiredOrInvalidDeadline(String time) {
         assertThat(filter(PROTECTED, until(time)).get("NodeNames")).hasSize(3);
     }
 

@@ -1,12 +1,19 @@
 package dev.holdfast.extender;
 
+import dev.holdfast.placement.NodeFilter;
+import dev.holdfast.placement.NodeScorer;
 import dev.holdfast.placement.PlacementDecision;
-import dev.holdfast.placement.PlacementHold;
 import dev.holdfast.reason.ReasonCode;
-import java.util.Optional;
 
 /** A decision that a test states for one node at a time. */
-interface NodeByNode extends PlacementDecision {
+interface NodeByNode extends NodeScorer, NodeFilter {
+    boolean enforced();
+
+    default PlacementDecision asDecision() {
+        return enforced()
+                ? new PlacementDecision.ScoresAndRefusals(this, this)
+                : new PlacementDecision.ScoresOnly(this, this);
+    }
 
     int score(int node);
 
@@ -35,7 +42,7 @@ interface NodeByNode extends PlacementDecision {
     }
 
     @Override
-    default Optional<PlacementHold> hold() {
-        return Optional.empty();
+    default long work() {
+        return 0;
     }
 }

@@ -71,7 +71,7 @@ final class PendingPolicyTest {
     }
 
     @Test
-    void strictAnswersAnErrorForPodsOfAPolicyThatCannotBeFollowedYet() {
+    void answersAnErrorUnderFailWhileThePodsPolicyLoads() {
         ClusterView opening = VIEW.apply(pending(Optional.of(policy("Enforce"))));
         for (byte[] pod : List.of(MEMBER, INITIALIZER)) {
             ExtenderAnswer answer = extender(opening, FailurePolicy.Fail).filter(pod);
@@ -84,7 +84,7 @@ final class PendingPolicyTest {
     }
 
     @Test
-    void lenientLetsThemPassUnchecked() {
+    void passesAllNodesUnderIgnoreWhileThePodsPolicyLoads() {
         ClusterView opening = VIEW.apply(pending(Optional.of(policy("Enforce"))));
 
         ExtenderAnswer answer = extender(opening, FailurePolicy.Ignore).filter(MEMBER);
@@ -95,7 +95,7 @@ final class PendingPolicyTest {
     }
 
     @Test
-    void podsThatItWillNotSpeakForOrRefuseNothingArePassedOn() {
+    void passesPodsThatTheLoadingPolicyCannotRefuse() {
         ClusterView opening = VIEW.apply(pending(Optional.of(policy("Enforce"))));
         ClusterView warning = VIEW.apply(pending(Optional.of(policy("Warn"))));
 
@@ -108,7 +108,7 @@ final class PendingPolicyTest {
     }
 
     @Test
-    void whomAPolicySpeaksForThatCannotBeReadIsNotKnown() {
+    void anUnreadablePolicyMaySelectAnyPod() {
         ClusterView unreadable = VIEW.apply(pending(Optional.empty()));
 
         assertThat(error(extender(unreadable, FailurePolicy.Fail).filter(asked("db", "web"))))
@@ -118,7 +118,7 @@ final class PendingPolicyTest {
     }
 
     @Test
-    void podsThatAnotherPolicySpeaksForAreDecidedByThatOne() {
+    void aLoadedPolicyStillDecidesForItsOwnPods() {
         ClusterView unreadable = VIEW.apply(pending(Optional.empty()));
         Extender extender = Fixture.extender(unreadable, new Decision(), FailurePolicy.Fail);
 
@@ -140,7 +140,7 @@ final class PendingPolicyTest {
     }
 
     @Test
-    void prioritizeHasNoOpinionWhateverTheStance() {
+    void givesNoScoresWhileThePodsPolicyLoads() {
         ClusterView opening = VIEW.apply(pending(Optional.of(policy("Enforce"))));
         for (FailurePolicy failurePolicy : FailurePolicy.values()) {
             ExtenderAnswer answer = extender(opening, failurePolicy).prioritize(MEMBER);
@@ -151,7 +151,7 @@ final class PendingPolicyTest {
     }
 
     @Test
-    void nobodyDiesForSuchAPodWhateverTheStance() {
+    void preemptsNothingForAPodWhosePolicyLoads() {
         byte[] body =
                 Fixture.bytes(
                         """
@@ -169,7 +169,7 @@ final class PendingPolicyTest {
     }
 
     @Test
-    void noMemberOfSuchAPolicyDiesForAnybody() {
+    void preemptsNoMemberOfALoadingPolicy() {
         byte[] body =
                 Fixture.bytes(
                         """

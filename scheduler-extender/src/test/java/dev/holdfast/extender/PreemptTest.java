@@ -20,7 +20,7 @@ final class PreemptTest {
     private static final ClusterView VIEW = Fixture.view("n0", "n1", "n2");
 
     @Test
-    void theRecordedRequestIsEchoedWhenNothingSpeaksAgainstIt() {
+    void keepsAllCandidatesThatNoPolicyRefuses() {
         byte[] body = Fixture.golden("preempt-request.json");
         ExtenderAnswer answer =
                 Fixture.extender(VIEW, new Decision(), FailurePolicy.Fail).preempt(body);
@@ -31,7 +31,7 @@ final class PreemptTest {
     }
 
     @Test
-    void nobodyDiesOnANodeThatFilterWouldRefuse() {
+    void preemptsNoPodOnANodeThatFilterWouldRefuse() {
         Decision decision = new Decision().refuse(1, ReasonCode.VOLUME_ELSEWHERE);
         ExtenderAnswer answer =
                 Fixture.extender(VIEW, decision, FailurePolicy.Fail)
@@ -52,7 +52,7 @@ final class PreemptTest {
     }
 
     @Test
-    void aNodeThatTheViewDoesNotKnowIsDroppedByStrictOnly() {
+    void dropsAnUnknownNodeOnlyUnderFailurePolicyFail() {
         ClusterView view = Fixture.view("n0");
         byte[] body = Fixture.golden("preempt-request.json");
 
@@ -100,9 +100,9 @@ final class PreemptTest {
     }
 
     @Test
-    void nobodyDiesWhileTheViewIsNotComplete() {
+    void preemptsNoPodWhileTheViewIsIncomplete() {
         Extender extender =
-                new Extender(
+                Fixture.extender(
                         () -> new ViewState.Stale("old", Optional.empty()),
                         Fixture.always(new Decision()),
                         (_, _) -> true,
@@ -122,7 +122,7 @@ final class PreemptTest {
                                         PodState.pending("db", "u").with(pod -> pod.uid = "u")));
         AtomicInteger asked = new AtomicInteger();
         Extender extender =
-                new Extender(
+                Fixture.extender(
                         () -> new ViewState.Ready(view),
                         Fixture.always(new Decision().noPolicy()),
                         (_, _) -> asked.incrementAndGet() > 0,

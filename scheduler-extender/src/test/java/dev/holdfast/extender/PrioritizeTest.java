@@ -22,7 +22,7 @@ final class PrioritizeTest {
     }
 
     @Test
-    void aLongAnswerHasOnlyWhatNodesAreBetterThanTheWorst() {
+    void aLongAnswerOmitsTheNodesWithTheLowestScore() {
         Decision decision = new Decision();
         String[] names = Fixture.names(150);
         for (int id = 0; id < names.length; id++) {
@@ -85,7 +85,7 @@ final class PrioritizeTest {
                 Fixture.extender(VIEW, new Decision().noPolicy(), FailurePolicy.Fail)
                         .prioritize(Fixture.args("n0"));
         ExtenderAnswer early =
-                new Extender(
+                Fixture.extender(
                                 () -> new ViewState.Incomplete("x"),
                                 Fixture.always(new Decision()),
                                 (_, _) -> true,

@@ -30,7 +30,7 @@ final class RecentVictimsTest {
     }
 
     @Test
-    void aSecondMemberMayNotDieForAnotherPodBeforeTheFirstIsSeenToGo() {
+    void aRecentVictimCountsAsDownForTheNextPreemptor() {
         assertThat(mayDieFor(ONE, "db-0")).isTrue();
         recent.offered(ONE, Set.of(cluster.pod("db-0")));
 
@@ -40,7 +40,7 @@ final class RecentVictimsTest {
     }
 
     @Test
-    void whoAsksAgainIsAnsweredAnew() {
+    void aPreemptorsRetryIgnoresItsOwnEarlierVictims() {
         recent.offered(ONE, Set.of(cluster.pod("db-0")));
 
         assertThat(mayDieFor(ONE, "db-1")).isTrue();

@@ -22,7 +22,7 @@ final class SamplingTest {
     /** Everything is allowed; these are the nodes with the data. */
     private record Data(int... nodes) implements NodeByNode {
         @Override
-        public boolean applies() {
+        public boolean isOfPolicy() {
             return true;
         }
 
@@ -48,11 +48,6 @@ final class SamplingTest {
 
         @Override
         public List<Reason> reasons(int node) {
-            return List.of();
-        }
-
-        @Override
-        public List<String> passed(int node) {
             return List.of();
         }
 

@@ -2,6 +2,8 @@ package dev.holdfast.extender;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.placement.AssumedPods;
+import dev.holdfast.placement.WorkLimit;
 import dev.holdfast.policy.Amount;
 import dev.holdfast.policy.DataLocality;
 import dev.holdfast.testkit.Answers;
@@ -13,9 +15,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The extender while its view is behind kube-scheduler. */
-final class WatchedViewTest implements ViewLag {
+final class WatchedViewTest implements ClusterActivity {
     private final SmallCluster cluster =
             new SmallCluster()
                     .nodes("a1", "b1")
@@ -27,16 +31,22 @@ final class WatchedViewTest implements ViewLag {
                     () -> new ViewState.Ready(cluster.view()),
                     () -> now,
                     FailurePolicy.Fail,
-                    ClosedNodes.NONE,
-                    Optional.of(this));
+                    PlacementRules.ENGINE,
+                    this);
+    private final AssumedPods assumed = new AssumedPods();
 
     @Override
-    public boolean isBehind(PodState pod) {
+    public Optional<AssumedPods> assumedPods() {
+        return Optional.of(assumed);
+    }
+
+    @Override
+    public boolean needsRead(PodState pod) {
         return cluster.pod(pod.name()).claims().isEmpty();
     }
 
     @Override
-    public void await(PodState pod) {
+    public void awaitVolumes(PodState pod) {
         cluster.replicated(pod.name(), Amount.Word.One, "a1");
     }
 
@@ -72,5 +82,17 @@ final class WatchedViewTest implements ViewLag {
 
         now = now.plusSeconds(6);
         assertThat(best("db-0")).as("db-1 was never bound").containsExactly("a1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, true", "64, false"})
+    void manyPendingSiblingsAreScoredOffTheEventLoop(int pods, boolean quick) {
+        for (int i = 0; i < pods; i++) {
+            cluster.db("db-" + i).replicated("db-" + i, Amount.Word.One, "a1", "b1");
+        }
+
+        assertThat(extender.filter(call("db-0"), WorkLimit.QUICK)).isPresent();
+        assertThat(extender.prioritize(call("db-0"), WorkLimit.QUICK).isPresent()).isEqualTo(quick);
+        assertThat(best("db-0")).isNotEmpty();
     }
 }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * The routes of a listener for browsers and people's programs. A {@link Router} of vert.x-web finds
@@ -22,12 +23,6 @@ import java.util.function.Supplier;
  * the metrics.
  */
 public final class RouteTable {
-    private static final Reply MALFORMED =
-            Reply.text(
-                    400,
-                    "holdfast: the request needs a valid Host header and a valid path",
-                    "bad_request",
-                    "not_http");
 
     private final String service;
     private final List<Route> routes = new ArrayList<>();
@@ -108,32 +103,15 @@ public final class RouteTable {
     }
 
     Router router(Vertx vertx, CallGate calls) {
-        Router router = Router.router(vertx);
-        List<String> paths = routes.stream().map(Route::path).toList();
-        // The router would also take /survive/ and //survive, which a proxy's rule for the path
-        // misses.
-        router.route()
-                .handler(context -> {
-                    if (paths.contains(context.request().path())) {
-                        context.next();
-                    } else {
-                        calls.notFound(context.request(), paths);
-                    }
-                });
+        CallRouter router = new CallRouter(vertx, calls, UnaryOperator.identity());
         for (Route route : routes) {
-            CallMetrics meters = calls.meters(service, route.verb);
-            router.route(route.method, route.path)
-                    .handler(context ->
-                            calls.run(
-                                    context.request(), endpoint(route, context.request()), meters));
-            // Unlike the router's own 405, this one is counted for its route.
-            router.route(route.path)
-                    .handler(context ->
-                            calls.wrongMethod(context.request(), route.path, route.method, meters));
+            router.add(
+                    route.method,
+                    route.path,
+                    calls.meters(service, route.verb),
+                    request -> endpoint(route, request));
         }
-        router.errorHandler(404, context -> calls.notFound(context.request(), paths));
-        router.errorHandler(400, context -> calls.refuseStranger(context.request(), MALFORMED));
-        return router;
+        return router.router();
     }
 
     /** The head is decoded here, since a request of Vert.x belongs to its event loop. */

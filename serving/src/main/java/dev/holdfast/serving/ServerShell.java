@@ -117,7 +117,8 @@ public final class ServerShell implements AutoCloseable {
             List<Endpoint> endpoints,
             UnaryOperator<String> paths)
             throws OpenFailed {
-        return open(at, limits, service, (_, taken) -> new ExactPaths(taken, endpoints, paths));
+        return open(
+                at, limits, service, (loop, taken) -> CallRouter.of(loop, taken, endpoints, paths));
     }
 
     /**
@@ -157,8 +158,8 @@ public final class ServerShell implements AutoCloseable {
                             anywhere,
                             ListenerLimits.DEFAULT,
                             "rehearsal",
-                            (_, taken) ->
-                                    new ExactPaths(taken, endpoints, UnaryOperator.identity()),
+                            (loop, taken) ->
+                                    CallRouter.of(loop, taken, endpoints, UnaryOperator.identity()),
                             new SimpleMeterRegistry(),
                             new ProcessHealth());
             rehearsal.accept(opened(listener.listen(), anywhere));

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -169,7 +170,7 @@ public final class MockLinstor implements AutoCloseable {
     }
 
     private Stream<String> recorded(String request, Predicate<JsonNode> wanted) {
-        return Stream.ofNullable(recorded.get(request))
+        return Optional.ofNullable(recorded.get(request)).stream()
                 .flatMap(JsonNode::valueStream)
                 .filter(wanted)
                 .map(JsonNode::toString);

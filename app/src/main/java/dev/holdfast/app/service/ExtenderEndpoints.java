@@ -1,22 +1,15 @@
 package dev.holdfast.app.service;
 
-import dev.holdfast.cluster.live.FreshCopies;
-import dev.holdfast.cluster.object.OccupantReader;
-import dev.holdfast.extender.ClosedNodes;
 import dev.holdfast.extender.Extender;
 import dev.holdfast.extender.ExtenderAnswer;
 import dev.holdfast.extender.ExtenderOutcome;
-import dev.holdfast.extender.ViewLag;
-import dev.holdfast.extender.WorkLimit;
-import dev.holdfast.fit.Occupant;
-import dev.holdfast.guard.room.SharedNodes;
+import dev.holdfast.placement.WorkLimit;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.serving.Endpoint;
 import dev.holdfast.serving.Endpoint.Runs;
 import dev.holdfast.serving.Reply;
 import dev.holdfast.serving.WarmUp;
 import dev.holdfast.view.ClusterView;
-import dev.holdfast.view.PodState;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Future;
@@ -32,9 +25,6 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.DeserializationFeature;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The extender's verbs as endpoints, counted and logged. Filter and prioritize are tried on the
@@ -51,7 +41,7 @@ final class ExtenderEndpoints {
 
     /** Filter or prioritize. */
     private interface Verb {
-        Optional<ExtenderAnswer> answer(byte[] body, WorkLimit effort);
+        Optional<ExtenderAnswer> answer(byte[] body, WorkLimit limit);
     }
 
     private ExtenderEndpoints(Consumer<ExtenderAnswer> answered, MeterRegistry registry) {
@@ -92,39 +82,6 @@ final class ExtenderEndpoints {
                             return answer;
                         },
                         Optional.empty()));
-    }
-
-    /** Reads the whole pod of a call, but only while another scheduler holds room. */
-    static ClosedNodes closedNodes(SharedNodes nodes) {
-        return (view, body, victims) -> nodes.closedTo(view, () -> wholePod(body), victims);
-    }
-
-    static ViewLag lag(FreshCopies copies) {
-        return new ViewLag() {
-            @Override
-            public boolean isBehind(PodState pod) {
-                return copies.isBehind(pod);
-            }
-
-            @Override
-            public void await(PodState pod) {
-                copies.await(pod);
-            }
-        };
-    }
-
-    private static Optional<Occupant> wholePod(byte[] body) {
-        try {
-            Map<?, ?> pod =
-                    JsonMapper.shared()
-                            .readerFor(Map.class)
-                            .without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-                            .at("/Pod")
-                            .readValue(body);
-            return OccupantReader.read(pod);
-        } catch (JacksonException _) {
-            return Optional.empty();
-        }
     }
 
     /**

@@ -20,17 +20,18 @@ import dev.holdfast.extender.ExtenderAnswer;
 import dev.holdfast.guard.CurrentState;
 import dev.holdfast.guard.Guard;
 import dev.holdfast.guard.MemberOwners;
-import dev.holdfast.guard.RecentBindings;
 import dev.holdfast.guard.Refusal;
 import dev.holdfast.guard.Restarts;
 import dev.holdfast.guard.ScaleDowns;
 import dev.holdfast.kube.ClusterClient;
+import dev.holdfast.placement.AssumedPods;
 import dev.holdfast.serving.Request;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.ViewState;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
@@ -44,7 +45,7 @@ import java.util.function.Supplier;
 /** The guard of a service that watches a cluster, with what runs beside it. */
 final class GuardService implements AutoCloseable {
     private final Supplier<ViewState> views;
-    private final RecentBindings let = new RecentBindings(InstantSource.system());
+    private final AssumedPods assumed;
     private final Guard guard;
     private final LedgerWatch watch;
     private final RefusedRestarts restarts;
@@ -77,7 +78,13 @@ final class GuardService implements AutoCloseable {
                         InstantSource.system(),
                         Thread::startVirtualThread);
         this.views = states;
-        this.watch = new LedgerWatch(client, ledgers, source.cluster()::restores, let::written);
+        this.assumed = source.assumed();
+        this.watch =
+                new LedgerWatch(
+                        client,
+                        ledgers,
+                        source.cluster()::restores,
+                        ledger -> ledger.assumeRecentBindings(assumed, Instant.now()));
         this.restarts = RefusedRestarts.start(states, client, guard);
         this.events =
                 new RefusalEvents(
@@ -161,7 +168,7 @@ final class GuardService implements AutoCloseable {
         watch.look();
         ViewState state = views.get();
         return state instanceof ViewState.Ready(ClusterView view)
-                ? new ViewState.Ready(let.apply(view))
+                ? new ViewState.Ready(assumed.withLedgerMembers(view, Instant.now()))
                 : state;
     }
 

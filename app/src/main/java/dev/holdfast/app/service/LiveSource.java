@@ -16,6 +16,7 @@ import dev.holdfast.controller.room.UnboundWatch;
 import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.exit.CommandFailed;
 import dev.holdfast.kube.config.Kubeconfig;
+import dev.holdfast.placement.AssumedPods;
 import dev.holdfast.presets.Presets;
 import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.view.Schedulers;
@@ -36,7 +37,8 @@ record LiveSource(
         WebhookSetup hooks,
         WatchedSchedulers watchedSchedulers,
         Optional<UnboundWatch> unbound,
-        FreshCopies copies)
+        FreshCopies copies,
+        AssumedPods assumed)
         implements ClusterSource {
     /**
      * Starts the watch, and stands for election if the configuration says so.
@@ -68,6 +70,7 @@ record LiveSource(
         WebhookSetup hooks = WebhookSetup.of(client, configuration, cluster.options(), registry);
         WatchedSchedulers schedulers =
                 resources.add(WatchedSchedulers.start(client, configuration, registry));
+        AssumedPods assumed = new AssumedPods();
         Optional<UnboundWatch> unbound =
                 configuration
                         .admission()
@@ -78,6 +81,7 @@ record LiveSource(
                                         new UnboundWatch(
                                                 client,
                                                 configuration.schedulers(),
+                                                assumed,
                                                 cluster::restores)));
         ViewListener listener = ViewListener.NONE;
         if (configuration.leader().elect()) {
@@ -98,7 +102,7 @@ record LiveSource(
         view.followRequiredPods(client);
         ControllerMetrics.register(view, registry);
         resources.add(SourceGauges.start(view::sources, registry));
-        return new LiveSource(client, cluster, hooks, schedulers, unbound, view.fresh());
+        return new LiveSource(client, cluster, hooks, schedulers, unbound, view.fresh(), assumed);
     }
 
     @Override

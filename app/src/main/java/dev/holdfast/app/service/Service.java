@@ -5,8 +5,9 @@ import dev.holdfast.controller.event.PodEvents;
 import dev.holdfast.controller.metrics.PolicyCensus;
 import dev.holdfast.exit.CommandFailed;
 import dev.holdfast.exit.ExitCode;
-import dev.holdfast.extender.ClosedNodes;
+import dev.holdfast.extender.ClusterActivity;
 import dev.holdfast.extender.Extender;
+import dev.holdfast.extender.PlacementRules;
 import dev.holdfast.serving.Endpoint;
 import dev.holdfast.serving.ListenerLimits;
 import dev.holdfast.serving.OldGeneration;
@@ -112,11 +113,10 @@ public final class Service implements AutoCloseable {
                         views,
                         InstantSource.system(),
                         configuration.extender().failurePolicy(),
+                        PlacementRules.ENGINE,
                         source.live()
-                                .flatMap(LiveSource::unbound)
-                                .map(watch -> ExtenderEndpoints.closedNodes(watch.nodes()))
-                                .orElse(ClosedNodes.NONE),
-                        source.live().map(live -> ExtenderEndpoints.lag(live.copies())));
+                                .<ClusterActivity>map(WatchedActivity::new)
+                                .orElse(ClusterActivity.NONE));
         Optional<PodEvents> events =
                 source.client()
                         .map(client -> new PodEvents(client, InstanceName.NAME, Clock.systemUTC()));
@@ -151,7 +151,7 @@ public final class Service implements AutoCloseable {
 
         // Rehearsals must not ask a storage system.
         Extender rehearsed =
-                new Extender(
+                Extender.offline(
                         views, InstantSource.system(), configuration.extender().failurePolicy());
         WarmUp warmUp = chores.add(warmUp(configuration, shell, source, rehearsed, guarding));
         shell.health().require("view", source::notReady);

@@ -207,10 +207,8 @@ final class PlanManifestsTest {
                         body.getBytes(StandardCharsets.UTF_8),
                         AnswerFields.ALL,
                         Evidence.NONE,
-                        namespace -> {
-                            asked.add(namespace);
-                            return demo;
-                        });
+                        asked::add,
+                        () -> demo);
     }
 
     private static Situation demo() throws IOException {
@@ -245,7 +243,7 @@ final class PlanManifestsTest {
     void theNodeOfAPodWithoutAPolicyHasTheTopScoreOfTheExtender() throws IOException {
         ClusterView view = demo().view();
         Extender extender =
-                new Extender(
+                Extender.offline(
                         () -> new ViewState.Ready(view),
                         InstantSource.system(),
                         FailurePolicy.Fail);

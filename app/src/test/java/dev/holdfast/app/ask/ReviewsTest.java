@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -51,10 +50,11 @@ final class ReviewsTest {
                 body.getBytes(StandardCharsets.UTF_8),
                 AnswerFields.ALL,
                 Evidence.NONE,
+                _ -> {},
                 ReviewsTest::running);
     }
 
-    private static Situation running(Optional<String> namespace) {
+    private static Situation running() {
         throw new AssertionError("the running cluster was asked");
     }
 

@@ -124,7 +124,7 @@ final class WhyCommandTest {
     private static List<String> refusals(ClusterView view) {
         var decision = Placement.decide(view, pod(view), Instant.EPOCH);
         return List.of("n1", "n2").stream()
-                .flatMap(node -> decision.reasons(view.nodeId(node)).stream())
+                .flatMap(node -> decision.objections().reasons(view.nodeId(node)).stream())
                 .map(reason -> reason.code().code() + ": " + reason.code().text())
                 .toList();
     }

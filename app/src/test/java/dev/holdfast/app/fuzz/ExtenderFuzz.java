@@ -10,7 +10,7 @@ import java.time.InstantSource;
 /** Bodies of kube-scheduler's calls. */
 public final class ExtenderFuzz {
     private static final Extender EXTENDER =
-            new Extender(
+            Extender.offline(
                     () -> new ViewState.Ready(Cluster.VIEW),
                     InstantSource.fixed(Cluster.NOW),
                     FailurePolicy.Fail);

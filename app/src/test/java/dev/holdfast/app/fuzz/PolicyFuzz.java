@@ -55,6 +55,6 @@ public final class PolicyFuzz {
         ClusterView view = Cluster.VIEW.apply(new Change.PolicyPut(policy));
         view.policies(policy.namespace()).forEach(members -> new PolicyReview(view).of(members));
         view.pods(policy.namespace())
-                .forEach(pod -> Placement.decide(view, pod, Cluster.NOW).refusal(0));
+                .forEach(pod -> Placement.decide(view, pod, Cluster.NOW).objections().refusal(0));
     }
 }

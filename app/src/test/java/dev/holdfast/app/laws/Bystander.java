@@ -137,7 +137,7 @@ public enum Bystander {
         return view.nodes().stream()
                 .map(node -> view.nodeId(node.name()))
                 .map(id ->
-                        decision.refusal(id).map(ReasonCode::code).orElse("")
+                        decision.objections().refusal(id).map(ReasonCode::code).orElse("")
                                 + " "
                                 + scores[id]
                                 + (pod.node().map(view::nodeId).equals(Optional.of(id))

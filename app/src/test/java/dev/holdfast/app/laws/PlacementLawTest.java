@@ -7,8 +7,8 @@ import dev.holdfast.dryrun.Questions;
 import dev.holdfast.dryrun.plan.Manifests;
 import dev.holdfast.dryrun.plan.PlacementReview;
 import dev.holdfast.dryrun.situation.Situation;
-import dev.holdfast.placement.Placement;
-import dev.holdfast.placement.PlacementDecision;
+import dev.holdfast.extender.Extender;
+import dev.holdfast.extender.FailurePolicy;
 import dev.holdfast.policy.Amount;
 import dev.holdfast.policy.DataLocality;
 import dev.holdfast.presets.Presets;
@@ -21,8 +21,10 @@ import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
+import dev.holdfast.view.ViewState;
 import dev.holdfast.view.VolumeState.Copy;
 import dev.holdfast.whatif.WhatIf;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -30,6 +32,7 @@ import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The dry run's node has the extender's top score. Seeded stories drain node after node while
@@ -90,19 +93,11 @@ final class PlacementLawTest {
         NodeState from = requireNonNull(cluster.view().node(pod.node().orElseThrow()));
         String planned = planned(cluster.view(), pod);
         ClusterView view = WhatIf.drained(cluster.view(), List.of(from));
-        PlacementDecision decision =
-                Placement.decide(view, requireNonNull(view.pod("ns", pod.name())), Answers.NOW);
-        List<String> passed =
-                NODES.stream()
-                        .filter(node ->
-                                !node.equals(from.name())
-                                        && (!decision.enforced()
-                                                || decision.refusal(view.nodeId(node)).isEmpty()))
-                        .toList();
-        byte[] scores = new byte[passed.size()];
-        decision.scores(passed.stream().mapToInt(view::nodeId).toArray(), scores);
         List<String> best =
-                passed.stream().filter(node -> scores[passed.indexOf(node)] == 10).toList();
+                bestOfExtender(
+                        view,
+                        pod,
+                        NODES.stream().filter(node -> !node.equals(from.name())).toList());
 
         assertThat(best).as(when).contains(planned);
         scored += best.size() < NODES.size() - 1 ? 1 : 0;
@@ -113,6 +108,40 @@ final class PlacementLawTest {
                     .as(when)
                     .contains(view.nodeId(planned));
         }
+    }
+
+    /** Calls filter and then prioritize, as kube-scheduler does. */
+    private static List<String> bestOfExtender(
+            ClusterView view, PodState pod, List<String> offered) {
+        Extender extender =
+                Extender.offline(
+                        () -> new ViewState.Ready(view), () -> Answers.NOW, FailurePolicy.Fail);
+        JsonNode passed =
+                Recorded.JSON
+                        .readTree(
+                                extender.filter(request(pod, Recorded.JSON.valueToTree(offered)))
+                                        .body())
+                        .path("NodeNames");
+        return Recorded.JSON
+                .readTree(extender.prioritize(request(pod, passed)).body())
+                .valueStream()
+                .filter(node -> node.path("Score").asInt() == 10)
+                .map(node -> node.path("Host").asString())
+                .toList();
+    }
+
+    private static byte[] request(PodState pod, JsonNode nodes) {
+        return """
+        {"NodeNames": %1$s, "Pod": {"spec": {"volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "data-%2$s"}}]},
+         "metadata": {"namespace": "ns", "name": "%2$s", "uid": "%3$s", "labels": %4$s,
+          "ownerReferences": [{"kind": "StatefulSet", "name": "db", "controller": true}]}}}
+        """
+                .formatted(
+                        nodes,
+                        pod.name(),
+                        pod.uid(),
+                        Recorded.JSON.writeValueAsString(pod.labels()))
+                .getBytes(StandardCharsets.UTF_8);
     }
 
     private static String planned(ClusterView view, PodState pod) {

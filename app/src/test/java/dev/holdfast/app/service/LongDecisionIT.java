@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.cluster.Dump;
 import dev.holdfast.placement.Placement;
+import dev.holdfast.placement.WorkLimit;
 import dev.holdfast.view.ClusterView;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -63,7 +64,8 @@ final class LongDecisionIT {
                                                                 .formatted(i + 1))));
         ClusterView view = Dump.read(state).view();
         assertThat(
-                        Placement.ifQuick(
+                        Placement.decide(
+                                WorkLimit.QUICK,
                                 view,
                                 Objects.requireNonNull(view.pod("db", "db-39")),
                                 Instant.now()))

@@ -79,7 +79,7 @@ final class RecordedConversationsTest {
         Dump read = Dump.read(state);
         assertThat(read.errors()).isEmpty();
         ClusterView view = read.view();
-        return new Extender(
+        return Extender.offline(
                 () -> new ViewState.Ready(view),
                 InstantSource.fixed(Instant.EPOCH),
                 FailurePolicy.Fail);

@@ -4,6 +4,7 @@ import static dev.holdfast.app.stories.World.NAMESPACE;
 import static java.util.Objects.requireNonNull;
 
 import dev.holdfast.guard.Verdict;
+import dev.holdfast.placement.NodeFilter;
 import dev.holdfast.placement.Placement;
 import dev.holdfast.placement.PlacementDecision;
 import dev.holdfast.testkit.SmallCluster;
@@ -61,23 +62,24 @@ record Scheduler(World world) {
                 offered(pod).stream()
                         .filter(pod.constraints().affinity()::matches)
                         .filter(node ->
-                                decision.enforced() || !node.name().equals(ReplicatedDisks.BARE))
+                                decision instanceof PlacementDecision.ScoresAndRefusals
+                                        || !node.name().equals(ReplicatedDisks.BARE))
                         .mapToInt(node -> world.view().nodeId(node.name()))
                         .toArray();
         byte[] verdicts = new byte[ids.length];
-        if (decision.enforced()) {
-            decision.verdicts(ids, verdicts);
+        if (decision instanceof PlacementDecision.ScoresAndRefusals) {
+            decision.objections().verdicts(ids, verdicts);
         }
         Random random = new Random(world.setting.seed() * 31 + pod.uid().hashCode());
         List<Integer> allowed =
                 new ArrayList<>(
                         IntStream.range(0, ids.length)
-                                .filter(i -> verdicts[i] == PlacementDecision.ALLOWED)
+                                .filter(i -> verdicts[i] == NodeFilter.ALLOWED)
                                 .mapToObj(i -> ids[i])
                                 .toList());
         Collections.shuffle(allowed, random);
         if (random.nextBoolean()) {
-            allowed.sort((node, other) -> decision.compare(other, node));
+            allowed.sort((node, other) -> decision.scorer().compare(other, node));
         }
         if (!allowed.isEmpty()) {
             bind(pod, requireNonNull(world.view().node(allowed.getFirst())));

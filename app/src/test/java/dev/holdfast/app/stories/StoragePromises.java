@@ -7,6 +7,7 @@ import dev.holdfast.app.stories.Harm.Promise;
 import dev.holdfast.dryrun.Questions;
 import dev.holdfast.dryrun.Unanswerable;
 import dev.holdfast.eviction.Eviction;
+import dev.holdfast.placement.NodeFilter;
 import dev.holdfast.placement.Placement;
 import dev.holdfast.placement.PlacementDecision;
 import dev.holdfast.policy.DataLocality;
@@ -141,10 +142,10 @@ record StoragePromises(World world, ReplicatedDisks disks) {
                 Placement.decide(view.apply(new Change.PodPut(next)), next, world.now());
         int[] ids = world.nodes().stream().mapToInt(node -> view.nodeId(node.name())).toArray();
         byte[] verdicts = new byte[ids.length];
-        decision.verdicts(ids, verdicts);
+        decision.objections().verdicts(ids, verdicts);
         List<String> allowed =
                 IntStream.range(0, ids.length)
-                        .filter(i -> verdicts[i] == PlacementDecision.ALLOWED)
+                        .filter(i -> verdicts[i] == NodeFilter.ALLOWED)
                         .mapToObj(i -> world.nodes().get(i).name())
                         .toList();
         List<String> holders = holders(pod);

@@ -133,7 +133,7 @@ public final class ListedFactReader {
         if (labels.keySet().equals(Set.of(WellKnown.LOCALITY))) {
             return Optional.empty();
         }
-        labels.put(PodNeeds.Apart.NAMESPACE_NAME, Metadata.name(root));
+        labels.put(PodNeeds.AffinityTerm.NAMESPACE_NAME, Metadata.name(root));
         return Optional.of(new ListedFact.NamespaceLabels(Metadata.name(root), labels));
     }
 

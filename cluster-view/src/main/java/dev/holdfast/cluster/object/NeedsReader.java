@@ -52,7 +52,7 @@ final class NeedsReader {
             notModelled.add(PodNeeds.HOST_DATA);
         }
         List<Field> terms = spec.at("affinity").at("podAntiAffinity").at(REQUIRED).items();
-        List<PodNeeds.Apart> apart = terms(terms, labels);
+        List<PodNeeds.AffinityTerm> apart = terms(terms, labels);
         if (apart.size() < terms.size()
                 || apart.stream().anyMatch(term -> term.namespaceSelector().isPresent())) {
             notModelled.add(PodNeeds.APART);
@@ -95,7 +95,7 @@ final class NeedsReader {
     private static List<PodNeeds.Spread> spread(Field spec, Map<String, String> labels) {
         List<PodNeeds.Spread> spread = new ArrayList<>();
         for (Field one : hardSpread(spec)) {
-            Optional<PodNeeds.Apart> term = term(one, labels);
+            Optional<PodNeeds.AffinityTerm> term = term(one, labels);
             if (term.isEmpty()) {
                 return List.of();
             }
@@ -114,22 +114,23 @@ final class NeedsReader {
     }
 
     /** Empty when one of them cannot be read. */
-    private static List<PodNeeds.Apart> terms(List<Field> terms, Map<String, String> labels) {
+    private static List<PodNeeds.AffinityTerm> terms(
+            List<Field> terms, Map<String, String> labels) {
         if (terms.isEmpty()) {
             return List.of();
         }
-        List<PodNeeds.Apart> read =
+        List<PodNeeds.AffinityTerm> read =
                 terms.stream().flatMap(term -> term(term, labels).stream()).toList();
         return read.size() == terms.size() ? read : List.of();
     }
 
-    private static Optional<PodNeeds.Apart> term(Field term, Map<String, String> labels) {
+    private static Optional<PodNeeds.AffinityTerm> term(Field term, Map<String, String> labels) {
         Field namespaces = term.at("namespaceSelector");
         return selector(namespaces)
                 .flatMap(further ->
                         selector(term.at("labelSelector"))
                                 .map(pods ->
-                                        new PodNeeds.Apart(
+                                        new PodNeeds.AffinityTerm(
                                                 withKeys(pods, term, labels),
                                                 term.at("topologyKey").text(),
                                                 term.at("namespaces").textItems(),

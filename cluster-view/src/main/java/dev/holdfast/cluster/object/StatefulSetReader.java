@@ -73,7 +73,7 @@ final class StatefulSetReader {
                     pod.needs =
                             new PodNeeds(
                                     needs.requests(),
-                                    needs.apart(),
+                                    needs.antiAffinity(),
                                     notModelled,
                                     needs.mayPreempt(),
                                     needs.spread(),
@@ -81,7 +81,7 @@ final class StatefulSetReader {
                                     needs.storesInPod() && mounts.isEmpty(),
                                     needs.emptyDir(),
                                     needs.priority(),
-                                    needs.near(),
+                                    needs.affinity(),
                                     needs.hostPorts());
                 }),
                 claims,

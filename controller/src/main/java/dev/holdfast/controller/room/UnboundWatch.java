@@ -3,10 +3,11 @@ package dev.holdfast.controller.room;
 import dev.holdfast.cluster.live.Kinds;
 import dev.holdfast.cluster.live.TreeWatch;
 import dev.holdfast.cluster.object.OccupantReader;
-import dev.holdfast.guard.room.ClearedRoom;
+import dev.holdfast.guard.room.ReservedRoom;
 import dev.holdfast.guard.room.SharedNodes;
 import dev.holdfast.guard.room.UnboundPods;
 import dev.holdfast.kube.ListRequest;
+import dev.holdfast.placement.AssumedPods;
 import dev.holdfast.view.Schedulers;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
@@ -30,7 +31,7 @@ public final class UnboundWatch implements AutoCloseable {
     /** Between two reads of nodes. */
     private static final long PAUSE_MILLIS = 200;
 
-    private final ClearedRoom cleared;
+    private final ReservedRoom cleared;
     private final ApiServerPods pods;
     private final SharedNodes nodes;
     private final TreeWatch watch;
@@ -46,15 +47,20 @@ public final class UnboundWatch implements AutoCloseable {
      *
      * @param restores how many times etcd was restored from a backup
      */
-    public UnboundWatch(KubernetesClient client, Schedulers schedulers, LongSupplier restores) {
+    public UnboundWatch(
+            KubernetesClient client,
+            Schedulers schedulers,
+            AssumedPods assumed,
+            LongSupplier restores) {
         this.restores = restores;
-        this.cleared = new ClearedRoom(InstantSource.system(), () -> listener.run());
+        this.cleared = new ReservedRoom(InstantSource.system(), () -> listener.run());
         this.pods = new ApiServerPods(client);
         UnboundPods unbound = new UnboundPods(schedulers, cleared, InstantSource.system());
         this.nodes =
                 new SharedNodes(
                         unbound,
                         cleared,
+                        assumed,
                         pods,
                         InstantSource.system(),
                         time -> LockSupport.parkNanos(time.toNanos()));
@@ -75,7 +81,7 @@ public final class UnboundWatch implements AutoCloseable {
         return nodes;
     }
 
-    /** As {@link ClearedRoom#nodesOfOurs}. */
+    /** As {@link ReservedRoom#nodesOfOurs}. */
     public List<String> clearedNodes() {
         return cleared.nodesOfOurs();
     }

@@ -56,7 +56,7 @@ public record InstalledLocality(List<Change> settings, boolean absent) {
         return entries.stream()
                 .flatMap(entry -> entry.getNamespaceSelector().getMatchExpressions().stream())
                 .filter(term ->
-                        term.getKey().equals(PodNeeds.Apart.NAMESPACE_NAME)
+                        term.getKey().equals(PodNeeds.AffinityTerm.NAMESPACE_NAME)
                                 && term.getOperator().equals("NotIn"))
                 .flatMap(term -> term.getValues().stream())
                 .collect(Collectors.toSet());

@@ -5,8 +5,8 @@ import static java.util.Objects.requireNonNull;
 import dev.holdfast.controller.LeaderTask.Changed;
 import dev.holdfast.controller.status.MoveNotes;
 import dev.holdfast.controller.status.MoveNotes.Note;
+import dev.holdfast.placement.NodeFilter;
 import dev.holdfast.placement.Placement;
-import dev.holdfast.placement.PlacementDecision;
 import dev.holdfast.policy.MoveBackStatus;
 import dev.holdfast.policy.PolicyStatus;
 import dev.holdfast.policy.PolicyStatus.Condition;
@@ -282,10 +282,10 @@ final class Story implements MoveApi {
                             .mapToInt(node -> view.nodeId(node.name()))
                             .toArray();
             byte[] verdicts = new byte[offered.length];
-            Placement.decide(view, pod, now()).verdicts(offered, verdicts);
+            Placement.decide(view, pod, now()).objections().verdicts(offered, verdicts);
             List<String> allowed =
                     IntStream.range(0, offered.length)
-                            .filter(i -> verdicts[i] == PlacementDecision.ALLOWED)
+                            .filter(i -> verdicts[i] == NodeFilter.ALLOWED)
                             .mapToObj(i -> requireNonNull(view.node(offered[i])).name())
                             .toList();
             if (!allowed.isEmpty()) {

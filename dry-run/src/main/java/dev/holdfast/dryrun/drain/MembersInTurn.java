@@ -7,6 +7,7 @@ import dev.holdfast.eviction.NodeDrain;
 import dev.holdfast.eviction.StorageDrain;
 import dev.holdfast.fit.NodeFit;
 import dev.holdfast.fit.Obstacle;
+import dev.holdfast.placement.PlacementDecision;
 import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.replica.PodLocality;
 import dev.holdfast.replica.UsableNodes;
@@ -171,7 +172,11 @@ public record MembersInTurn(boolean frees, List<PodState> moved, List<EvictionAn
                 .or(() ->
                         places.nodes().stream()
                                 .filter(one ->
-                                        (one.allowedByPolicy() || !places.decision().enforced())
+                                        (one.allowedByPolicy()
+                                                        || !(places.decision()
+                                                                instanceof
+                                                                PlacementDecision
+                                                                        .ScoresAndRefusals))
                                                 && one.obstacle()
                                                         .filter(it ->
                                                                 it.kind() == Obstacle.Kind.Full)

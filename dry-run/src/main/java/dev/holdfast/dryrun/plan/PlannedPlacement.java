@@ -9,6 +9,7 @@ import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.dryrun.text.NodeNames;
 import dev.holdfast.fit.NodeFit;
 import dev.holdfast.fit.Obstacle;
+import dev.holdfast.placement.PlacementDecision;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.reason.Kubectl;
 import dev.holdfast.reason.Reason;
@@ -136,7 +137,7 @@ final class PlannedPlacement {
         }
         Optional<String> node = likely.map(NodeState::name);
         doubt(pod, likely.get());
-        if (!places.decision().enforced()) {
+        if (!(places.decision() instanceof PlacementDecision.ScoresAndRefusals)) {
             free.add(new Free(pod, places.byPolicies().best().isPresent()));
         }
         room.take(pod, likely.get());

@@ -181,7 +181,7 @@ final class PlannedWorkloads {
                 Comparator.comparing(PlannedWorkload::passing)
                         .thenComparing(workload ->
                                 workload.pods().stream()
-                                        .anyMatch(pod -> !pod.needs().near().isEmpty()))
+                                        .anyMatch(pod -> !pod.needs().affinity().isEmpty()))
                         .thenComparing(workload -> !workload.hasClaims()));
         for (PlannedWorkload workload : others) {
             PlanObjections own = new PlanObjections();

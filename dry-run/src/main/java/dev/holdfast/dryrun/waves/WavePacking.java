@@ -31,7 +31,7 @@ final class WavePacking {
      * for any packing.
      */
     private static final Comparator<Mover> ORDER =
-            Comparator.comparing((Mover mover) -> !mover.pod.needs().apart().isEmpty())
+            Comparator.comparing((Mover mover) -> !mover.pod.needs().antiAffinity().isEmpty())
                     .thenComparingLong(mover -> mover.shape.requests.getOrDefault("cpu", 0L))
                     .thenComparingLong(mover -> mover.shape.requests.getOrDefault("memory", 0L))
                     .reversed()

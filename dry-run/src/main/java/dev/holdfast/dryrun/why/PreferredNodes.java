@@ -1,7 +1,7 @@
 package dev.holdfast.dryrun.why;
 
 import dev.holdfast.dryrun.text.NodeNames;
-import dev.holdfast.placement.LocalityDecision;
+import dev.holdfast.placement.LocalityScorer;
 import dev.holdfast.placement.PlacementDecision;
 import dev.holdfast.placement.Preference;
 import dev.holdfast.whatif.PodPlaces;
@@ -37,7 +37,7 @@ public record PreferredNodes(List<String> nodes, int score, int lowest, Set<Pref
         for (PodPlaces.OfNode node : allowed) {
             int score = scores[node.id()];
             if (score > lowest) {
-                Alike alike = new Alike(score, decision.preferences(node.id(), worst));
+                Alike alike = new Alike(score, decision.scorer().preferences(node.id(), worst));
                 groups.computeIfAbsent(alike, _ -> new ArrayList<>()).add(node.node().name());
             }
         }
@@ -59,7 +59,7 @@ public record PreferredNodes(List<String> nodes, int score, int lowest, Set<Pref
     }
 
     /** The sentence for a pod that is not drawn to its copies. */
-    static String whyNone(LocalityDecision.Abstention abstention) {
+    static String whyNone(LocalityScorer.Abstention abstention) {
         return "No node is preferred for its data: "
                 + switch (abstention) {
                     case UNKNOWN -> "no storage system lists a current copy.";

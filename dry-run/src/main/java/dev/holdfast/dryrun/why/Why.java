@@ -9,7 +9,7 @@ import dev.holdfast.fit.NodeFit;
 import dev.holdfast.fit.Obstacle;
 import dev.holdfast.move.check.MoveCheck;
 import dev.holdfast.move.check.MoveDecision;
-import dev.holdfast.placement.LocalityDecision;
+import dev.holdfast.placement.LocalityScorer;
 import dev.holdfast.placement.MissingScheduler;
 import dev.holdfast.placement.PlacementDecision;
 import dev.holdfast.policy.PolicyStatus.Result;
@@ -77,7 +77,7 @@ public record Why(
         Optional<StartTrouble> trouble,
         List<OfNode> nodes,
         List<PreferredNodes> preferred,
-        Optional<LocalityDecision> locality,
+        Optional<LocalityScorer> locality,
         List<Refusal> refusals,
         Optional<ToDo> toDo,
         List<String> notModelled,
@@ -154,12 +154,12 @@ public record Why(
                             scores[one.id()],
                             places.reasons(one),
                             one.obstacle().or(() -> everywhere),
-                            decision.passed(one.id())));
+                            decision.scorer().goalResults(one.id())));
         }
         return new Why(
                 pod.key(),
-                decision.applies(),
-                decision.enforced(),
+                decision.isOfMember(),
+                decision instanceof PlacementDecision.ScoresAndRefusals,
                 pod.node(),
                 pod.isParked(),
                 PolicyWait.heldUntil(pod, now).filter(_ -> pod.isPending()),
@@ -170,7 +170,9 @@ public record Why(
                 trouble,
                 nodes,
                 everywhere.isEmpty() ? PreferredNodes.of(places, scores) : List.of(),
-                decision.locality(),
+                decision.scorer() instanceof LocalityScorer locality
+                        ? Optional.of(locality)
+                        : Optional.empty(),
                 refusals(places),
                 missing.map(MissingScheduler::toDo)
                         .or(() -> newClaims(view, pod, now))
@@ -180,7 +182,7 @@ public record Why(
                 VolumeCopies.of(view, pod),
                 databases
                         .assumed(pod)
-                        .filter(_ -> decision.locality().isEmpty())
+                        .filter(_ -> !(decision.scorer() instanceof LocalityScorer))
                         .map(text -> text + withoutLocality(view, pod)),
                 everywhere.isEmpty() ? takenForGranted(view, pod) : List.of(),
                 databases.evidence(pod),
@@ -311,7 +313,7 @@ public record Why(
     /** Which of the allowed nodes are preferred and why, in whole sentences. */
     public List<String> preferences() {
         List<String> sentences = new ArrayList<>();
-        locality.flatMap(LocalityDecision::abstention)
+        locality.flatMap(LocalityScorer::abstention)
                 .map(PreferredNodes::whyNone)
                 .ifPresent(sentences::add);
         preferred.forEach(group -> sentences.add(group.text(volumes.size())));

@@ -101,8 +101,8 @@ final class FollowedAdviceTest {
                                                     pinned ? Map.of(ZONE, "a") : Map.of(),
                                                     List.of()),
                                             List.of());
-                            PodNeeds.Apart term =
-                                    new PodNeeds.Apart(
+                            PodNeeds.AffinityTerm term =
+                                    new PodNeeds.AffinityTerm(
                                             new LabelSelector(SmallCluster.DB, List.of()),
                                             "kubernetes.io/hostname",
                                             List.of());

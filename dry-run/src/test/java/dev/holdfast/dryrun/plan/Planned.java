@@ -64,8 +64,8 @@ abstract class Planned {
     }
 
     static PodNeeds apart(String domain, Map<String, String> labels) {
-        PodNeeds.Apart others =
-                new PodNeeds.Apart(new LabelSelector(labels, List.of()), domain, List.of());
+        PodNeeds.AffinityTerm others =
+                new PodNeeds.AffinityTerm(new LabelSelector(labels, List.of()), domain, List.of());
         return new PodNeeds(Map.of(), List.of(others), List.of(), false);
     }
 

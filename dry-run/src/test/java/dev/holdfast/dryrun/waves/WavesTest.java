@@ -131,7 +131,7 @@ final class WavesTest {
 
     private static void keepApart(SmallCluster cluster, String topologyKey, String... pods) {
         var term =
-                new PodNeeds.Apart(
+                new PodNeeds.AffinityTerm(
                         new LabelSelector(Map.of("app", "web"), List.of()), topologyKey, List.of());
         for (String name : pods) {
             cluster.change(
@@ -179,7 +179,10 @@ final class WavesTest {
                 pod ->
                         pod.needs =
                                 new PodNeeds(
-                                        Map.of("cpu", 1L), pod.needs.apart(), List.of(), false));
+                                        Map.of("cpu", 1L),
+                                        pod.needs.antiAffinity(),
+                                        List.of(),
+                                        false));
         web(cluster, "batch", "a1", 4);
         cluster.change("batch", pod -> pod.labels = Map.of());
 

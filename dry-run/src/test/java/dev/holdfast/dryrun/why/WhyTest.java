@@ -34,7 +34,7 @@ final class WhyTest {
             new PodNeeds(
                     Map.of("cpu", 1000L),
                     List.of(
-                            new PodNeeds.Apart(
+                            new PodNeeds.AffinityTerm(
                                     new LabelSelector(SmallCluster.DB, List.of()),
                                     "kubernetes.io/hostname",
                                     List.of())),

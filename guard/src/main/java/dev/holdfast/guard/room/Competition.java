@@ -1,6 +1,7 @@
 package dev.holdfast.guard.room;
 
 import dev.holdfast.fit.Occupant;
+import dev.holdfast.fit.SingleNodeFit;
 import dev.holdfast.guard.room.UnboundPods.Pending;
 import dev.holdfast.view.NodeState;
 import java.time.Duration;
@@ -10,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -31,7 +33,7 @@ final class Competition {
     /** After this time without news, a pod's scheduler is assumed not to work on it. */
     static final Duration ACTIVE = Duration.ofMinutes(1);
 
-    /** So many pods of another scheduler may be created and bound while one binding is stored. */
+    /** How many pods another scheduler may bind while one binding of ours is stored. */
     private static final int LATER_PODS = 4;
 
     /** Covers timestamps in whole seconds, and the clocks of several API servers. */
@@ -45,6 +47,7 @@ final class Competition {
     private final Occupant pod;
     private final NodeState node;
     private final NodeSnapshot snapshot;
+    private final SingleNodeFit fit;
     private final Instant start;
     private final boolean yields;
     private final List<Occupant> awaitedPods;
@@ -58,18 +61,23 @@ final class Competition {
         this.pod = pod;
         this.node = snapshot.node();
         this.snapshot = snapshot;
+        this.fit = new SingleNodeFit(node, snapshot.pods());
         this.start = start;
         this.yields = snapshot.takenAt().isBefore(start.plus(MAX_YIELD));
 
         List<Occupant> competing = competingPods();
         // The list of the node's pods takes time, and more pods may have been created meanwhile.
-        List<Occupant> worstCase =
-                NodeSnapshot.union(
-                        NodeSnapshot.union(snapshot.pods(), competing.stream()),
-                        unbound.arrivedAfter(snapshot.takenAt()).stream()
-                                .filter(other -> yields && isFeasible(other)));
-        boolean fitsNow = pod.fits(node, snapshot.pods());
-        boolean fitsAtWorst = pod.fits(node, worstCase);
+        Stream<Occupant> latecomers =
+                unbound.arrivedAfter(snapshot.takenAt()).stream()
+                        .filter(other -> yields && isFeasible(other));
+        List<Occupant> mayCome = NodeSnapshot.union(competing, latecomers);
+        SingleNodeFit worstCase =
+                mayCome.isEmpty()
+                        ? fit
+                        : new SingleNodeFit(
+                                node, NodeSnapshot.union(snapshot.pods(), mayCome.stream()));
+        boolean fitsNow = fit.fits(pod.pod());
+        boolean fitsAtWorst = worstCase.fits(pod.pod());
         this.awaitedPods = fitsNow && !fitsAtWorst ? competing : List.of();
         this.awaitsQuiet = fitsNow && yields && (!fitsAtWorst || takesRoomOfLaterPods(worstCase));
     }
@@ -166,35 +174,23 @@ final class Competition {
     private boolean isFeasible(Occupant other) {
         return !(snapshot.isReservedFor(pod) && other.priority() < pod.priority())
                 && other.mayUse(node)
-                && other.fits(node, snapshot.pods());
+                && fit.fits(other.pod());
     }
 
     /**
      * Whether this pod takes room that the next few pods would need. They do not exist yet, so this
      * pod, the node's pods and the latest new pods serve as examples.
      */
-    private boolean takesRoomOfLaterPods(List<Occupant> podsOnNode) {
+    private boolean takesRoomOfLaterPods(SingleNodeFit worstCase) {
         Set<Map<String, Long>> tried = new HashSet<>();
         return Stream.of(
                         List.of(pod), snapshot.pods(), unbound.arrivedAfter(start.minus(MAX_YIELD)))
                 .flatMap(List::stream)
                 .filter(example ->
                         example.mayUse(node) && tried.add(example.pod().needs().requests()))
-                .anyMatch(example -> takesRoomOf(example, podsOnNode));
-    }
-
-    private boolean takesRoomOf(Occupant example, List<Occupant> podsOnNode) {
-        List<Occupant> pods = podsOnNode;
-        for (int i = 0; i < LATER_PODS && example.requestsFit(node, pods); i++) {
-            if (!example.requestsFit(node, plus(pods, pod))) {
-                return true;
-            }
-            pods = plus(pods, example);
-        }
-        return false;
-    }
-
-    private static List<Occupant> plus(List<Occupant> pods, Occupant more) {
-        return Stream.concat(pods.stream(), Stream.of(more)).toList();
+                .anyMatch(example ->
+                        IntStream.rangeClosed(1, LATER_PODS)
+                                .anyMatch(count ->
+                                        worstCase.takesRoomOf(pod.pod(), count, example.pod())));
     }
 }

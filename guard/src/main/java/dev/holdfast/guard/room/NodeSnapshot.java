@@ -13,17 +13,18 @@ import java.util.stream.Stream;
  * bound meanwhile is in at least one of the lists.
  *
  * @param pending the pods without a node, in all namespaces
- * @param holds the reservations of this node, for the pods of any scheduler
+ * @param reservations the reservations of this node, for the pods of any scheduler
  * @param pods those that are bound to the node, or whose binding this instance has just allowed
  */
 record NodeSnapshot(
         NodeState node,
         Instant takenAt,
         List<UnboundPods.Pending> pending,
-        List<ClearedRoom.Hold> holds,
+        List<ReservedRoom.Reservation> reservations,
         List<Occupant> pods) {
     boolean isReservedFor(Occupant pod) {
-        return holds.stream().anyMatch(hold -> hold.pod().uid().equals(pod.uid()));
+        return reservations.stream()
+                .anyMatch(reservation -> reservation.pod().uid().equals(pod.uid()));
     }
 
     /** Joins two lists of pods, and keeps the first pod of each UID. */

@@ -3,15 +3,16 @@ package dev.holdfast.guard.room;
 import static dev.holdfast.guard.room.NodeSnapshot.union;
 
 import dev.holdfast.fit.Occupant;
+import dev.holdfast.fit.SingleNodeFit;
+import dev.holdfast.placement.AssumedPods;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
+import dev.holdfast.view.PodState;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,14 +20,19 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides the bindings to nodes that two schedulers want at once. What cannot be read refuses
- * nothing. Safe for concurrent use.
+ * Checks each binding for room, because Holdfast's kube-scheduler ("ours") and the cluster's own
+ * scheduler do not see each other's choices. If both took a node's last room, the kubelet would
+ * fail a pod.
+ *
+ * <p>A binding of ours first waits for {@linkplain Competition competing pods}, and is refused if
+ * it no longer fits. A binding of any scheduler is refused if it takes room that is reserved for
+ * the other side. A read that fails refuses no binding. Safe for concurrent use.
  */
 public final class SharedNodes {
     /** The pause between two looks at the watch while a binding waits. */
@@ -34,22 +40,19 @@ public final class SharedNodes {
 
     private static final int MAX_REFUSALS = 10_000;
 
-    /** By then a binding that was let through is stored, or has failed. */
-    static final Duration IN_FLIGHT = Duration.ofSeconds(2);
+    /** Callers choose the names in a request, so only valid names reach the API server. */
+    private static final Pattern POD_KEY =
+            Pattern.compile("[a-z0-9][-a-z0-9]*/[a-z0-9][-a-z0-9.]*");
 
     private final UnboundPods unbound;
-    private final ClearedRoom cleared;
+    private final ReservedRoom reservedRoom;
+    private final AssumedPods assumed;
     private final Pods current;
     private final InstantSource time;
     private final Consumer<Duration> sleep;
 
-    /** Bindings that were let through, and that a list may not show yet; by the pod's uid. */
-    private final Map<String, Passed> passed = new HashMap<>();
-
     /** By the uid of a refused pod, a hash of the pods that had taken its room. */
     private final SequencedMap<String, Integer> refusals = new LinkedHashMap<>();
-
-    private record Passed(Occupant pod, String node, Instant until) {}
 
     /** The pods as the API server has them now. */
     public interface Pods {
@@ -71,23 +74,22 @@ public final class SharedNodes {
      * @param uid empty when it does not say
      * @param ours whether it is to be judged as one of our scheduler
      */
-    public record Binding(String namespace, String name, String uid, NodeState node, boolean ours) {
-        String key() {
-            return namespace + "/" + name;
-        }
-    }
+    public record Binding(
+            String namespace, String name, String uid, NodeState node, boolean ours) {}
 
     /**
      * @param sleep blocks the calling thread
      */
     public SharedNodes(
             UnboundPods unbound,
-            ClearedRoom cleared,
+            ReservedRoom reservedRoom,
+            AssumedPods assumed,
             Pods current,
             InstantSource time,
             Consumer<Duration> sleep) {
         this.unbound = unbound;
-        this.cleared = cleared;
+        this.reservedRoom = reservedRoom;
+        this.assumed = assumed;
         this.current = current;
         this.time = time;
         this.sleep = sleep;
@@ -95,55 +97,67 @@ public final class SharedNodes {
 
     /** Whether {@link #refusal} may have anything to say. This reads nothing. */
     public boolean concerns(Binding binding) {
-        return binding.ours || !holdsOn(binding.node, true).isEmpty();
+        return binding.ours || !reservationsOn(binding.node, true).isEmpty();
     }
 
     /** Returns why the pod must not be bound now. It may block for 2.5 s, and for some reads. */
     public Optional<ReasonCode> refusal(Binding binding) {
         try {
-            Optional<Occupant> pod =
-                    unbound.find(binding.key(), binding.uid).map(UnboundPods.Pending::pod);
-            if (pod.isEmpty()) {
-                pod = current.named(binding.namespace, binding.name);
-            }
+            Optional<Occupant> pod = findPod(binding.namespace, binding.name, binding.uid);
             if (pod.isEmpty() || unbound.isOurs(pod.get()) != binding.ours) {
                 return Optional.empty();
             }
+            assumed.forgetBinding(pod.get().pod());
             return binding.ours
                     ? decideOurs(pod.get(), awaitTurn(pod.get(), binding.node))
-                    : admit(pod.get(), snapshot(pod.get(), binding.node, false));
+                    : admit(pod.get(), snapshot(binding.node, false));
         } catch (IOException _) {
             return Optional.empty();
         }
     }
 
+    /** The watch may not have delivered the pod yet, or may have dropped it from a long backlog. */
+    private Optional<Occupant> findPod(String namespace, String name, String uid)
+            throws IOException {
+        String key = namespace + "/" + name;
+        Optional<Occupant> watched = unbound.find(key, uid).map(UnboundPods.Pending::pod);
+        return watched.isPresent() || !POD_KEY.matcher(key).matches()
+                ? watched
+                : current.named(namespace, name);
+    }
+
     /** A node with plenty of room costs one list from the API server's cache, and no wait. */
     private Competition awaitTurn(Occupant pod, NodeState node) throws IOException {
         Instant start = time.instant();
-        Competition competition = new Competition(unbound, pod, snapshot(pod, node, true), start);
+        Competition competition = new Competition(unbound, pod, snapshot(node, true), start);
         while (competition.needsAnotherSnapshot()) {
             do {
                 sleep.accept(POLL);
             } while (competition.mustWait(time.instant()));
-            competition = new Competition(unbound, pod, snapshot(pod, node, false), start);
+            competition = new Competition(unbound, pod, snapshot(node, false), start);
         }
         return competition;
     }
 
-    private NodeSnapshot snapshot(Occupant pod, NodeState node, boolean cached) throws IOException {
+    private NodeSnapshot snapshot(NodeState node, boolean cached) throws IOException {
         return new NodeSnapshot(
                 node,
                 time.instant(),
                 unbound.all(),
-                Stream.concat(holdsOn(node, true).stream(), holdsOn(node, false).stream()).toList(),
-                withPassed(pod, node, current.on(node.name(), cached)));
+                Stream.concat(
+                                reservationsOn(node, true).stream(),
+                                reservationsOn(node, false).stream())
+                        .toList(),
+                withAssumedPods(node, current.on(node.name(), cached)));
     }
 
     /** Decides one binding at a time, because pods that each fit alone may not fit together. */
     private synchronized Optional<ReasonCode> decideOurs(Occupant pod, Competition competition) {
         NodeSnapshot snapshot = competition.snapshot();
         boolean lacksRoom =
-                !pod.fits(snapshot.node(), withPassed(pod, snapshot.node(), snapshot.pods()));
+                !new SingleNodeFit(
+                                snapshot.node(), withAssumedPods(snapshot.node(), snapshot.pods()))
+                        .fits(pod.pod());
         boolean mayLackRoom = competition.isUndecided() && pod.attempt() != Occupant.Attempt.FAILED;
         return (lacksRoom || mayLackRoom) && recordRefusal(pod, competition.newlyBoundPods())
                 ? Optional.of(ReasonCode.ROOM_TAKEN)
@@ -151,8 +165,9 @@ public final class SharedNodes {
     }
 
     /**
-     * Returns false if the scheduler knows these pods, as it does after a refusal because of them.
-     * Its count of the room then wins, so that a pod is never refused without end.
+     * Records that a pod is refused because of newly bound pods. Returns false if it was already
+     * refused for the same pods: its scheduler has counted them since, and a pod must never be
+     * refused without end.
      */
     private boolean recordRefusal(Occupant pod, List<String> newlyBoundPods) {
         if (newlyBoundPods.isEmpty()) {
@@ -168,94 +183,105 @@ public final class SharedNodes {
     /** Allows a binding unless the room is reserved for a pod of another scheduler. */
     private synchronized Optional<ReasonCode> admit(Occupant pod, NodeSnapshot snapshot) {
         NodeState node = snapshot.node();
-        List<ClearedRoom.Hold> holds =
-                snapshot.holds().stream()
-                        .filter(hold -> unbound.isOurs(hold.pod()) != unbound.isOurs(pod))
+        List<ReservedRoom.Reservation> reservations =
+                snapshot.reservations().stream()
+                        .filter(reservation ->
+                                unbound.isOurs(reservation.pod()) != unbound.isOurs(pod))
                         .toList();
-        if (takesClearedRoom(pod, node, holds, withPassed(pod, node, snapshot.pods()))) {
+        if (takesReservedRoom(pod, node, reservations, withAssumedPods(node, snapshot.pods()))) {
             return Optional.of(ReasonCode.ROOM_CLEARED);
         }
-        passed.put(pod.uid(), new Passed(pod, node.name(), time.instant().plus(IN_FLIGHT)));
+        assumed.assume(pod.pod(), node.name(), AssumedPods.Stage.ADMITTED, time.instant());
         return Optional.empty();
     }
 
-    private synchronized List<Occupant> withPassed(
-            Occupant pod, NodeState node, List<Occupant> listed) {
-        passed.remove(pod.uid());
-        passed.values().removeIf(each -> time.instant().isAfter(each.until));
+    private List<Occupant> withAssumedPods(NodeState node, List<Occupant> listed) {
         return union(
                 listed,
-                passed.values().stream()
-                        .filter(each -> each.node.equals(node.name()))
-                        .map(Passed::pod));
+                assumed.admittedTo(node.name(), time.instant()).stream()
+                        .map(pod -> new Occupant(pod, false, 0, 0, Occupant.Attempt.NONE)));
+    }
+
+    /** Whether {@link #reservedAgainst} must read the pod from the API server, and so blocks. */
+    public boolean mustRead(PodState pod) {
+        return reservedRoom.reservations(false).stream().anyMatch(ReservedRoom.Reservation::waits)
+                && unbound.find(pod.key(), pod.uid()).isEmpty();
     }
 
     /**
-     * The nodes on which a pod of ours would take the room of another scheduler's nominated pod.
-     * This goes by the last read of each node, and does not block.
+     * Returns the nodes on which a pod of Holdfast's scheduler would take the room of another
+     * scheduler's nominated pod. This goes by the last list of each node's pods.
      *
-     * @param asked is called only while others hold room
-     * @param victims the UIDs of the pods that it would preempt
+     * @param victims the UIDs of the pods that the pod would preempt
      */
-    public Set<String> closedTo(
-            ClusterView view, Supplier<Optional<Occupant>> asked, Set<String> victims) {
-        Map<String, List<ClearedRoom.Hold>> byNode =
-                cleared.holds(false).stream()
-                        .filter(ClearedRoom.Hold::waits)
-                        .collect(Collectors.groupingBy(ClearedRoom.Hold::node));
-        Optional<Occupant> pod =
-                byNode.isEmpty() ? Optional.empty() : asked.get().filter(unbound::isOurs);
-        Set<String> closed = new HashSet<>();
-        byNode.forEach((name, holds) -> {
-            @Nullable NodeState node = view.node(name);
-            if (pod.isPresent()
-                    && node != null
-                    && takesClearedRoom(
-                            pod.get(),
-                            node,
-                            holds,
-                            holds.getFirst().there().stream()
-                                    .filter(each -> !victims.contains(each.uid()))
-                                    .toList())) {
-                closed.add(name);
-            }
-        });
-        return closed;
+    public Set<String> reservedAgainst(
+            PodState pod, ClusterView view, Set<String> victims, boolean mayRead) {
+        Map<String, List<ReservedRoom.Reservation>> byNode =
+                reservedRoom.reservations(false).stream()
+                        .filter(ReservedRoom.Reservation::waits)
+                        .collect(Collectors.groupingBy(ReservedRoom.Reservation::node));
+        if (byNode.isEmpty() || (!mayRead && mustRead(pod))) {
+            return Set.of();
+        }
+        try {
+            Optional<Occupant> withRequests =
+                    findPod(pod.namespace(), pod.name(), pod.uid()).filter(unbound::isOurs);
+            byNode.values()
+                    .removeIf(reservations -> {
+                        @Nullable NodeState node = view.node(reservations.getFirst().node());
+                        List<Occupant> staying =
+                                reservations.getFirst().podsOnNode().stream()
+                                        .filter(other -> !victims.contains(other.uid()))
+                                        .toList();
+                        return node == null
+                                || withRequests.isEmpty()
+                                || !takesReservedRoom(
+                                        withRequests.get(), node, reservations, staying);
+                    });
+            return byNode.keySet();
+        } catch (IOException _) {
+            // The binding is checked again, but a preemption cannot be undone.
+            return victims.isEmpty() ? Set.of() : byNode.keySet();
+        }
     }
 
-    /** At equal priority our pod gives way, as it would in one kube-scheduler. */
-    private boolean takesClearedRoom(
-            Occupant pod, NodeState node, List<ClearedRoom.Hold> holds, List<Occupant> there) {
-        List<Occupant> before =
-                holds.stream()
-                        .filter(hold ->
-                                hold.waits()
-                                        || there.stream()
-                                                .anyMatch(each ->
-                                                        each.uid().equals(hold.pod().uid())))
-                        .map(ClearedRoom.Hold::pod)
-                        .filter(other ->
-                                other.priority() > pod.priority()
-                                        || (other.priority() == pod.priority()
-                                                && unbound.isOurs(pod)))
+    private boolean takesReservedRoom(
+            Occupant pod,
+            NodeState node,
+            List<ReservedRoom.Reservation> reservations,
+            List<Occupant> podsOnNode) {
+        if (reservations.isEmpty()) {
+            return false;
+        }
+        Set<String> boundUids = podsOnNode.stream().map(Occupant::uid).collect(Collectors.toSet());
+        List<Occupant> nominated =
+                reservations.stream()
+                        .filter(reservation ->
+                                reservation.waits() || boundUids.contains(reservation.pod().uid()))
+                        .map(ReservedRoom.Reservation::pod)
+                        .filter(other -> yieldsTo(pod, other))
                         .toList();
         // A pod that only waits for its volume may be bound before the terminating pods are gone.
-        boolean awaitsVictims = holds.stream().anyMatch(ClearedRoom.Hold::preempted);
-        List<Occupant> then =
-                union(before, there.stream().filter(each -> !(awaitsVictims && each.leaves())));
-        return before.stream()
-                .anyMatch(other ->
-                        pod.keepsOut(
-                                other,
-                                node,
-                                then.stream()
-                                        .filter(each -> !each.uid().equals(other.uid()))
-                                        .toList()));
+        boolean awaitsVictims = reservations.stream().anyMatch(ReservedRoom.Reservation::preempted);
+        SingleNodeFit afterVictims =
+                new SingleNodeFit(
+                        node,
+                        union(
+                                nominated,
+                                podsOnNode.stream()
+                                        .filter(other -> !(awaitsVictims && other.leaves()))));
+        return nominated.stream().anyMatch(other -> afterVictims.keepsOut(pod, other.pod()));
     }
 
-    private List<ClearedRoom.Hold> holdsOn(NodeState node, boolean ours) {
-        return cleared.holds(ours).stream()
-                .filter(hold -> hold.node().equals(node.name()))
+    /** At equal priority Holdfast's pod gives way, as it would within one kube-scheduler. */
+    private boolean yieldsTo(Occupant pod, Occupant nominated) {
+        return nominated.priority() > pod.priority()
+                || (nominated.priority() == pod.priority() && unbound.isOurs(pod));
+    }
+
+    private List<ReservedRoom.Reservation> reservationsOn(NodeState node, boolean ours) {
+        return reservedRoom.reservations(ours).stream()
+                .filter(reservation -> reservation.node().equals(node.name()))
                 .toList();
     }
 }

@@ -30,7 +30,7 @@ public final class UnboundPods {
     private static final int MAX_ARRIVALS = 64;
 
     private final Schedulers schedulers;
-    private final ClearedRoom cleared;
+    private final ReservedRoom reservedRoom;
     private final InstantSource time;
     private final SequencedMap<String, Pending> byKey = new LinkedHashMap<>();
     private final Map<String, Integer> sizeByNamespace = new HashMap<>();
@@ -51,11 +51,11 @@ public final class UnboundPods {
     }
 
     /**
-     * @param cleared is told of each change
+     * @param reservedRoom is told of each change
      */
-    public UnboundPods(Schedulers schedulers, ClearedRoom cleared, InstantSource time) {
+    public UnboundPods(Schedulers schedulers, ReservedRoom reservedRoom, InstantSource time) {
         this.schedulers = schedulers;
-        this.cleared = cleared;
+        this.reservedRoom = reservedRoom;
         this.time = time;
     }
 
@@ -81,7 +81,7 @@ public final class UnboundPods {
         }
         byKey.putLast(key, pending);
         addSize(pending.namespace(), size - before.map(Pending::size).orElse(0));
-        cleared.changed(before.map(Pending::pod), pod, isOurs(pod));
+        reservedRoom.changed(before.map(Pending::pod), pod, isOurs(pod));
         while (totalSize > MAX_TOTAL_SIZE) {
             remove(oldestOfLargestBacklog());
         }
@@ -122,7 +122,7 @@ public final class UnboundPods {
         @Nullable Pending removed = byKey.remove(key);
         if (removed != null) {
             addSize(removed.namespace(), -removed.size);
-            cleared.left(removed.pod);
+            reservedRoom.left(removed.pod);
         }
     }
 

@@ -3,6 +3,7 @@ package dev.holdfast.guard.room;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.fit.Occupant;
+import dev.holdfast.placement.AssumedPods;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
@@ -35,10 +36,11 @@ final class SharedNodesTest implements SharedNodes.Pods {
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
     private final List<Occupant> bound = new ArrayList<>();
     private final Map<String, Occupant> stored = new HashMap<>();
-    private final ClearedRoom cleared = new ClearedRoom(() -> now, () -> {});
-    private final UnboundPods unbound = new UnboundPods(Schedulers.of("ours"), cleared, () -> now);
+    private final ReservedRoom reservedRoom = new ReservedRoom(() -> now, () -> {});
+    private final UnboundPods unbound =
+            new UnboundPods(Schedulers.of("ours"), reservedRoom, () -> now);
     private final SharedNodes nodes =
-            new SharedNodes(unbound, cleared, this, () -> now, this::sleep);
+            new SharedNodes(unbound, reservedRoom, new AssumedPods(), this, () -> now, this::sleep);
     private Runnable meanwhile = () -> {};
     private Runnable duringList = () -> {};
     private Duration slept = Duration.ZERO;
@@ -46,7 +48,10 @@ final class SharedNodesTest implements SharedNodes.Pods {
     private int lists;
 
     @Override
-    public Optional<Occupant> named(String namespace, String name) {
+    public Optional<Occupant> named(String namespace, String name) throws IOException {
+        if (away && !stored.containsKey(name)) {
+            throw new IOException("connection refused");
+        }
         return Optional.ofNullable(stored.get(name));
     }
 
@@ -135,7 +140,7 @@ final class SharedNodesTest implements SharedNodes.Pods {
     private void pass(Duration time) {
         for (long second = 0; second < time.toSeconds(); second++) {
             now = now.plusSeconds(1);
-            cleared.nextToRead().ifPresent(node -> cleared.saw(node, List.copyOf(bound)));
+            reservedRoom.nextToRead().ifPresent(node -> reservedRoom.saw(node, List.copyOf(bound)));
         }
     }
 
@@ -150,7 +155,7 @@ final class SharedNodesTest implements SharedNodes.Pods {
         "web, db, 7, 5, true",
         "web, db, 7, 6, false"
     })
-    void onlyALesserPodThatWouldTakeTheClearedRoomIsRefused(
+    void refusesOnlyALowerPriorityPodThatWouldTakeReservedRoom(
             String preemptor, String other, long cores, int priority, boolean refused) {
         bound.add(victim());
         preempting(pod(preemptor, 10, 5));
@@ -167,7 +172,7 @@ final class SharedNodesTest implements SharedNodes.Pods {
         "/TCP/80, /UDP/80, false",
         "127.0.0.2/TCP/80, 127.0.0.1/TCP/80, false"
     })
-    void aHostPortIsRoomToo(String held, String asked, boolean refused) {
+    void aReservationIncludesHostPorts(String held, String asked, boolean refused) {
         preempting(pod("db", 1, 5, held));
 
         assertThat(ask(pod("web", 1, 0, asked)).isPresent()).isEqualTo(refused);
@@ -180,12 +185,12 @@ final class SharedNodesTest implements SharedNodes.Pods {
         assertThat(ask(pod("web-1", 4, 0))).isEmpty();
         assertThat(ask(pod("web-1", 4, 0))).isEmpty();
         assertThat(ask(pod("web-2", 4, 0))).contains(ReasonCode.ROOM_CLEARED);
-        pass(SharedNodes.IN_FLIGHT.plusSeconds(1));
+        pass(AssumedPods.Stage.ADMITTED.lifetime().plusSeconds(1));
         assertThat(ask(pod("web-2", 4, 0))).isEmpty();
     }
 
     @Test
-    void aPodThatTakesNothingOfWhatIsLackingPasses() {
+    void allowsAPodThatRequestsNoneOfTheScarceResource() {
         bound.add(pod("other", 10, 9));
         preempting(pod("db", 10, 5));
 
@@ -193,11 +198,11 @@ final class SharedNodesTest implements SharedNodes.Pods {
     }
 
     @Test
-    void aNominationWithoutVictimsHoldsNothing() {
+    void aNominationWithoutVictimsReservesNoNode() {
         unschedulable(unschedulable(pod("db", 10, 5)), "n");
-        pass(ClearedRoom.READ);
+        pass(ReservedRoom.READ);
 
-        assertThat(cleared.nodesOfOurs()).isEmpty();
+        assertThat(reservedRoom.nodesOfOurs()).isEmpty();
         assertThat(ask(pod("web", 10, 0))).isEmpty();
     }
 
@@ -208,10 +213,10 @@ final class SharedNodesTest implements SharedNodes.Pods {
         pass(Duration.ofMinutes(3));
         bound.clear();
 
-        pass(ClearedRoom.AFTER_VICTIMS.minus(ClearedRoom.READ));
-        assertThat(cleared.nodesOfOurs()).containsExactly("n");
-        pass(ClearedRoom.READ);
-        assertThat(cleared.nodesOfOurs()).isEmpty();
+        pass(ReservedRoom.AFTER_VICTIMS.minus(ReservedRoom.READ));
+        assertThat(reservedRoom.nodesOfOurs()).containsExactly("n");
+        pass(ReservedRoom.READ);
+        assertThat(reservedRoom.nodesOfOurs()).isEmpty();
     }
 
     @Test
@@ -219,7 +224,7 @@ final class SharedNodesTest implements SharedNodes.Pods {
         bound.add(victim());
         preempting(pod("db", 10, 5));
 
-        pass(ClearedRoom.STUCK.plus(ClearedRoom.AFTER_VICTIMS));
+        pass(ReservedRoom.STUCK.plus(ReservedRoom.AFTER_VICTIMS));
 
         assertThat(ask(pod("web", 8, 0))).isEmpty();
     }
@@ -231,8 +236,8 @@ final class SharedNodesTest implements SharedNodes.Pods {
 
         bound.clear();
         assertThat(ask(pod("web", 10, 0))).isEmpty();
-        pass(ClearedRoom.SEEN);
-        assertThat(cleared.nodesOfOurs()).isEmpty();
+        pass(ReservedRoom.SEEN);
+        assertThat(reservedRoom.nodesOfOurs()).isEmpty();
     }
 
     @Test
@@ -242,9 +247,23 @@ final class SharedNodesTest implements SharedNodes.Pods {
         preempting(pod("web", 10, 5));
         pass(Duration.ofSeconds(1));
 
-        assertThat(nodes.closedTo(view, () -> Optional.of(pod("db", 5, 0)), Set.of()))
+        assertThat(nodes.reservedAgainst(created(pod("db", 5, 0)).pod(), view, Set.of(), false))
                 .containsExactly("n");
-        assertThat(nodes.closedTo(view, () -> Optional.of(pod("db", 4, 0)), Set.of())).isEmpty();
+        assertThat(nodes.reservedAgainst(created(pod("db", 4, 0)).pod(), view, Set.of(), false))
+                .isEmpty();
+    }
+
+    @Test
+    void filterReadsAPodThatTheWatchLacksOnlyWhileANodeIsReserved() {
+        ClusterView view = ClusterView.EMPTY.apply(new Change.NodePut(NODE));
+        Occupant db = pod("db", 10, 0);
+        stored.put("db", db);
+        assertThat(nodes.mustRead(db.pod())).isFalse();
+
+        preempting(pod("web", 10, 5));
+
+        assertThat(nodes.mustRead(db.pod())).isTrue();
+        assertThat(nodes.reservedAgainst(db.pod(), view, Set.of(), true)).containsExactly("n");
     }
 
     @Test
@@ -468,7 +487,7 @@ final class SharedNodesTest implements SharedNodes.Pods {
         Occupant db = pod("db", 10, priority);
 
         ClusterView view = ClusterView.EMPTY.apply(new Change.NodePut(NODE));
-        assertThat(nodes.closedTo(view, () -> Optional.of(db), Set.of()).contains("n"))
+        assertThat(nodes.reservedAgainst(created(db).pod(), view, Set.of(), false).contains("n"))
                 .isEqualTo(reserved);
         assertThat(ask(db))
                 .isEqualTo(reserved ? Optional.of(ReasonCode.ROOM_CLEARED) : Optional.empty());
@@ -499,12 +518,22 @@ final class SharedNodesTest implements SharedNodes.Pods {
     }
 
     @Test
-    void whatCannotBeReadRefusesNothing() {
+    void allowsTheBindingIfTheApiServerCannotBeRead() {
         preempting(pod("db", 10, 5));
         away = true;
 
         assertThat(ask(pod("web", 10, 0))).isEmpty();
         assertThat(ask(pod("db", 10, 5))).isEmpty();
         assertThat(lists).isEqualTo(2);
+    }
+
+    @Test
+    void aPodThatCannotBeReadPreemptsNothingOnAReservedNode() {
+        ClusterView view = ClusterView.EMPTY.apply(new Change.NodePut(NODE));
+        preempting(pod("web", 10, 5));
+        away = true;
+
+        assertThat(nodes.reservedAgainst(pod("db", 10, 0).pod(), view, Set.of("victim"), true))
+                .containsExactly("n");
     }
 }

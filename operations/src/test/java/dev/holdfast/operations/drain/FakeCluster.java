@@ -261,7 +261,10 @@ final class FakeCluster implements DrainCluster, DrainJournal, NodeCommands {
         ClusterView view = state.view();
         PlacementDecision decision = Placement.decide(view, pod, now);
         Comparator<String> byScore =
-                (one, other) -> scores ? decision.compare(view.nodeId(other), view.nodeId(one)) : 0;
+                (one, other) ->
+                        scores
+                                ? decision.scorer().compare(view.nodeId(other), view.nodeId(one))
+                                : 0;
         Comparator<String> emptiest =
                 Comparator.comparingLong((String node) ->
                                 zones().chars().filter(zone -> zone == node.charAt(0)).count())
@@ -274,7 +277,8 @@ final class FakeCluster implements DrainCluster, DrainJournal, NodeCommands {
                                 && pod.constraints().affinity().matches(node))
                 .map(NodeState::name)
                 .filter(node ->
-                        !decision.enforced() || decision.refusal(view.nodeId(node)).isEmpty())
+                        !(decision instanceof PlacementDecision.ScoresAndRefusals)
+                                || decision.objections().refusal(view.nodeId(node)).isEmpty())
                 .min(stubborn ? Comparator.<String>reverseOrder() : byScore.thenComparing(emptiest))
                 .ifPresent(node -> {
                     zoneOf.put(pod.name(), node.substring(0, 1));

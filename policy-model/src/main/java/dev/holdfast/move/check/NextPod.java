@@ -3,6 +3,7 @@ package dev.holdfast.move.check;
 import dev.holdfast.fit.NodeFit;
 import dev.holdfast.move.check.MoveDecision.Cause;
 import dev.holdfast.move.check.MoveDecision.Refused;
+import dev.holdfast.placement.PlacementDecision;
 import dev.holdfast.reason.PolicyRemedy;
 import dev.holdfast.reason.ToDo;
 import dev.holdfast.status.Wording;
@@ -33,7 +34,9 @@ final class NextPod {
         NodeFit left = room.in(view, pod.namespace());
         PodState waiting = WhatIf.waiting(pod);
         this.places = PodPlaces.of(view, left, waiting, now).byPolicies();
-        this.steered = places.decision().enforced() && Schedulers.usualIn(view).willAskAbout(pod);
+        this.steered =
+                places.decision() instanceof PlacementDecision.ScoresAndRefusals
+                        && Schedulers.usualIn(view).willAskAbout(pod);
         this.possible =
                 places.nodes().stream()
                         .filter(one ->
@@ -88,7 +91,7 @@ final class NextPod {
             return Optional.of(Refused.of(Cause.NO_BETTER_PLACE, why));
         }
         return Optional.of(
-                places.decision().enforced()
+                places.decision() instanceof PlacementDecision.ScoresAndRefusals
                         ? Refused.of(
                                 Cause.UNSTEERED,
                                 "%s, since scheduler %s does not ask Holdfast"

@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +35,13 @@ import org.jspecify.annotations.Nullable;
 public final class PlacementReviews {
     private final ReviewReader reader;
 
+    /** Checks that the caller may see a namespace. */
+    @FunctionalInterface
+    public interface Authorizer {
+        /** Throws unless the caller may. An empty namespace stands for the whole cluster. */
+        void authorize(Optional<String> namespace);
+    }
+
     public PlacementReviews(ReviewReader reader) {
         this.reader = reader;
     }
@@ -44,15 +51,17 @@ public final class PlacementReviews {
      * when the body is no review, 422 when it cannot be answered.
      *
      * @param body a PlacementReview or a manifest, as JSON or YAML
-     * @param live the running cluster; asked only when the question brings no state, with the
-     *     namespace of its subject
+     * @param access is asked before the running cluster is read, and for each namespace that the
+     *     answer tells about
+     * @param live gives the running cluster. It is read only when the question brings no state
      * @param required a yes with weaker evidence than this is unknown
      */
     public Reply answer(
             byte[] body,
             AnswerFields fields,
             Evidence required,
-            Function<Optional<String>, Situation> live) {
+            Authorizer access,
+            Supplier<Situation> live) {
         List<Problem> problems = new ArrayList<>();
         List<Map<String, Object>> documents = documents(body, problems);
         boolean manifest =
@@ -70,10 +79,10 @@ public final class PlacementReviews {
                         .map(PlacementReview.Subject::namespace)
                         .or(() ->
                                 manifest ? Optional.of(namespaceOf(documents)) : Optional.empty());
-        Situation situation =
-                spec.state()
-                        .map(state -> inline(state, problems))
-                        .orElseGet(() -> live.apply(namespace));
+        if (spec.state().isEmpty()) {
+            access.authorize(namespace);
+        }
+        Situation situation = spec.state().map(state -> inline(state, problems)).orElseGet(live);
         Manifests applied =
                 spec.apply()
                         .map(objects ->
@@ -86,12 +95,12 @@ public final class PlacementReviews {
         if (spec.state().isEmpty()) {
             if (manifest && applied.mayBeAboutAll()) {
 
-                var _ = live.apply(Optional.empty());
+                access.authorize(Optional.empty());
             }
 
             // The answer tells where the pods are from which others keep apart.
             for (String named : namespaces(applied)) {
-                var _ = live.apply(Optional.of(named));
+                access.authorize(Optional.of(named));
             }
         }
         return switch (new Questions(situation.requiring(required), System::nanoTime)
@@ -133,8 +142,8 @@ public final class PlacementReviews {
                         default -> Optional.empty();
                     };
             pod.ifPresent(each -> named.add(each.namespace()));
-            pod.ifPresent(
-                    each -> each.needs().apart().forEach(term -> named.addAll(term.namespaces())));
+            pod.ifPresent(each ->
+                    each.needs().antiAffinity().forEach(term -> named.addAll(term.namespaces())));
         }
         return named;
     }

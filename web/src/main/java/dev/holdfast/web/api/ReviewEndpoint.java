@@ -61,7 +61,9 @@ public final class ReviewEndpoint {
                                     request.body(),
                                     fields,
                                     demands.required(),
-                                    namespace -> live(request, namespace))
+                                    namespace ->
+                                            require(request, Optional.of(namespace.orElse(""))),
+                                    this::live)
                             .with(demands.header());
             return request.header("accept").orElse("").contains("yaml") ? yaml(reply) : reply;
         } catch (Unanswerable e) {
@@ -71,8 +73,7 @@ public final class ReviewEndpoint {
         }
     }
 
-    private Situation live(RoutedRequest request, Optional<String> namespace) {
-        require(request, Optional.of(namespace.orElse("")));
+    private Situation live() {
         try {
             return source.read().questions().situation();
         } catch (Snapshot.NotKnown e) {

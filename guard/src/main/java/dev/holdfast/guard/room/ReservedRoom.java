@@ -12,72 +12,90 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The room that is reserved for nominated pods: for each nominated pod of another scheduler, and
- * for a pod of ours that has preempted others. A kube-scheduler knows only its own nominations, so
- * another one would give that room away. Safe for concurrent use.
+ * Reserves room on nodes for <a
+ * href="https://kubernetes.io/docs/concepts/scheduling-eviction/pod-priority-preemption/#user-exposed-information">nominated
+ * pods</a>. A kube-scheduler knows only its own nominations, so another scheduler would give that
+ * room away.
+ *
+ * <p>Each nominated pod of another scheduler gets a reservation. A pod of Holdfast's scheduler
+ * ("ours") gets one only if it has preempted pods. Safe for concurrent use.
  */
-public final class ClearedRoom {
-    /** A hold ends so long after its victims were last seen. */
+public final class ReservedRoom {
+    /** A reservation ends this long after its victims were last seen. */
     static final Duration AFTER_VICTIMS = Duration.ofMinutes(1);
 
     /** How long kube-scheduler waits for the volumes of a nominated pod, by default. */
     static final Duration BIND_TIMEOUT = Duration.ofMinutes(10);
 
-    /** By then the other scheduler has seen a pod that was bound. */
+    /**
+     * A reservation outlasts its pod's binding by this time, until the other scheduler has seen
+     * that binding.
+     */
     static final Duration SEEN = Duration.ofSeconds(5);
 
-    /** A victim that is still there so long after its grace period holds nothing any more. */
+    /**
+     * A victim that is still there this long after its grace period no longer prolongs a
+     * reservation.
+     */
     static final Duration STUCK = Duration.ofMinutes(5);
 
-    /** Between two reads of a node's pods. */
+    /** The time between two lists of a reserved node's pods. */
     static final Duration READ = Duration.ofSeconds(5);
 
-    /** Further nominations of one side hold nothing. */
-    private static final int MOST = 100;
+    /**
+     * Limits the reservations for Holdfast's scheduler, and those for all other schedulers
+     * together.
+     */
+    private static final int MAX_RESERVATIONS = 100;
 
     private final InstantSource time;
-    private final Runnable ofOurs;
+    private final Runnable onOwnReservation;
 
     /** By the pod's uid. */
     private final Map<String, Nomination> nominations = new HashMap<>();
 
     /**
-     * Room for one pod.
+     * The room that is reserved for one nominated pod.
      *
      * @param waits false once the pod is bound or gone
      * @param preempted whether pods were preempted for it
-     * @param there the node's pods when they were last read
+     * @param podsOnNode the node's pods when they were last read
      */
-    record Hold(
-            Occupant pod, String node, boolean waits, boolean preempted, List<Occupant> there) {}
+    record Reservation(
+            Occupant pod,
+            String node,
+            boolean waits,
+            boolean preempted,
+            List<Occupant> podsOnNode) {}
 
     private static final class Nomination {
         private final boolean ours;
         private final Instant since;
-        private Hold hold;
+        private Reservation reservation;
         private Instant until = Instant.MIN;
         private Instant readAt;
 
-        Nomination(boolean ours, Hold hold, Instant since, Instant readAt) {
+        Nomination(boolean ours, Reservation reservation, Instant since, Instant readAt) {
             this.since = since;
             this.ours = ours;
-            this.hold = hold;
+            this.reservation = reservation;
             this.readAt = readAt;
         }
     }
 
     /**
-     * @param ofOurs is run when room is held for a pod of ours; must not block
+     * @param onOwnReservation is run when a pod of Holdfast's scheduler gets a reservation; must
+     *     not block
      */
-    public ClearedRoom(InstantSource time, Runnable ofOurs) {
+    public ReservedRoom(InstantSource time, Runnable onOwnReservation) {
         this.time = time;
-        this.ofOurs = ofOurs;
+        this.onOwnReservation = onOwnReservation;
     }
 
     synchronized void changed(Optional<Occupant> before, Occupant now, boolean ours) {
         Optional<String> node = now.pod().reservedNode();
         @Nullable Nomination known = nominations.get(now.uid());
-        if (known != null && node.equals(Optional.of(known.hold.node))) {
+        if (known != null && node.equals(Optional.of(known.reservation.node))) {
             return;
         }
         nominations.remove(now.uid());
@@ -97,45 +115,46 @@ public final class ClearedRoom {
                                                         .equals(now.pod().unschedulable()))
                                 .isPresent();
         if (nominations.values().stream()
-                        .filter(each -> each.ours == ours && (!preempted || isHeld(each)))
+                        .filter(each -> each.ours == ours && (!preempted || isReserved(each)))
                         .count()
-                >= MOST) {
+                >= MAX_RESERVATIONS) {
             return;
         }
-        Nomination made =
+        Nomination nomination =
                 new Nomination(
                         ours,
-                        new Hold(now, node.get(), true, preempted, List.of()),
+                        new Reservation(now, node.get(), true, preempted, List.of()),
                         time.instant(),
                         preempted ? Instant.MIN : time.instant());
-        nominations.put(now.uid(), made);
+        nominations.put(now.uid(), nomination);
         if (preempted) {
-            hold(made);
+            reserve(nomination);
         }
     }
 
-    private void hold(Nomination nomination) {
+    private void reserve(Nomination nomination) {
         nomination.until = time.instant().plus(AFTER_VICTIMS);
         if (nomination.ours) {
-            ofOurs.run();
+            onOwnReservation.run();
         }
     }
 
-    private boolean isHeld(Nomination nomination) {
+    private boolean isReserved(Nomination nomination) {
         return time.instant().isBefore(nomination.until);
     }
 
     /** Another scheduler binds such a pod without looking at its node again. */
     private boolean mayAwaitVolumes(Nomination nomination) {
         return !nomination.ours
-                && nomination.hold.waits
+                && nomination.reservation.waits
                 && time.instant().isBefore(nomination.since.plus(BIND_TIMEOUT));
     }
 
     synchronized void left(Occupant pod) {
         @Nullable Nomination known = nominations.get(pod.uid());
-        if (known != null && isHeld(known)) {
-            known.hold = new Hold(pod, known.hold.node, false, true, List.of());
+        if (known != null && isReserved(known)) {
+            known.reservation =
+                    new Reservation(pod, known.reservation.node, false, true, List.of());
             known.until = time.instant().plus(SEEN);
         } else {
             nominations.remove(pod.uid());
@@ -144,49 +163,57 @@ public final class ClearedRoom {
 
     /** The node whose pods are to be read now, and given to {@link #saw}. */
     public synchronized Optional<String> nextToRead() {
-        nominations.values().removeIf(each -> !each.hold.waits && !isHeld(each));
+        nominations.values().removeIf(each -> !each.reservation.waits && !isReserved(each));
         Optional<String> next =
                 nominations.values().stream()
-                        .filter(each -> each.hold.waits && !each.readAt.isAfter(time.instant()))
+                        .filter(each ->
+                                each.reservation.waits && !each.readAt.isAfter(time.instant()))
                         .min(Comparator.comparing(each -> each.readAt))
-                        .map(each -> each.hold.node);
+                        .map(each -> each.reservation.node);
         next.ifPresent(
                 node -> waitingFor(node).forEach(each -> each.readAt = time.instant().plus(READ)));
         return next;
     }
 
-    /** Takes note of a node's pods. Victims among them begin a hold, or prolong it. */
-    public synchronized void saw(String node, List<Occupant> there) {
+    /**
+     * Takes note of a node's pods. Preempted pods among them start a reservation, or prolong it.
+     */
+    public synchronized void saw(String node, List<Occupant> podsOnNode) {
         long stuck = time.instant().minus(STUCK).getEpochSecond();
         for (Nomination each : waitingFor(node)) {
-            Occupant pod = each.hold.pod;
-            if (there.stream()
+            Occupant pod = each.reservation.pod;
+            if (podsOnNode.stream()
                     .anyMatch(other ->
                             other.preempted()
                                     && other.priority() < pod.priority()
                                     && (other.deadline() == 0 || other.deadline() > stuck))) {
-                hold(each);
+                reserve(each);
             }
-            each.hold = new Hold(pod, node, true, isHeld(each), each.ours ? List.of() : there);
+            each.reservation =
+                    new Reservation(
+                            pod, node, true, isReserved(each), each.ours ? List.of() : podsOnNode);
         }
     }
 
     private List<Nomination> waitingFor(String node) {
         return nominations.values().stream()
-                .filter(each -> each.hold.waits && each.hold.node.equals(node))
+                .filter(each -> each.reservation.waits && each.reservation.node.equals(node))
                 .toList();
     }
 
-    /** Those for pods of our scheduler, or of all others. */
-    synchronized List<Hold> holds(boolean ours) {
+    /**
+     * Returns the reservations for the pods of Holdfast's scheduler, or for those of all other
+     * schedulers.
+     */
+    synchronized List<Reservation> reservations(boolean ours) {
         return nominations.values().stream()
-                .filter(each -> each.ours == ours && (isHeld(each) || mayAwaitVolumes(each)))
-                .map(each -> each.hold)
+                .filter(each -> each.ours == ours && (isReserved(each) || mayAwaitVolumes(each)))
+                .map(each -> each.reservation)
                 .toList();
     }
 
-    /** The nodes that are held for pods of our scheduler, sorted. */
+    /** Returns the nodes that are reserved for pods of Holdfast's scheduler, sorted. */
     public List<String> nodesOfOurs() {
-        return holds(true).stream().map(Hold::node).distinct().sorted().toList();
+        return reservations(true).stream().map(Reservation::node).distinct().sorted().toList();
     }
 }

@@ -2,6 +2,7 @@ package dev.holdfast.guard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.placement.AssumedPods;
 import dev.holdfast.placement.Placement;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.ClusterView;
@@ -12,11 +13,11 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-final class RecentBindingsTest {
+final class LedgerMembersTest {
     private static final Instant NOW = Instant.ofEpochSecond(1_000_000);
 
     private final AtomicReference<Instant> time = new AtomicReference<>(NOW);
-    private final RecentBindings let = new RecentBindings(time::get);
+    private final AssumedPods assumed = new AssumedPods();
     private final SmallCluster cluster =
             new SmallCluster()
                     .nodes("a1", "b1", "c1")
@@ -25,40 +26,43 @@ final class RecentBindingsTest {
 
     private void write(String uid) {
         Ledger.Entry entry = new Ledger.Entry(uid, "a1", NOW.getEpochSecond(), 0);
-        let.written(new Ledger("ns", "p", "1", Map.of("db-0", entry), Map.of()));
+        new Ledger("ns", "p", "1", Map.of("db-0", entry), Map.of())
+                .assumeRecentBindings(assumed, time.get());
     }
 
     /** The nodes that kube-scheduler may choose for the next member. */
     private List<String> offered() {
-        ClusterView view = let.apply(cluster.view());
+        ClusterView view = assumed.withLedgerMembers(cluster.view(), time.get());
         return Stream.of("a1", "b1", "c1")
                 .filter(node ->
                         Placement.decide(view, cluster.pod("db-1"), time.get())
+                                .objections()
                                 .refusal(view.nodeId(node))
                                 .isEmpty())
                 .toList();
     }
 
     @Test
-    void theZoneOfAMemberThatWasJustLetIsNotOfferedToTheNext() {
+    void theZoneOfAnAssumedMemberIsRefusedToTheNext() {
         assertThat(offered()).containsExactly("a1", "b1", "c1");
 
         write("db-0");
 
         assertThat(offered()).containsExactly("b1", "c1");
-        assertThat(let.apply(cluster.view())).isSameAs(let.apply(cluster.view()));
+        assertThat(assumed.withLedgerMembers(cluster.view(), time.get()))
+                .isSameAs(assumed.withLedgerMembers(cluster.view(), time.get()));
     }
 
     @Test
-    void aBindingThatNeverCameHoldsItsZoneForSecondsOnly() {
+    void anAssumedMemberExpiresAfterSeconds() {
         write("db-0");
-        time.set(NOW.plus(RecentBindings.SHOWN));
+        time.set(NOW.plus(AssumedPods.Stage.IN_LEDGER.lifetime()));
 
         assertThat(offered()).containsExactly("a1", "b1", "c1");
     }
 
     @Test
-    void aMemberThatWasMadeAnewHoldsNothing() {
+    void aRecreatedMemberIsNotAssumedOnItsFormerNode() {
         write("before");
 
         assertThat(offered()).containsExactly("a1", "b1", "c1");

@@ -1,7 +1,5 @@
 package dev.holdfast.placement;
 
-import dev.holdfast.reason.Reason;
-import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.replica.UsableNodes;
 import dev.holdfast.replica.VolumeInUse;
@@ -13,20 +11,22 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The scores of a pod without a policy, where locality is switched on. Only its {@link
- * LocalityLimits} refuse nodes.
+ * Scores the nodes for a pod without a policy, in a namespace with locality. It prefers the node
+ * where the pod's volume is in use, then nodes away from the other pods of its controller, then
+ * nodes with a copy. It refuses nothing: that is left to {@link LocalityLimits}.
  */
-public final class LocalityDecision implements PlacementDecision {
+public final class LocalityScorer implements NodeScorer {
 
-    /** Why a pod is not drawn to its copies. */
+    /** Why no node is preferred for the pod's data. */
     public enum Abstention {
         /** No current copy is known of a volume that may have one. */
         UNKNOWN,
-        /** Its volumes are new, or a file server is between them and the pod. */
+        /** The pod's volumes are new, or it reaches them through a file server. */
         NO_GAIN,
 
         /** It has the annotation by which Stork gives no scores. */
@@ -35,14 +35,16 @@ public final class LocalityDecision implements PlacementDecision {
 
     private final ClusterView view;
     private final PodState pod;
+    private final IntPredicate refused;
     private final NodeSites sites;
     private final Optional<Abstention> abstention;
     private final CurrentCopies copies;
-    private final Supplier<NodeRanking> ranking;
+    private final Supplier<Peers.Ranking> ranking;
     private final boolean hasScores;
     private final Optional<VolumeInUse> inUse;
 
-    LocalityDecision(ClusterView view, PodState pod) {
+    LocalityScorer(ClusterView view, PodState pod, IntPredicate refused) {
+        this.refused = refused;
         this.view = view;
         this.pod = pod;
         this.sites = NodeSites.of(view, List.of());
@@ -52,7 +54,7 @@ public final class LocalityDecision implements PlacementDecision {
                 copies.isEmpty() && inUse.isEmpty()
                         ? Optional.of(withoutCopies())
                         : Optional.empty();
-        this.ranking = new Once<>(this::ranking);
+        this.ranking = new Lazy<>(this::ranking);
         this.hasScores =
                 abstention.isEmpty()
                         || (abstention.get() != Abstention.UNKNOWN
@@ -61,15 +63,15 @@ public final class LocalityDecision implements PlacementDecision {
                                                 node -> UsableNodes.lacksStorage(view, pod, node)));
     }
 
-    /** Empty if the pod is drawn to its copies, or to where its volume is in use. */
+    /** Returns why no node is preferred for the pod's data, or empty if some node is. */
     public Optional<Abstention> abstention() {
         return abstention;
     }
 
-    private CurrentCopies copiesOf(PodState some) {
-        return StorkKey.NO_SCORES.isSet(view, some)
+    private CurrentCopies copiesOf(PodState anyPod) {
+        return StorkKey.NO_SCORES.isSet(view, anyPod)
                 ? CurrentCopies.NONE
-                : CurrentCopies.of(view, DataVolume.allOf(view, some));
+                : CurrentCopies.of(view, DataVolume.allOf(view, anyPod));
     }
 
     private Abstention withoutCopies() {
@@ -85,8 +87,11 @@ public final class LocalityDecision implements PlacementDecision {
                 : Abstention.UNKNOWN;
     }
 
-    /** Where no copy draws the pod, kube-scheduler keeps it from its siblings. */
-    private NodeRanking ranking() {
+    /**
+     * Siblings count only if the pod has copies. Otherwise kube-scheduler's own spreading is
+     * enough.
+     */
+    private Peers.Ranking ranking() {
         List<PodState> sharers = VolumeInUse.sharers(view, pod);
         List<PodState> siblings =
                 copies.isEmpty()
@@ -109,11 +114,6 @@ public final class LocalityDecision implements PlacementDecision {
                 .ranking(placed, false);
     }
 
-    @Override
-    public Optional<LocalityDecision> locality() {
-        return Optional.of(this);
-    }
-
     private boolean isScored(int id) {
         @Nullable NodeState node = view.node(id);
         return hasScores && node != null && !UsableNodes.lacksStorage(view, pod, node);
@@ -123,7 +123,7 @@ public final class LocalityDecision implements PlacementDecision {
         if (!isScored(node)) {
             return NodeScore.EXCLUDED;
         }
-        NodeScore usual = ranking.get().addTo(NodeScore.PLAIN, node);
+        NodeScore usual = ranking.get().nodes().addTo(NodeScore.PLAIN, node);
         return inUse.map(used -> usual.given(used, view, node)).orElse(usual);
     }
 
@@ -150,13 +150,13 @@ public final class LocalityDecision implements PlacementDecision {
                 scores[i] =
                         last >= 0
                                         && inUse.isEmpty()
-                                        && ranking.get().areAlike(nodes[i], nodes[last])
+                                        && ranking.get().nodes().areAlike(nodes[i], nodes[last])
                                 ? scores[last]
                                 : score(nodes[i]);
                 lastOfZone[zone] = i;
             }
         }
-        NodeScore.points(scores, into);
+        NodeScore.points(scores, i -> refused.test(nodes[i]), into);
     }
 
     @Override
@@ -170,37 +170,12 @@ public final class LocalityDecision implements PlacementDecision {
     }
 
     @Override
-    public boolean applies() {
+    public boolean isOfPolicy() {
         return false;
     }
 
     @Override
-    public boolean enforced() {
-        return false;
-    }
-
-    @Override
-    public void verdicts(int[] nodes, byte[] into) {
-        Arrays.fill(into, (byte) ALLOWED);
-    }
-
-    @Override
-    public Optional<ReasonCode> refusal(int node) {
-        return Optional.empty();
-    }
-
-    @Override
-    public Optional<PlacementHold> hold() {
-        return Optional.empty();
-    }
-
-    @Override
-    public List<Reason> reasons(int node) {
-        return List.of();
-    }
-
-    @Override
-    public List<String> passed(int node) {
-        return List.of();
+    public long work() {
+        return hasScores ? ranking.get().work() : 0;
     }
 }

@@ -2,10 +2,12 @@ package dev.holdfast.extender;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdfast.placement.WorkLimit;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.PodState;
 import dev.holdfast.view.ViewState;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
-import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,14 +15,20 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
 /** Our pods leave alone the room that another scheduler has cleared. */
-final class ClosedNodesTest {
+final class ReservedNodesTest {
     private static Extender extender(FailurePolicy failurePolicy) {
         return new Extender(
                 () -> new ViewState.Ready(Fixture.view("n0", "n1")),
                 InstantSource.system(),
                 failurePolicy,
-                (_, _, victims) -> victims.contains("large") ? Set.of() : Set.of("n0", "gone"),
-                Optional.empty());
+                PlacementRules.ENGINE,
+                new ClusterActivity() {
+                    @Override
+                    public Set<String> reservedNodes(
+                            ClusterView view, PodState pod, Set<String> victims, WorkLimit limit) {
+                        return victims.contains("large") ? Set.of() : Set.of("n0", "gone");
+                    }
+                });
     }
 
     private static JsonNode filter(String... offered) {
@@ -59,7 +67,7 @@ final class ClosedNodesTest {
 
     @ParameterizedTest
     @CsvSource({"small, 0", "large, 1"})
-    void nobodyIsPreemptedThereUnlessThatMakesRoomForBoth(String victim, int candidates) {
+    void preemptsOnAReservedNodeOnlyIfBothPodsThenFit(String victim, int candidates) {
         byte[] call =
                 call(
                         "",
