@@ -90,6 +90,7 @@ public final class GuardWebhooks {
         String uid = review.object().path("metadata").path("uid").asString("");
         String node = review.object().path("target").path("name").asString("");
         @Nullable PodState seen = view.pod(review.namespace(), review.name());
+        // The pod may belong to a policy that this instance is still loading.
         if (seen == null
                 ? !view.pending(review.namespace()).isEmpty()
                 : view.policiesOf(seen).isEmpty() && view.awaitsPolicy(seen)) {

@@ -111,7 +111,7 @@ final class BindingDecisions implements GuardTurn.Judge {
             return new Verdict.Busy();
         }
         Optional<Reason> refusal =
-                refusalIfLedgerIsFull(ledger -> ledger.hasRoomFor(pod.name()))
+                refusalIfLedgerIsFull(ledger -> ledger.alreadyCounts(pod.name()))
                         .or(() -> refusal(pod, bind.node()));
         if (refusal.isPresent()) {
             return new Verdict.Refused(List.of(refusal.get()));

@@ -18,7 +18,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Decides the calls that wait for the same policies, one after the other, with one write for all:
+ * Decides a batch of bindings or evictions under the same policies, with one write of each {@link
+ * Ledger} for all:
  *
  * <ol>
  *   <li>read the ledgers, and then the objects that the view does not show as the ledgers say;
@@ -148,6 +149,7 @@ final class GuardTurn {
                         ? List.of()
                         : ledgers.stream().filter(LedgerDraft::isChanged).toList();
         Instant writing = time.instant();
+        // Only a write proves that a cached ledger was current, so without one it must be read.
         if ((cached.isPresent() && changed.isEmpty())
                 || isOvertaken(cached, newest)
                 || !write(changed)) {

@@ -146,7 +146,7 @@ final class LatestView {
             gone.remove(pod.pod().name());
             note(namespace, pod.pod().name(), Optional.of(pod));
         }
-        // Not noted as read: a pod without the labels may be there, and keeps its entry.
+        // A pod that is not listed may only have lost its labels, so it does not count as read.
         gone.forEach(name -> apply(new Change.PodGone(namespace, name)));
     }
 
@@ -178,9 +178,9 @@ final class LatestView {
     }
 
     /**
-     * Makes the facts of a policy as fresh as its pods, which were read before.
+     * Reads again what operators say on the members of a policy, after those pods were read.
      *
-     * @param judging this view with that policy, which may be only assumed
+     * @param judging a view that has the policy, even if only a preset supplies it
      */
     void refreshFacts(ClusterView judging, String key) {
         judging.policy(key)
@@ -212,8 +212,15 @@ final class LatestView {
     }
 
     /**
-     * Applies the ledgers' entries of members to the view, and removes expired entries from the
-     * ledgers.
+     * Applies the ledgers' entries of members to the view. An entry says that a binding was allowed
+     * at the second {@code letAt}, or an eviction at {@code evictedAt}; 0 means none. There are
+     * three cases:
+     *
+     * <ol>
+     *   <li>The watch has long shown the binding, so the entry is skipped.
+     *   <li>The request may still be in flight, so the entry is believed.
+     *   <li>The entry contradicts the view, or has timed out, so the pod is read first.
+     * </ol>
      */
     void correctMembers() throws IOException {
         for (LedgerDraft ledger : ledgers) {
@@ -235,7 +242,7 @@ final class LatestView {
         }
     }
 
-    /** Whether the view already shows all that an entry says, which is the usual case. */
+    /** Whether the watch has long shown an entry's pod on a node, and no eviction is recorded. */
     private boolean isSettled(@Nullable PodState seen, Ledger.Entry entry) {
         return seen != null
                 && seen.uid().equals(entry.uid())
@@ -244,7 +251,10 @@ final class LatestView {
                 && !isRecent(entry.letAt());
     }
 
-    /** Whether an entry agrees with the view well enough that its pod need not be read. */
+    /**
+     * Whether the view has an entry's pod, and all that it does not show yet may still be in
+     * flight.
+     */
     private boolean viewAgrees(@Nullable PodState seen, Ledger.Entry entry) {
         return seen != null
                 && seen.uid().equals(entry.uid())
@@ -252,6 +262,7 @@ final class LatestView {
                 && (entry.evictedAt() == 0 || isWithin(Ledger.PENDING, entry.evictedAt()));
     }
 
+    /** Counts a pod on the node of its allowed binding, or drops what has expired of its entry. */
     private void correct(LedgerDraft ledger, String name, Ledger.Entry entry) {
         @Nullable PodState pod = view.pod(ledger.stored().namespace(), name);
         if (pod == null || !pod.uid().equals(entry.uid())) {

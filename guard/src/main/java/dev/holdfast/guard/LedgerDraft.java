@@ -33,7 +33,7 @@ final class LedgerDraft {
     /**
      * The bytes that are set aside for each pod that has a claim entry, and no member entry yet.
      */
-    private final Map<String, Integer> expected = new HashMap<>();
+    private final Map<String, Integer> reserved = new HashMap<>();
 
     private int bytes;
     private boolean changed;
@@ -64,28 +64,28 @@ final class LedgerDraft {
 
     /** Whether nothing new may be placed. Evictions are written all the same. */
     boolean isFull() {
-        return members.size() + expected.size() >= MOST_MEMBERS || bytes >= MOST_BYTES;
+        return members.size() + reserved.size() >= MOST_MEMBERS || bytes >= MOST_BYTES;
     }
 
     /**
      * Whether a pod's entry is counted already. A member whose volume was allowed can be bound even
      * if the ledger is full.
      */
-    boolean hasRoomFor(String pod) {
-        return stored.members().containsKey(pod) || expected.containsKey(pod);
+    boolean alreadyCounts(String pod) {
+        return stored.members().containsKey(pod) || reserved.containsKey(pod);
     }
 
     void put(String member, Ledger.Entry entry) {
         bytes += length(member, entry) - length(member, members.put(member, entry));
-        bytes -= Objects.requireNonNullElse(expected.remove(member), 0);
+        bytes -= Objects.requireNonNullElse(reserved.remove(member), 0);
         changed = true;
     }
 
     void put(String claim, Ledger.ClaimEntry entry) {
         bytes += length(claim, entry) - length(claim, claims.put(claim, entry));
-        if (!members.containsKey(entry.pod()) && !expected.containsKey(entry.pod())) {
+        if (!members.containsKey(entry.pod()) && !reserved.containsKey(entry.pod())) {
             int room = length(entry.pod(), new Ledger.Entry(entry.uid(), entry.node(), 0, 0));
-            expected.put(entry.pod(), room);
+            reserved.put(entry.pod(), room);
             bytes += room;
         }
         changed = true;

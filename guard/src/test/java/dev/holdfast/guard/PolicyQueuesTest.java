@@ -393,7 +393,7 @@ class PolicyQueuesTest {
         }
 
         assertThat(members).isBetween(3500, 3800);
-        assertThat(ledger.hasRoomFor("db-0")).isTrue();
-        assertThat(ledger.hasRoomFor("db-" + members)).isFalse();
+        assertThat(ledger.alreadyCounts("db-0")).isTrue();
+        assertThat(ledger.alreadyCounts("db-" + members)).isFalse();
     }
 }

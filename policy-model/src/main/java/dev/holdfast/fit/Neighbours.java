@@ -54,7 +54,7 @@ final class Neighbours {
         return new Neighbours(view, requested);
     }
 
-    /** Takes the pods of a namespace to be as in another view. */
+    /** Fills the overlay so that the pods of one namespace are where another view has them. */
     void follow(ClusterView other, String namespace) {
         Set<String> names = view.podsChangedIn(other, namespace);
         Stream.concat(view.nodes().stream(), other.nodes().stream())

@@ -50,7 +50,8 @@ public record Occupant(
 
     /**
      * Whether a node's labels, taints and kinds of resources suit this pod. The taints of cordoned
-     * or starting nodes do not count, because they may just have been removed.
+     * or starting nodes do not count, because the watch may not show yet that those taints are
+     * gone.
      */
     public boolean mayUse(NodeState node) {
         return pod.constraints().affinity().matches(node)

@@ -25,13 +25,16 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Plans the nodes of several pending pods together, so that the first pod does not take the only
- * copy that a later pod could use. Spreading over nodes and zones comes first, and then as many
- * pods as possible get a node with a copy of their volumes.
+ * Plans the nodes of several pending pods together. For example, db-0 has copies of its volume on
+ * the nodes a and b, and db-1 only on a: db-0 should take b. Spreading over nodes and zones comes
+ * first, and then as many pods as possible get a node with a copy.
  *
- * <p>This is a minimum-cost flow: each pod is a unit that flows over a node and its zone. Only
- * names and ordinals break ties, so the plan stays the same while the pods are bound one by one.
- * For one thread.
+ * <p>This is a minimum-cost flow. Each pod sends one unit along the path pod, node, zone, sink. An
+ * edge to a node with a copy is nearly free, and any other node costs {@link #NO_COPY}. Each
+ * further unit through a node or zone costs more than the last, which spreads the pods.
+ *
+ * <p>Only names and ordinals break ties, so the plan stays the same while the pods are bound one by
+ * one. For one thread.
  */
 final class CopyAssignment {
     // Each cost outweighs all that the following ones add up to.
@@ -150,14 +153,19 @@ final class CopyAssignment {
         TreeMap<Long, Set<Integer>> byCost = new TreeMap<>();
         for (int node : own.copies) {
             long cost = new Network().solve(new Choices(own.of, List.of(node), List.of())).cost;
+            // Rounding drops the costs that only break ties.
             byCost.computeIfAbsent(cost - cost % NO_COPY, _ -> new HashSet<>()).add(node);
         }
+        // A copy that spreads the pods worse than the best one is no alternative.
         long spread = byCost.firstKey() / SAME_ZONE;
         byCost.keySet().removeIf(cost -> cost / SAME_ZONE > spread);
         return byCost.size() < 2 ? Set.of() : byCost.firstEntry().getValue();
     }
 
-    /** Each pod is a unit that flows over a node and its zone. */
+    /**
+     * The graph of one plan. Its maps give the vertex of each zone, of each node, and of "any node
+     * of this zone".
+     */
     private final class Network {
         private final CheapestFlow flow = new CheapestFlow();
         private final Map<Integer, Integer> zones = new HashMap<>();

@@ -92,8 +92,9 @@ final class Exclusions {
     }
 
     /**
-     * Returns the nodes whose verdicts may differ from the rest of their class. For each affinity
-     * these are the matching or the other nodes, whichever are fewer.
+     * Returns the nodes that must be checked one by one, because their verdict may differ from the
+     * rest of their class. If an affinity matches 3 of 1,000 nodes, these are the 3. If it matches
+     * 997, they are the other 3.
      */
     BitSet exceptions() {
         BitSet exceptions = (BitSet) lost.clone();

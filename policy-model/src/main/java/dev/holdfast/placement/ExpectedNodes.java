@@ -69,7 +69,11 @@ final class ExpectedNodes {
         });
     }
 
-    /** The nodes for the listed zones that have no node, or none that the pod may use. */
+    /**
+     * Returns made-up nodes for each listed zone in which the member has no usable node. For
+     * example, a policy lists the zones a, b and c, and c is scaled to zero: the result has two
+     * nodes in c.
+     */
     static List<NodeState> of(
             ClusterView view, PolicyMembers policy, InitializedMember placed, long now) {
         List<String> listed = listed(policy);
@@ -80,6 +84,7 @@ final class ExpectedNodes {
         Topology topology = view.topology(policy.policy());
         BitSet lost = PodNodes.lost(view, policy.policy(), now);
         PodNodes alive = new PodNodes(view, policy.policy(), lost, now);
+        // A node is unusable if it is lost, or has as many members as the policy allows.
         BitSet unusable = (BitSet) lost.clone();
         for (int role : placed.roles()) {
             addFullNodes(RoleContext.placing(view, policy, role, lost), alive, pod, unusable);
@@ -94,7 +99,8 @@ final class ExpectedNodes {
         List<NodeState> nodes = new ArrayList<>();
         for (String zone : listed) {
             List<NodeState> inZone = usable.contains(zone) ? List.of() : expected.in(zone);
-            // An empty zone counts for the other members, even if this pod cannot go there.
+            // A zone without any node gets new ones even if this pod cannot use them, because other
+            // members can.
             if (!inZone.isEmpty() && (!withNodes.contains(zone) || suits(view, pod, inZone))) {
                 nodes.addAll(inZone);
             }
@@ -112,6 +118,7 @@ final class ExpectedNodes {
     private static void addFullNodes(
             RoleContext role, PodNodes nodes, PodState pod, BitSet unusable) {
         for (Failover.Cap cap : role.caps()) {
+            // The domain after those with a label, such as zone and rack, is the node itself.
             if (cap.domain() == role.topology().labelled()) {
                 OtherMembers.of(role, nodes, pod)
                         .forEach(group -> addFullNodes(group, cap.max(), unusable));
@@ -129,6 +136,7 @@ final class ExpectedNodes {
         }
     }
 
+    /** Returns the zones of some cells. A cell is a zone, or a rack in a zone if racks count. */
     private static Set<String> zones(Topology topology, int[] cells) {
         return Arrays.stream(cells)
                 .mapToObj(cell -> topology.name(0, topology.valueOfCell(0, cell)))

@@ -13,27 +13,29 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The member whose claim a pod fills before that member exists, as CloudNativePG's initdb and join
- * jobs do. The pod is placed by the rules of that member and never counted.
+ * The member by whose rules an initializer pod is placed. An initializer, such as CloudNativePG's
+ * initdb Job, mounts a member's claim first, and so decides where the volume is created. It does
+ * not count as a member itself.
  *
  * @param member the pending member that mounts the claim, or one with the labels of job and claim
  * @param roles the indices of its roles; empty when the pod initialises nobody
  */
 record InitializedMember(PodState member, List<Integer> roles) {
     static InitializedMember of(ClusterView view, PolicyMembers policy, PodState pod) {
-        List<Integer> offered = new ArrayList<>();
+        List<Integer> initializedRoles = new ArrayList<>();
         for (int i = 0; i < policy.roles().size(); i++) {
             Optional<LabelSelector> selector = policy.roles().get(i).role().initializers();
             if (selector.filter(each -> each.matches(pod.labels())).isPresent()) {
-                offered.add(i);
+                initializedRoles.add(i);
             }
         }
-        if (offered.isEmpty() || pod.claims().isEmpty() || pod.finished()) {
+        if (initializedRoles.isEmpty() || pod.claims().isEmpty() || pod.finished()) {
             return new InitializedMember(pod, List.of());
         }
         PodState member = existing(policy, pod).orElseGet(() -> future(view, pod));
         List<Integer> roles = policy.rolesOf(member);
-        return new InitializedMember(member, roles.isEmpty() ? offered.subList(0, 1) : roles);
+        return new InitializedMember(
+                member, roles.isEmpty() ? initializedRoles.subList(0, 1) : roles);
     }
 
     /** The member that mounts a claim of the pod. */

@@ -79,6 +79,7 @@ record NodeScore(double rank, int margin, PeerCount peers, Nearness near, int we
     }
 
     NodeScore {
+        // At the highest weight, only the copies count.
         peers = weight == 100 ? PeerCount.NONE : peers;
     }
 
@@ -99,6 +100,7 @@ record NodeScore(double rank, int margin, PeerCount peers, Nearness near, int we
         return used.node().schedulable() ? EXCLUDED : this;
     }
 
+    /** Trades local copies against nearby peers, if the role has raised its weight of locality. */
     private double weighed() {
         return weight <= DataLocality.DEFAULT.weight()
                 ? 0

@@ -54,9 +54,13 @@ record Peers(
     }
 
     /**
-     * Ranks the nodes by a plan for the pod and its pending peers. Peers that are scheduled at the
-     * same time cannot see each other's nodes, so each counts the others where the plan puts them.
-     * Otherwise the pod only prefers the copy that is least in their way.
+     * Ranks the nodes for the pod, using a {@link CopyAssignment} if peers are still to be placed.
+     *
+     * <ul>
+     *   <li>If the peers are scheduled at the same time, they cannot see each other's nodes. Each
+     *       computes the same plan, and avoids the nodes that it gives to the others.
+     *   <li>If they are scheduled later, the pod only prefers the copy that they need least.
+     * </ul>
      *
      * @param peerNodes the nodes of the placed peers that the caller's scores do not count yet
      * @param hasLedger whether the guard's ledger lets each pod see the nodes of the earlier ones
@@ -108,7 +112,10 @@ record Peers(
         return other.isPending() && !other.isParked() && !other.needs().isGated() && !stuck;
     }
 
-    /** Whether an OrderedReady StatefulSet will create a peer only once this pod is Ready. */
+    /**
+     * Whether an OrderedReady StatefulSet will create a peer only once this pod is Ready. A pod
+     * that does not exist yet has the creation time 0.
+     */
     private boolean isCreatedLater(PodState other) {
         return statefulSet().filter(set -> !set.parallel() && set.owns(other)).isPresent()
                 && other.created() == 0

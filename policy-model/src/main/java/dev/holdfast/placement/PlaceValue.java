@@ -7,12 +7,16 @@ import java.util.List;
 import java.util.function.ToIntFunction;
 
 /**
- * How a policy's goals would stand with a member on one node, and the rest of its replica groups
- * running. A greater value is a better node.
+ * How well a database would survive with a member on one node. A greater value is a better node.
+ * The first difference in this list decides:
  *
- * <p>Values are compared in this order: the member's rack is not split; each goal holds, is unknown
- * or fails; fewer copies are missing for each goal; the other members of the rack are here; each
- * goal's shortfall is smaller.
+ * <ol>
+ *   <li>Members with the same rack label, as in Cassandra, can stay in one zone.
+ *   <li>A goal, such as surviving the loss of a zone, holds rather than being unknown or failing.
+ *   <li>A failing goal lacks fewer copies.
+ *   <li>The members with the same rack label already are in this zone.
+ *   <li>A failing goal has a smaller {@link Shortfall}.
+ * </ol>
  *
  * @param split the members with the pod's rack label are in another zone, and cannot follow it
  * @param away all members with the pod's rack label are in another zone

@@ -26,10 +26,19 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Evaluates one policy for one pod on all nodes. The constructor sorts the nodes into {@linkplain
- * InterchangeableNodes kinds}, drops the kinds that {@link Exclusions} rule out, computes how the
- * goals would stand on one example of each kind, and ranks the kinds. Verdicts and scores are then
- * lookups.
+ * Finds the best nodes for a member under one policy. A node is better if the database survives
+ * more of the policy's goals, such as the loss of a zone, with the member there. The constructor
+ * does all the work:
+ *
+ * <ol>
+ *   <li>It sorts the nodes into {@linkplain InterchangeableNodes kinds} that are equally good. Most
+ *       kinds are a node class: nodes with equal zone, rack, taints and conditions.
+ *   <li>It picks one example node of each kind that {@link Exclusions} do not rule out.
+ *   <li>It evaluates the goals with the member on each example, with {@link RoleValue}.
+ *   <li>It ranks the kinds by the results.
+ * </ol>
+ *
+ * <p>{@link #verdict} then refuses the nodes below a rank, and {@link #score(int)} orders them.
  */
 final class PolicyPlacement {
     private static final byte FEASIBLE = Exclusions.FEASIBLE;
@@ -363,7 +372,10 @@ final class PolicyPlacement {
         }
     }
 
-    /** In {@code ofClass}, each answer is kept plus 1, so that 0 means none yet. */
+    /**
+     * Computes an answer once for all ordinary nodes of a class. The cache {@code ofClass} stores
+     * it plus 1, so that 0 means not computed.
+     */
     private byte oncePerClass(IntUnaryOperator answer, int node, int[] ofClass) {
         int nodeClass = classes.of(node);
         if (nodeClass < 0 || exceptions.get(node)) {

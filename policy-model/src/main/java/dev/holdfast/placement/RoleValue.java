@@ -26,12 +26,22 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * Evaluates the goals of one role as if a pod ran on a given node, and its whole replica group ran
- * too.
+ * Answers "how well would the database survive with this member on that node?" for one role of a
+ * policy. A role is a kind of member, such as Kafka's brokers, and its goals are failures to
+ * survive, such as the loss of one zone.
  *
- * <p>Members without a node yet are assumed to spread evenly. The member with the fewest choices
- * goes first, and each takes an empty node in the cell (zone, then rack) where the group has the
- * fewest votes.
+ * <p>{@link #goals} builds the complete replica group as it would then be, and asks the survival
+ * engine about it:
+ *
+ * <ol>
+ *   <li>The pod is on the node.
+ *   <li>The {@link OtherMembers} are where they run, or where their volumes tie them.
+ *   <li>Members without a node, or not yet created, spread evenly. Each takes an empty node in the
+ *       cell (a zone, and a rack in it) where the group has the fewest votes.
+ * </ol>
+ *
+ * <p>Some databases, such as Cassandra, give each member a rack label. Members with the same label
+ * belong in one zone, which the methods about racks check.
  */
 final class RoleValue {
     private final RoleContext role;
@@ -97,7 +107,10 @@ final class RoleValue {
         return others;
     }
 
-    /** How many other members are in a node's value of a domain, or also wait for it. */
+    /**
+     * Counts the other members in the same zone, rack or node as a node; {@code domain} says which.
+     * With {@code orWait}, pending members that are tied to it count, too.
+     */
     int inSameValue(int domain, int node, boolean orWait) {
         return inSameValue(domain, node, other -> orWait || !other.waits());
     }
@@ -124,7 +137,7 @@ final class RoleValue {
         return inSameValue(domain, node, other -> !precedes(other.pod()));
     }
 
-    /** Whether the pod takes the place of a member that terminates. */
+    /** Whether another member is terminating, and this pod is its replacement. */
     boolean precedes(PodState other) {
         return other.terminating()
                 && other.ordinal().isEmpty()
@@ -226,7 +239,8 @@ final class RoleValue {
     }
 
     /**
-     * Whether a member can move to the pod's rack: without claims always, else where it may run.
+     * Whether a member with the pod's rack label could move to a node's zone. Only its volumes or
+     * its affinity can prevent that.
      */
     private boolean follows(Placed other, int node) {
         int rack = rackValue(new Spot.OnNode(node));
@@ -235,7 +249,10 @@ final class RoleValue {
                         .anyMatch(cell -> rackValue(new Spot.InCell(cell)) == rack);
     }
 
-    /** The nodes of the pod's rack that no member is on, for those who move there. */
+    /**
+     * Returns the nodes without a member in the zone of a node, for the members that would move
+     * there.
+     */
     private Iterator<Integer> freeNodes(int own) {
         if (rackPeers.isEmpty()) {
             return Collections.emptyIterator();

@@ -23,8 +23,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies a role's rules about volumes to a node: a {@code Required} locality needs a current copy
- * there, and {@code volume.within} keeps the pod in the zone with most of its copies.
+ * Applies a policy's two rules about a member's replicated volumes to a node. With {@code
+ * dataLocality: Required}, the node needs a current copy of each volume. With {@code volume.within:
+ * zone}, the node must be in a zone that holds the most copies.
  */
 final class VolumeRules {
     private final ClusterView view;
@@ -34,7 +35,10 @@ final class VolumeRules {
     private final List<DataVolume> data = new ArrayList<>();
     private final List<DataVolume> required;
     private final Topology topology;
+
+    /** The index of the failure domain that {@code volume.within} names, or -1. */
     private final int within;
+
     private final BitSet lost;
     private final List<Integer> withinValues;
 

@@ -25,7 +25,7 @@ public interface PlacementRules {
     Optional<PlacementDecision> decide(
             WorkLimit limit, ClusterView view, PodState pod, Instant now);
 
-    /** Whether the policies of some pods on one node allow that all of them are preempted. */
+    /** Whether the victims' databases can spare all of these pods at once. */
     default boolean mayPreempt(ClusterView view, List<PodState> victims, Instant now) {
         return Eviction.mayPreempt(view, victims, now);
     }

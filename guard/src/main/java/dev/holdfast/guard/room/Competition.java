@@ -15,10 +15,15 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * What one binding of Holdfast's scheduler must wait for, judged by one list of its node's pods.
+ * Decides how long one binding of Holdfast's scheduler ("ours") must wait, from one snapshot of its
+ * node. Holdfast does not see which node another scheduler has chosen until that pod is bound, so
+ * where the pods might not fit together, our binding goes last. It waits in two cases:
  *
- * <p>Holdfast does not see which node another scheduler has chosen until that pod is bound. So
- * where the pods would not fit together, Holdfast's binding goes last.
+ * <ul>
+ *   <li>Pending pods could take the room that it needs. It waits until they are bound.
+ *   <li>It would leave too little room for a few more pods. It waits until no new pod has been
+ *       created for {@link #QUIET}, since a drain creates its replacements one after the other.
+ * </ul>
  */
 final class Competition {
     /** The longest wait for the pods of other schedulers. */

@@ -9,12 +9,13 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A node's pods, and the pods that may join them. The node's pods are read last, so a pod that is
- * bound meanwhile is in at least one of the lists.
+ * What {@link SharedNodes} knows about a node when it checks whether a binding still has room
+ * there: the pods on the node, and the pods that another scheduler may bind to it next. A pod that
+ * is bound while the snapshot is taken is in at least one of the lists.
  *
  * @param pending the pods without a node, in all namespaces
- * @param reservations the reservations of this node, for the pods of any scheduler
- * @param pods those that are bound to the node, or whose binding this instance has just allowed
+ * @param reservations the room on this node that is kept for nominated pods
+ * @param pods the pods that are bound to the node, or whose binding this instance has just allowed
  */
 record NodeSnapshot(
         NodeState node,
@@ -27,7 +28,7 @@ record NodeSnapshot(
                 .anyMatch(reservation -> reservation.pod().uid().equals(pod.uid()));
     }
 
-    /** Joins two lists of pods, and keeps the first pod of each UID. */
+    /** Adds assumed or nominated pods to a node's listed pods, without counting a UID twice. */
     static List<Occupant> union(List<Occupant> some, Stream<Occupant> more) {
         Set<String> seen = new HashSet<>();
         return Stream.concat(some.stream(), more).filter(each -> seen.add(each.uid())).toList();
