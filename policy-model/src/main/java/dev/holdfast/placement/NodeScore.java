@@ -116,7 +116,9 @@ record NodeScore(double rank, int margin, PeerCount peers, Nearness near, int we
         // Nodes that are alike share one object.
         IdentityHashMap<NodeScore, Byte> points = new IdentityHashMap<>();
         for (int i = 0; i < scores.length; i++) {
-            scores[i] = refusedAt.test(i) ? EXCLUDED : scores[i];
+            if (refusedAt.test(i)) {
+                scores[i] = EXCLUDED;
+            }
             points.put(scores[i], (byte) 0);
         }
         List<NodeScore> sorted =
