@@ -42,7 +42,7 @@ public final class RotationRules {
                     next(authority, rotate, now, trusted);
             case StoredAuthority.Absent() ->
                     restored(seen, now, "the Secret was gone", "there was no authority");
-            case StoredAuthority.GivenUp() ->
+            case StoredAuthority.RepairRequested() ->
                     new RotationStep.Write(
                             created(seen.good(), now), "a new authority was asked for");
             case StoredAuthority.Damaged(String why) ->

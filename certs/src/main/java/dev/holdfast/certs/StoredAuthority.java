@@ -32,13 +32,13 @@ public sealed interface StoredAuthority {
     record Damaged(String why) implements StoredAuthority {}
 
     /** Somebody asked for {@link #REPAIR}. */
-    record GivenUp() implements StoredAuthority {}
+    record RepairRequested() implements StoredAuthority {}
 
     /** Reads the data of a Secret. */
     static StoredAuthority of(Map<String, String> data) {
         @Nullable String request = data.get(REQUEST);
         if (REPAIR.equals(request)) {
-            return new GivenUp();
+            return new RepairRequested();
         }
         if (data.isEmpty()) {
             return new Absent();

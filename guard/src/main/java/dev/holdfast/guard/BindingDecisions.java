@@ -285,7 +285,7 @@ final class BindingDecisions implements GuardTurn.Judge {
     }
 
     private Optional<Reason> orphan(PodState pod) {
-        return claims.orphanBeside(pod)
+        return claims.orphanOfAnotherPod(pod)
                 .map(claim ->
                         Reason.of(
                                 ReasonCode.CHOICE_WAITS,

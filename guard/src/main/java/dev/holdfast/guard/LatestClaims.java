@@ -71,7 +71,8 @@ final class LatestClaims {
                             : new Change.ClaimPut(found.claim()));
         }
         for (LedgerDraft ledger : latest.ledgers()) {
-            claims.correct(ledger, toRead);
+            claims.applyChoices(ledger, toRead);
+            claims.findMembers(ledger, toRead);
         }
         return claims;
     }
@@ -88,35 +89,47 @@ final class LatestClaims {
         return claim.volume().map(latest.view()::volume).isPresent();
     }
 
-    private void correct(LedgerDraft ledger, Set<String> toRead) throws IOException {
+    private void applyChoices(LedgerDraft ledger, Set<String> toRead) throws IOException {
         for (String name : toRead) {
             Ledger.@Nullable ClaimEntry entry = ledger.claims().get(name);
             if (entry != null && !applyIfValid(name, entry)) {
                 ledger.forgetClaim(name);
             }
         }
-        // The watch of pods may be behind, too.
-        Map<String, Ledger.ClaimEntry> recent = new HashMap<>();
-        ledger.claims()
-                .forEach((name, entry) -> {
-                    @Nullable ClaimState claim = latest.view().claim(namespace, name);
-                    if (claim == null || !hasVolume(claim)) {
-                        latest.noteUnknownNode(namespace, entry.pod(), entry.node(), entry.letAt());
-                    }
-                    if (toRead.contains(name) || latest.isRecent(entry.letAt())) {
-                        latest.markRecentlyPlaced(namespace, entry.pod());
-                    }
-                    if ((toRead.contains(name) || latest.isWithin(Ledger.PENDING, entry.letAt()))
-                            && (!hasMember(name) || runsElsewhere(entry.pod()))) {
-                        recent.put(name, entry);
-                    }
-                });
-        latest.read(namespace, recent.values().stream().map(Ledger.ClaimEntry::pod).toList());
-        recent.forEach((name, entry) -> {
-            if (latest.isWithin(Ledger.PENDING, entry.letAt()) && !hasMember(name)) {
+    }
+
+    /**
+     * Reads the pods of recent choices that the watch of pods has not delivered yet. A choice whose
+     * member is missing even then is an orphan.
+     */
+    private void findMembers(LedgerDraft ledger, Set<String> toRead) throws IOException {
+        Map<String, Ledger.ClaimEntry> withoutMember = new HashMap<>();
+        for (var each : ledger.claims().entrySet()) {
+            String name = each.getKey();
+            Ledger.ClaimEntry entry = each.getValue();
+            @Nullable ClaimState claim = latest.view().claim(namespace, name);
+            if (claim == null || !hasVolume(claim)) {
+                latest.noteUnknownNode(namespace, entry.pod(), entry.node(), entry.letAt());
+            }
+            if (toRead.contains(name) || latest.isRecent(entry.letAt())) {
+                latest.markRecentlyPlaced(namespace, entry.pod());
+            }
+            if ((toRead.contains(name) || mayBeInFlight(entry))
+                    && (!hasMember(name) || runsElsewhere(entry.pod()))) {
+                withoutMember.put(name, entry);
+            }
+        }
+        latest.read(
+                namespace, withoutMember.values().stream().map(Ledger.ClaimEntry::pod).toList());
+        withoutMember.forEach((name, entry) -> {
+            if (mayBeInFlight(entry) && !hasMember(name)) {
                 orphans.put(name, entry);
             }
         });
+    }
+
+    private boolean mayBeInFlight(Ledger.ClaimEntry entry) {
+        return latest.isWithin(Ledger.PENDING, entry.letAt());
     }
 
     /**
@@ -150,7 +163,7 @@ final class LatestClaims {
     }
 
     private boolean mayStillBeStored(Ledger.ClaimEntry entry, String version) {
-        return entry.version().equals(version) && latest.isWithin(Ledger.PENDING, entry.letAt());
+        return entry.version().equals(version) && mayBeInFlight(entry);
     }
 
     /**
@@ -215,7 +228,7 @@ final class LatestClaims {
      * Returns another pod's claim that just got a node although its member does not exist. That
      * member might be in this pod's replica group.
      */
-    Optional<String> orphanBeside(PodState pod) {
+    Optional<String> orphanOfAnotherPod(PodState pod) {
         return orphans.keySet().stream()
                 .filter(claim ->
                         pod.claims().stream().noneMatch(mount -> mount.claim().equals(claim)))

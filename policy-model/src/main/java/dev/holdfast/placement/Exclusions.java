@@ -153,7 +153,7 @@ final class Exclusions {
         }
         for (RoleValue value : roles) {
             for (Failover.Cap cap : value.role().caps()) {
-                if (value.inSameValue(cap.domain(), node, countsPending) >= cap.max()) {
+                if (value.membersNear(cap.domain(), node, countsPending) >= cap.max()) {
                     return number(ReasonCode.SPREAD);
                 }
             }

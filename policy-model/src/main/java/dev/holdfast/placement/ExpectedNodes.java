@@ -118,8 +118,7 @@ final class ExpectedNodes {
     private static void addFullNodes(
             RoleContext role, PodNodes nodes, PodState pod, BitSet unusable) {
         for (Failover.Cap cap : role.caps()) {
-            // The domain after those with a label, such as zone and rack, is the node itself.
-            if (cap.domain() == role.topology().labelled()) {
+            if (role.topology().isNode(cap.domain())) {
                 OtherMembers.of(role, nodes, pod)
                         .forEach(group -> addFullNodes(group, cap.max(), unusable));
             }

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.IntPredicate;
 
@@ -113,13 +114,12 @@ record NodeScore(double rank, int margin, PeerCount peers, Nearness near, int we
      * that get 0.
      */
     static void points(NodeScore[] scores, IntPredicate refusedAt, byte[] into) {
-        // Nodes that are alike share one object.
-        IdentityHashMap<NodeScore, Byte> points = new IdentityHashMap<>();
+        // Nodes that are alike share one score object, and so one cell for their points.
+        IdentityHashMap<NodeScore, byte[]> points = new IdentityHashMap<>();
+        byte[][] cells = new byte[scores.length][];
         for (int i = 0; i < scores.length; i++) {
-            if (refusedAt.test(i)) {
-                scores[i] = EXCLUDED;
-            }
-            points.put(scores[i], (byte) 0);
+            NodeScore score = refusedAt.test(i) ? EXCLUDED : scores[i];
+            cells[i] = points.computeIfAbsent(score, _ -> new byte[1]);
         }
         List<NodeScore> sorted =
                 points.keySet().stream()
@@ -133,10 +133,10 @@ record NodeScore(double rank, int margin, PeerCount peers, Nearness near, int we
             if (i > 0 && score.compareTo(sorted.get(i - 1)) < 0) {
                 given = Math.max(1, Math.min(given - 1, BEST - sorted.getFirst().leadOver(score)));
             }
-            points.put(score, (byte) given);
+            Objects.requireNonNull(points.get(score))[0] = (byte) given;
         }
         for (int i = 0; i < scores.length; i++) {
-            into[i] = points.getOrDefault(scores[i], (byte) 0);
+            into[i] = cells[i][0];
         }
     }
 

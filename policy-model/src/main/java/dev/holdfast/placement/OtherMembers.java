@@ -44,7 +44,9 @@ record OtherMembers(String group, List<Placed> placed, List<PodState> waiting) {
         record InEmptyZone(String zone) implements Spot {}
     }
 
-    /** A member with its location. With {@code waits}, it is still pending. */
+    /**
+     * A member with its location. With {@code waits}, it has no node yet, but can run only there.
+     */
     record Placed(PodState pod, Spot spot, boolean waits) {}
 
     /**
@@ -125,7 +127,8 @@ record OtherMembers(String group, List<Placed> placed, List<PodState> waiting) {
         if (emptyZone.isPresent()) {
             return new Spot.InEmptyZone(emptyZone.get());
         }
-        if (topology.labelled() > 0 && topology.existing(0) > 1) {
+        boolean severalZones = topology.labelled() > 0 && topology.existing(0) > 1;
+        if (severalZones) {
             int[] cells = nodes.cellsOf(pod);
             IntStream zones = Arrays.stream(cells).map(cell -> topology.valueOfCell(0, cell));
             if (zones.distinct().count() == 1) {
@@ -135,6 +138,10 @@ record OtherMembers(String group, List<Placed> placed, List<PodState> waiting) {
         return onlyCopy(role, pod);
     }
 
+    /**
+     * A member that is tied to a zone counts on some free node there. If each usable node has a
+     * member already, it must share one, and the first stands for them.
+     */
     private static Spot inZone(int[] usable, int cell, Set<Integer> taken) {
         boolean free = Arrays.stream(usable).anyMatch(node -> !taken.contains(node));
         return usable.length == 1 || !free ? new Spot.OnNode(usable[0]) : new Spot.InCell(cell);

@@ -111,18 +111,18 @@ final class RoleValue {
      * Counts the other members in the same zone, rack or node as a node; {@code domain} says which.
      * With {@code orWait}, pending members that are tied to it count, too.
      */
-    int inSameValue(int domain, int node, boolean orWait) {
-        return inSameValue(domain, node, other -> orWait || !other.waits());
+    int membersNear(int domain, int node, boolean orWait) {
+        return membersNear(domain, node, other -> orWait || !other.waits());
     }
 
-    private int inSameValue(int domain, int node, Predicate<Placed> counts) {
+    private int membersNear(int domain, int node, Predicate<Placed> counts) {
         if (role.topology().isUnlabelled(domain)) {
             return 0;
         }
-        int value = value(domain, new Spot.OnNode(node));
+        int site = siteOf(domain, new Spot.OnNode(node));
         int count = 0;
         for (Placed other : others.placed()) {
-            if (value(domain, other.spot()) == value && counts.test(other)) {
+            if (siteOf(domain, other.spot()) == site && counts.test(other)) {
                 count++;
             }
         }
@@ -134,7 +134,7 @@ final class RoleValue {
      * replaces.
      */
     int peers(int domain, int node) {
-        return inSameValue(domain, node, other -> !precedes(other.pod()));
+        return membersNear(domain, node, other -> !precedes(other.pod()));
     }
 
     /** Whether another member is terminating, and this pod is its replacement. */
@@ -145,9 +145,10 @@ final class RoleValue {
                         || (!pod.claims().isEmpty() && other.claims().equals(pod.claims())));
     }
 
-    private int value(int domain, Spot spot) {
+    /** Returns the id of the zone, rack or node that a spot is in; {@code domain} says which. */
+    private int siteOf(int domain, Spot spot) {
         Topology topology = role.topology();
-        boolean ofNodes = domain == topology.labelled();
+        boolean ofNodes = topology.isNode(domain);
         if (spot instanceof Spot.OnNode(int id)) {
             return ofNodes ? id : topology.value(domain, id);
         }
@@ -225,17 +226,18 @@ final class RoleValue {
         };
     }
 
-    // --- the rack
+    // A rack label is the database's own, as in Cassandra. The policy maps each to one site,
+    // usually a zone.
 
-    /** Whether a member has the pod's rack label, and runs in another zone or rack than a node. */
+    /** Whether a member has the pod's rack label, and runs at another site than a node. */
     private boolean isAway(Placed other, int node) {
         return rackPeers.contains(other)
-                && rackValue(other.spot()) != rackValue(new Spot.OnNode(node));
+                && rackSite(other.spot()) != rackSite(new Spot.OnNode(node));
     }
 
-    private int rackValue(Spot spot) {
-        boolean known = cellOf(spot) >= 0 || rackDomain == role.topology().labelled();
-        return rackDomain >= 0 && known ? value(rackDomain, spot) : Topology.ABSENT;
+    private int rackSite(Spot spot) {
+        boolean known = cellOf(spot) >= 0 || role.topology().isNode(rackDomain);
+        return rackDomain >= 0 && known ? siteOf(rackDomain, spot) : Topology.ABSENT;
     }
 
     /**
@@ -243,10 +245,10 @@ final class RoleValue {
      * its affinity can prevent that.
      */
     private boolean follows(Placed other, int node) {
-        int rack = rackValue(new Spot.OnNode(node));
+        int rack = rackSite(new Spot.OnNode(node));
         return other.pod().claims().isEmpty()
                 || Arrays.stream(nodes.cellsOf(other.pod()))
-                        .anyMatch(cell -> rackValue(new Spot.InCell(cell)) == rack);
+                        .anyMatch(cell -> rackSite(new Spot.InCell(cell)) == rack);
     }
 
     /**
@@ -257,7 +259,7 @@ final class RoleValue {
         if (rackPeers.isEmpty()) {
             return Collections.emptyIterator();
         }
-        int rack = rackValue(new Spot.OnNode(own));
+        int rack = rackSite(new Spot.OnNode(own));
         Set<Integer> taken = new HashSet<>(Set.of(own));
         for (Placed other : others.placed()) {
             if (other.spot() instanceof Spot.OnNode(int id)) {
@@ -267,7 +269,7 @@ final class RoleValue {
         return IntStream.range(0, role.view().nodeBound())
                 .filter(role::isAlive)
                 .filter(node -> !taken.contains(node))
-                .filter(node -> rackValue(new Spot.OnNode(node)) == rack)
+                .filter(node -> rackSite(new Spot.OnNode(node)) == rack)
                 .iterator();
     }
 

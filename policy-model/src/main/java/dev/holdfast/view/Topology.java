@@ -104,6 +104,11 @@ public final class Topology {
         return domains;
     }
 
+    /** Whether a domain is the node itself, and not a zone or a rack. */
+    public boolean isNode(int domain) {
+        return domain == levels.length;
+    }
+
     /** How many domains are read from labels: all but the node. */
     public int labelled() {
         return levels.length;

@@ -47,7 +47,7 @@ record CertsReport(List<String> problems, List<String> facts) {
                             "The Secret is damaged: " + Printable.escape(why) + ".",
                             "The leader writes it again within 10 minutes. To have a new"
                                     + " authority at once: holdfast certs repair --yes");
-            case StoredAuthority.GivenUp() ->
+            case StoredAuthority.RepairRequested() ->
                     problem(
                             "A new authority was requested, and the leader has not made it yet.",
                             "If this lasts for a minute, see the log of the leader.");

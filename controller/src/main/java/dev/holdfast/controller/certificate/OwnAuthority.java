@@ -121,7 +121,7 @@ public final class OwnAuthority implements LeaderTask {
             seen = seen.read(content.data(), now);
             unusable =
                     switch (seen.stored()) {
-                        case StoredAuthority.Sound _, StoredAuthority.GivenUp _ -> "";
+                        case StoredAuthority.Sound _, StoredAuthority.RepairRequested _ -> "";
                         case StoredAuthority.Absent() -> "there is no certificate authority yet";
                         case StoredAuthority.Damaged(String why) ->
                                 told(unusable, "the Secret of the authority is damaged: " + why);
