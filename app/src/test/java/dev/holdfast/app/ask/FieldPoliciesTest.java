@@ -30,6 +30,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -117,14 +118,25 @@ final class FieldPoliciesTest {
         for (List<Path> state : List.of(List.<Path>of(), paths(cluster))) {
             Lint lint =
                     LintedPolicies.read(List.of(file), state, new StateOptions(), QUIET).findings();
-            // No policy can fix the binding mode of a StorageClass, so init only says it.
             assertThat(lint.items())
                     .as("%s%n%s", state, policies)
-                    .allMatch(item ->
-                            item.finding().code().equals("HF7012")
-                                    && policies.contains("lint warns (HF7012)"));
+                    .allMatch(item -> isAnnounced(item, policies));
         }
         return file;
+    }
+
+    /** No policy can fix a binding mode or give pods a label, so init only tells the user. */
+    private static boolean isAnnounced(Lint.Item item, String policies) {
+        return switch (item.finding().code()) {
+            case "HF7012" -> policies.contains("lint warns (HF7012)");
+            case "HF7011" ->
+                    Stream.of(policies.split("\n---\n"))
+                            .anyMatch(policy ->
+                                    policy.contains("Unknown workload " + item.policy() + ".")
+                                            && policy.contains(
+                                                    "The pods lack a label that tells them apart"));
+            default -> false;
+        };
     }
 
     private static List<Path> paths(List<String> files) {

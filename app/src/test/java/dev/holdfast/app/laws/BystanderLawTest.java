@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
@@ -100,6 +101,11 @@ final class BystanderLawTest {
                         names.put(
                                 node.at("/metadata/name").asString(),
                                 "host" + random.nextInt(1 << 30)));
+        // LINSTOR may spell a node's name in upper case.
+        Map.copyOf(names)
+                .forEach((old, name) ->
+                        names.putIfAbsent(
+                                old.toUpperCase(Locale.ROOT), name.toUpperCase(Locale.ROOT)));
         Pattern anyName =
                 Pattern.compile(
                         names.keySet().stream()

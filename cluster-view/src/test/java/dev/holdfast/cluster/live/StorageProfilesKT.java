@@ -136,7 +136,7 @@ class StorageProfilesKT {
                         () ->
                                 text(live.view().volume("li-0"))
                                         .equals(
-                                                "Majority | 2 | %s Current, %s Current, %s TieBreaker"
+                                                "Majority | 2 | %s Rebuilding, %s Current, %s TieBreaker"
                                                         .formatted(
                                                                 nodes.get(0),
                                                                 nodes.get(1),
