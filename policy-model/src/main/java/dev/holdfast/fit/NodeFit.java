@@ -23,6 +23,14 @@ import org.jspecify.annotations.Nullable;
  * filters</a>: node conditions, taints, affinities, spread constraints, host ports, resources and
  * volumes. {@link #take} and {@link #remove} move pods, so that later questions see the room that
  * is left. For one thread.
+ *
+ * <p>The checks, from the weakest:
+ *
+ * <ol>
+ *   <li>{@link #isOpenTo}: the node's conditions and taints.
+ *   <li>{@link #admits}: also the node affinities of the pod and its volumes.
+ *   <li>{@link #fits}: also the other pods and the resources. {@link #obstacle} says what fails.
+ * </ol>
  */
 public final class NodeFit {
     private final ClusterView view;
@@ -185,8 +193,8 @@ public final class NodeFit {
 
     /**
      * Returns pods of a lower priority whose preemption would make room for a pod, or none. Members
-     * of databases are never chosen, nor pods before which kube-scheduler would choose an unguarded
-     * member.
+     * of databases are never chosen. A victim must also have a lower priority than each member
+     * whose policy only warns, or kube-scheduler might preempt that member instead.
      *
      * @param allowed tests whether the PodDisruptionBudgets let some pods go. kube-scheduler first
      *     looks for victims that they do, whatever their priority
@@ -267,8 +275,8 @@ public final class NodeFit {
     }
 
     /**
-     * Whether a pod can start on a node while all other pods stay. Unlike {@link #fits}, this
-     * always checks its spread constraints.
+     * Whether a pod can start on a node while all other pods stay. This always checks its spread
+     * constraints, which {@link #fits} skips while several pods move at once.
      */
     public boolean takes(PodState pod, NodeState node) {
         return fits(pod, node) && !of(pod).skews(node);

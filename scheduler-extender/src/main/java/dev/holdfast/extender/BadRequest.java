@@ -5,7 +5,7 @@ import java.util.Locale;
 
 /**
  * A body that is not what the protocol says, with the place where it goes wrong. The message quotes
- * the body, so it is {@link Printable}.
+ * the body, so its control characters are escaped.
  */
 final class BadRequest extends Exception {
     private static final long serialVersionUID = 1L;

@@ -17,8 +17,16 @@ import org.jspecify.annotations.Nullable;
  * pods</a>. A kube-scheduler knows only its own nominations, so another scheduler would give that
  * room away.
  *
- * <p>Each nominated pod of another scheduler gets a reservation. A pod of Holdfast's scheduler
- * ("ours") gets one only if it has preempted pods. Safe for concurrent use.
+ * <p>A nomination reserves its node in two cases:
+ *
+ * <ul>
+ *   <li>The pod has preempted others there. The reservation lasts until the pod is bound, or until
+ *       a minute after the victims are gone.
+ *   <li>The pod is of another scheduler than Holdfast's ("ours"), and may be waiting for its
+ *       volumes. The reservation lasts until the pod is bound, and for ten minutes at most.
+ * </ul>
+ *
+ * <p>Safe for concurrent use.
  */
 public final class ReservedRoom {
     /** A reservation ends this long after its victims were last seen. */
@@ -92,6 +100,7 @@ public final class ReservedRoom {
         this.onOwnReservation = onOwnReservation;
     }
 
+    /** Follows the {@code nominatedNodeName} of a pending pod that the watch has delivered. */
     synchronized void changed(Optional<Occupant> before, Occupant now, boolean ours) {
         Optional<String> node = now.pod().reservedNode();
         @Nullable Nomination known = nominations.get(now.uid());
@@ -114,8 +123,9 @@ public final class ReservedRoom {
                                                         .unschedulable()
                                                         .equals(now.pod().unschedulable()))
                                 .isPresent();
+        // Only other preemptors count against a preemptor, so mere nominations cannot crowd it out.
         if (nominations.values().stream()
-                        .filter(each -> each.ours == ours && (!preempted || isReserved(each)))
+                        .filter(each -> each.ours == ours && (!preempted || hasVictims(each)))
                         .count()
                 >= MAX_RESERVATIONS) {
             return;
@@ -139,7 +149,8 @@ public final class ReservedRoom {
         }
     }
 
-    private boolean isReserved(Nomination nomination) {
+    /** Whether pods that were preempted for a nomination were seen on its node recently. */
+    private boolean hasVictims(Nomination nomination) {
         return time.instant().isBefore(nomination.until);
     }
 
@@ -150,9 +161,10 @@ public final class ReservedRoom {
                 && time.instant().isBefore(nomination.since.plus(BIND_TIMEOUT));
     }
 
+    /** Takes note that a pod is no longer pending, because it was bound or deleted. */
     synchronized void left(Occupant pod) {
         @Nullable Nomination known = nominations.get(pod.uid());
-        if (known != null && isReserved(known)) {
+        if (known != null && hasVictims(known)) {
             known.reservation =
                     new Reservation(pod, known.reservation.node, false, true, List.of());
             known.until = time.instant().plus(SEEN);
@@ -163,7 +175,7 @@ public final class ReservedRoom {
 
     /** The node whose pods are to be read now, and given to {@link #saw}. */
     public synchronized Optional<String> nextToRead() {
-        nominations.values().removeIf(each -> !each.reservation.waits && !isReserved(each));
+        nominations.values().removeIf(each -> !each.reservation.waits && !hasVictims(each));
         Optional<String> next =
                 nominations.values().stream()
                         .filter(each ->
@@ -191,7 +203,7 @@ public final class ReservedRoom {
             }
             each.reservation =
                     new Reservation(
-                            pod, node, true, isReserved(each), each.ours ? List.of() : podsOnNode);
+                            pod, node, true, hasVictims(each), each.ours ? List.of() : podsOnNode);
         }
     }
 
@@ -207,7 +219,7 @@ public final class ReservedRoom {
      */
     synchronized List<Reservation> reservations(boolean ours) {
         return nominations.values().stream()
-                .filter(each -> each.ours == ours && (isReserved(each) || mayAwaitVolumes(each)))
+                .filter(each -> each.ours == ours && (hasVictims(each) || mayAwaitVolumes(each)))
                 .map(each -> each.reservation)
                 .toList();
     }
