@@ -128,7 +128,7 @@ public final class LocalityLimits {
     public ToDo wayOut() {
         if (restoring.isPresent()) {
             return ToDo.of(
-                    "wait for the restore. If Stork has given it up, remove the claim's annotation "
+                    "wait for the restore. If it does not end, delete the VolumeSnapshotRestore, and then remove the claim's annotation "
                             + StorkKey.RESTORING);
         }
         if (required.isEmpty()) {

@@ -30,6 +30,7 @@ public sealed interface StorageFact {
     /**
      * A volume.
      *
+     * @param alias a second key, or empty
      * @param wanted how many copies there are to be, where it says so
      * @param opaque no node has a whole copy
      * @param elsewhere its data is outside the cluster
@@ -41,6 +42,7 @@ public sealed interface StorageFact {
     record VolumeOf(
             String profile,
             String key,
+            String alias,
             OptionalInt wanted,
             boolean opaque,
             boolean elsewhere,

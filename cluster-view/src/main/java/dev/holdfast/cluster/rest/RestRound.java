@@ -185,10 +185,11 @@ public final class RestRound {
                     prefix + URLEncoder.encode(id, StandardCharsets.UTF_8).replace("+", "%20");
             try {
                 if (!(client.get(path) instanceof Map<?, ?> object)
-                        || !request.id().text(object).equals(id)) {
+                        || !isCalled(id, request, object)) {
                     throw new RestFailure(path + " answered something else than " + id);
                 }
-                objects.put(id, kept.apply(id, object));
+                String own = request.id().text(object);
+                objects.put(own, kept.apply(own, object));
             } catch (RestFailure e) {
                 // An object may be deleted after it was listed.
                 if (e.status() != HttpURLConnection.HTTP_NOT_FOUND) {
@@ -197,6 +198,13 @@ public final class RestRound {
             }
         }
         return objects;
+    }
+
+    private boolean isCalled(String name, RestRequests.Request request, Map<?, ?> object) {
+        return request.id().text(object).equals(name)
+                || profile.volume()
+                        .filter(volume -> volume.aliasOf(object).equals(name))
+                        .isPresent();
     }
 
     private void pages(

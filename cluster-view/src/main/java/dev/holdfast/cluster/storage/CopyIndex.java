@@ -30,6 +30,7 @@ public final class CopyIndex {
     private final Map<String, Set<String>> keysByNode = new HashMap<>();
     private final Map<String, Map<String, Copy.State>> disksByNode = new HashMap<>();
     private final Map<String, ObjectId> objectsOfDisks = new HashMap<>();
+    private final Map<String, String> keysByAlias = new HashMap<>();
     private Trust trust = new Trust.Fresh();
 
     /** Empty. */
@@ -55,7 +56,7 @@ public final class CopyIndex {
 
     /** The objects that speak of the copies of a volume, and of their disks. */
     public List<ObjectId> objectsOf(PersistentVolume volume) {
-        var listed = copies.getOrDefault(profile.join().key(volume), new TreeMap<>());
+        var listed = copies.getOrDefault(keyOf(volume), new TreeMap<>());
         return Stream.concat(
                         listed.keySet().stream(),
                         listed.values().stream()
@@ -111,6 +112,9 @@ public final class CopyIndex {
             }
             case StorageFact.VolumeOf volume -> {
                 wanted.computeIfAbsent(volume.key(), _ -> new TreeMap<>()).put(id, volume);
+                if (!volume.alias().isEmpty()) {
+                    keysByAlias.put(volume.alias(), volume.key());
+                }
                 keys.add(volume.key());
             }
             case StorageFact.NodeOf _,
@@ -145,6 +149,9 @@ public final class CopyIndex {
                 rest.remove(id);
                 if (rest.isEmpty()) {
                     wanted.remove(volume.key());
+                }
+                if (keysByAlias.remove(volume.alias(), volume.key())) {
+                    keys.add(volume.alias());
                 }
                 keys.add(volume.key());
             }
@@ -188,8 +195,19 @@ public final class CopyIndex {
         Set<String> volumes = new HashSet<>();
         for (String key : keys) {
             volumes.addAll(volumesByKey.getOrDefault(key, Set.of()));
+            for (StorageFact.VolumeOf volume : wanted.getOrDefault(key, new TreeMap<>()).values()) {
+                if (!volume.alias().isEmpty()) {
+                    volumes.addAll(volumesByKey.getOrDefault(volume.alias(), Set.of()));
+                }
+            }
         }
         return volumes;
+    }
+
+    /** The key of one volume comes before an equal alias of another. */
+    private String keyOf(PersistentVolume volume) {
+        String key = profile.join().key(volume);
+        return wanted.containsKey(key) ? key : keysByAlias.getOrDefault(key, key);
     }
 
     /**
@@ -201,7 +219,7 @@ public final class CopyIndex {
         if (profile.copies().isEmpty()) {
             return AffinityCopies.of(volume);
         }
-        String key = profile.join().key(volume);
+        String key = keyOf(volume);
         return new VolumeReading(
                         profile,
                         trust,

@@ -68,7 +68,8 @@ public record StorageProfile(
                                 v.elsewhere,
                                 v.pinned,
                                 v.share,
-                                v.attachedTo));
+                                v.attachedTo,
+                                v.alias));
         nodes = nodes.map(n -> n.from(own));
     }
 
@@ -277,6 +278,7 @@ public record StorageProfile(
      *     cluster
      * @param pinned when one of these holds it attaches only beside its copy, which cannot move
      * @param attachedTo where it names the node that it is attached to
+     * @param alias where it has a second key, by which a PersistentVolume may name it
      */
     public record Volume(
             @Schema.Required ApiResource resource,
@@ -286,11 +288,17 @@ public record StorageProfile(
             List<ProfileCondition> elsewhere,
             List<ProfileCondition> pinned,
             Optional<Share> share,
-            Optional<ValuePath> attachedTo) {
+            Optional<ValuePath> attachedTo,
+            Optional<ValuePath> alias) {
         public Volume {
             opaque = List.copyOf(opaque);
             elsewhere = List.copyOf(elsewhere);
             pinned = List.copyOf(pinned);
+        }
+
+        /** Returns the second key of a volume's object, or an empty text. */
+        public String aliasOf(Map<?, ?> object) {
+            return alias.map(path -> path.text(object)).orElse("");
         }
     }
 

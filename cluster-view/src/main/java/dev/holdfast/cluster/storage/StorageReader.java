@@ -173,6 +173,7 @@ public final class StorageReader implements CustomReader {
         return new StorageFact.VolumeOf(
                 profile.name(),
                 volume.key().text(object),
+                volume.aliasOf(object),
                 wanted(volume, object),
                 opaque,
                 ProfileCondition.any(volume.elsewhere(), object),

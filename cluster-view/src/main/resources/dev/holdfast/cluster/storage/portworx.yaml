@@ -46,6 +46,8 @@ copies:
 volume:
   request: volumes
   key: volume.id
+  # Stork writes the name as the handle of a volume that it migrates, restores or clones.
+  alias: volume.locator.name
   wanted: volume.spec.ha_level
   elsewhere: [{path: volume.spec.proxy_spec, is: NotEmpty}]
   share: {when: [{path: volume.spec.sharedv4, in: ["true"]}], node: volume.attached_on}

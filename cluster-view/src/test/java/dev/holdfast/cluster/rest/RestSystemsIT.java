@@ -231,4 +231,31 @@ final class RestSystemsIT {
             assertThat(states(recorder.copies(source, "v-serving"))).hasSize(3);
         }
     }
+
+    @Test
+    void aPortworxVolumeIsFoundAndReadByItsName() throws IOException {
+        StorageProfile portworx = named("portworx");
+        ObjectNode volume =
+                (ObjectNode)
+                        JSON.readTree(StorageServer.text("portworx/volumes.json")).at("/volumes/0");
+        volume.withObject("/volume/locator").put("name", "migrated");
+        server.recorded("/v1/nodes/filters", "portworx/nodes.json");
+        server.on(
+                INSPECT,
+                exchange -> StorageServer.send(exchange, 200, "{\"volumes\": [" + volume + "]}"));
+        server.on(
+                "/v1/volumes/inspect/migrated",
+                exchange -> StorageServer.send(exchange, 200, volume.toString()));
+        Recorder recorder = new Recorder(portworx, "pxd.portworx.com", "migrated");
+        try (RestSource source = start(portworx, recorder, Optional.empty())) {
+            Recorder.await(() -> recorder.rounds() > 0, "a round");
+
+            assertThat(states(recorder.copies(source, "migrated")))
+                    .containsExactly(Copy.State.Current, Copy.State.Current);
+            source.read("migrated").join();
+            assertThat(server.asked())
+                    .anyMatch(request -> request.startsWith("GET /v1/volumes/inspect/migrated"));
+            assertThat(states(recorder.copies(source, "migrated"))).hasSize(2);
+        }
+    }
 }
