@@ -42,6 +42,8 @@ scheduler:
   enabled: true
   # Further names that it serves, for example [stork]. Remove the scheduler that had the name first. Holdfast then watches every pod, as with protect.
   aliases: []
+  # The scoringStrategy of its plugin NodeResourcesFit. Use that of the cluster's own kube-scheduler, for example {type: MostAllocated}.
+  scoringStrategy: {}
   image:
     repository: registry.k8s.io/kube-scheduler
     # The version of the cluster when empty.
@@ -67,6 +69,8 @@ page:
 
 # true: members that may not go now get the annotations that make Karpenter and cluster-autoscaler choose other nodes.
 markForAutoscalers: false
+# true: also under Warn and Preferred, the descheduler may not evict a pod that Holdfast would put back. Set it if you run the descheduler.
+refuseDescheduling: false
 
 # Pods that make a node autoscaler add a node in the zone that a member waits for. Whoever may write a policy can then make nodes come.
 placeholders:

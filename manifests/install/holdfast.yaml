@@ -137,6 +137,10 @@ data:
     profiles:
     - schedulerName: holdfast-scheduler
       percentageOfNodesToScore: 100
+    - schedulerName: holdfast-scheduler-bin-packing
+      percentageOfNodesToScore: 100
+      pluginConfig:
+      - {name: NodeResourcesFit, args: {scoringStrategy: {type: MostAllocated}}}
     extenders:
     - urlPrefix: http://127.0.0.1:9446/extender
       filterVerb: filter
@@ -541,6 +545,7 @@ spec:
         - --config=/etc/holdfast/serve.yaml
         - --deployment=holdfast
         - --scheduler-lease=holdfast-scheduler
+        - --scheduler-config=/etc/kube-scheduler/scheduler.yaml
         env:
         # Java takes a quarter of the memory limit by itself.
         - name: JAVA_TOOL_OPTIONS
@@ -578,6 +583,7 @@ spec:
           readOnlyRootFilesystem: true
         volumeMounts:
         - {name: configuration, mountPath: /etc/holdfast, readOnly: true}
+        - {name: scheduler, mountPath: /etc/kube-scheduler, readOnly: true}
       - name: kube-scheduler
         image: "registry.k8s.io/kube-scheduler:v1.37.2"
         imagePullPolicy: IfNotPresent

@@ -32,6 +32,9 @@ dryRun:
 {{- end }}
 admission:
   failurePolicy: {{ .Values.failurePolicy }}
+{{- if .Values.refuseDescheduling }}
+  refuseDescheduling: true
+{{- end }}
 {{- with .Values.operators }}
   operators: {{ toJson . }}
 {{- end }}
@@ -88,6 +91,14 @@ serve.yaml: |
 {{- end }}
 {{- end }}
 
+{{- define "holdfast.profile" -}}
+percentageOfNodesToScore: 100
+{{- with .Values.scheduler.scoringStrategy }}
+pluginConfig:
+- {name: NodeResourcesFit, args: {scoringStrategy: {{ toJson . }}}}
+{{- end }}
+{{- end }}
+
 {{- define "holdfast.schedulerFiles" -}}
 # What `holdfast scheduler-config` prints. There the reasons for each line are told.
 scheduler.yaml: |
@@ -116,11 +127,15 @@ scheduler.yaml: |
   percentageOfNodesToScore: 100
   profiles:
   - schedulerName: holdfast-scheduler
-    percentageOfNodesToScore: 100
+    {{- include "holdfast.profile" . | nindent 4 }}
   {{- range .Values.scheduler.aliases }}
   - schedulerName: {{ quote . }}
-    percentageOfNodesToScore: 100
+    {{- include "holdfast.profile" $ | nindent 4 }}
   {{- end }}
+  - schedulerName: holdfast-scheduler-bin-packing
+    percentageOfNodesToScore: 100
+    pluginConfig:
+    - {name: NodeResourcesFit, args: {scoringStrategy: {type: MostAllocated}}}
   extenders:
   - urlPrefix: http://127.0.0.1:{{ (include "holdfast.ports" . | fromYaml).extender }}/extender
     filterVerb: filter

@@ -92,6 +92,9 @@ spec:
         {{- if and .Values.scheduler.enabled (not (.Values.config.admission).schedulerLease) }}
         - --scheduler-lease=holdfast-scheduler
         {{- end }}
+        {{- if .Values.scheduler.enabled }}
+        - --scheduler-config=/etc/kube-scheduler/scheduler.yaml
+        {{- end }}
         env:
         # Java takes a quarter of the memory limit by itself.
         - name: JAVA_TOOL_OPTIONS
@@ -129,6 +132,9 @@ spec:
           {{- include "holdfast.securityContext" . | nindent 10 }}
         volumeMounts:
         - {name: configuration, mountPath: /etc/holdfast, readOnly: true}
+        {{- if .Values.scheduler.enabled }}
+        - {name: scheduler, mountPath: /etc/kube-scheduler, readOnly: true}
+        {{- end }}
         {{- if $tls }}
         - {name: tls, mountPath: /etc/holdfast/tls, readOnly: true}
         {{- end }}

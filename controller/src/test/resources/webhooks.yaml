@@ -327,6 +327,47 @@
     service:
       name: "holdfast"
       namespace: "holdfast"
+      path: "/key/admission/evictions"
+      port: 443
+  failurePolicy: "Ignore"
+  matchConditions:
+  - expression: "has(object.metadata.annotations) && 'requested-by' in object.metadata.annotations\
+      \ && object.metadata.annotations['requested-by'] == 'sigs.k8s.io/descheduler'"
+    name: "by-the-descheduler"
+  matchPolicy: "Equivalent"
+  name: "evictions-by-descheduler.holdfast.dev"
+  namespaceSelector:
+    matchExpressions:
+    - key: "kubernetes.io/metadata.name"
+      operator: "NotIn"
+      values:
+      - "holdfast"
+      - "kube-node-lease"
+      - "kube-public"
+      - "kube-system"
+      - "logs"
+      - "longhorn-system"
+      - "shop"
+  objectSelector: {}
+  rules:
+  - apiGroups:
+    - ""
+    apiVersions:
+    - "v1"
+    operations:
+    - "CREATE"
+    resources:
+    - "pods/eviction"
+    scope: "*"
+  sideEffects: "NoneOnDryRun"
+  timeoutSeconds: 2
+- admissionReviewVersions:
+  - "v1"
+  clientConfig:
+    caBundle: "UEVN"
+    service:
+      name: "holdfast"
+      namespace: "holdfast"
       path: "/key/admission/room"
       port: 443
   failurePolicy: "Ignore"
@@ -644,6 +685,41 @@
     scope: "*"
   sideEffects: "NoneOnDryRun"
   timeoutSeconds: 10
+- admissionReviewVersions:
+  - "v1"
+  clientConfig:
+    caBundle: "UEVN"
+    service:
+      name: "holdfast"
+      namespace: "holdfast"
+      path: "/key/admission/ungated-pods"
+      port: 443
+  failurePolicy: "Ignore"
+  matchConditions:
+  - expression: "has(oldObject.spec.schedulingGates) && !has(object.spec.schedulingGates)"
+    name: "loses-its-last-gate"
+  matchPolicy: "Equivalent"
+  name: "ungated-pods.holdfast.dev"
+  namespaceSelector:
+    matchExpressions:
+    - key: "kubernetes.io/metadata.name"
+      operator: "In"
+      values:
+      - "shop"
+  objectSelector: {}
+  reinvocationPolicy: "Never"
+  rules:
+  - apiGroups:
+    - ""
+    apiVersions:
+    - "v1"
+    operations:
+    - "UPDATE"
+    resources:
+    - "pods"
+    scope: "*"
+  sideEffects: "None"
+  timeoutSeconds: 2
 - admissionReviewVersions:
   - "v1"
   clientConfig:

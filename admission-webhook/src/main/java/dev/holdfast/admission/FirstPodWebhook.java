@@ -1,6 +1,7 @@
 package dev.holdfast.admission;
 
 import dev.holdfast.guard.MemberOwners;
+import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -38,12 +40,14 @@ public final class FirstPodWebhook {
     private final Supplier<Schedulers> schedulers;
     private final Optional<MemberOwners> owners;
     private final BiPredicate<PodState, Optional<StatefulSetState>> mayGetPolicy;
+    private final BiFunction<PodState, Optional<StatefulSetState>, Optional<LabelSelector>> peers;
     private final InstantSource time;
 
     /**
      * @param reader reads a Pod from its JSON tree, with its images and settings
      * @param owners is asked for a StatefulSet that the view lacks
      * @param mayGetPolicy tests whether a policy may be generated for a pod with this StatefulSet
+     * @param peers selects the pods that probably hold the same data as such a pod
      */
     public FirstPodWebhook(
             Supplier<ViewState> views,
@@ -51,7 +55,9 @@ public final class FirstPodWebhook {
             Supplier<Schedulers> schedulers,
             Optional<MemberOwners> owners,
             BiPredicate<PodState, Optional<StatefulSetState>> mayGetPolicy,
+            BiFunction<PodState, Optional<StatefulSetState>, Optional<LabelSelector>> peers,
             InstantSource time) {
+        this.peers = peers;
         this.views = views;
         this.reader = reader;
         this.schedulers = schedulers;
@@ -71,13 +77,23 @@ public final class FirstPodWebhook {
         // Holdfast that cannot list namespaces makes no policies.
         boolean makesNoPolicies =
                 view.isHalfRead(pod.namespace()) && view.protection(pod.namespace()).isEmpty();
-        if (makesNoPolicies
-                || current.state() == Schedulers.State.MISSING
-                || !pod.isPending()
-                || !mayGetPolicy.test(pod, owner(view, pod))) {
+        if (makesNoPolicies || current.state() == Schedulers.State.MISSING || !pod.isPending()) {
             return WebhookAnswer.untouched(review);
         }
-        return holdForPolicy(review, pod, List.of(), current)
+        Optional<StatefulSetState> owner = owner(view, pod);
+        if (!mayGetPolicy.test(pod, owner)) {
+            return WebhookAnswer.untouched(review);
+        }
+        List<PodEdit> spread =
+                peers
+                        .apply(pod, owner)
+                        .filter(_ -> EditScope.of(review.object()).allows(EditScope.COMMON))
+                        .map(selector ->
+                                PodEdits.topologySpreadConstraints(
+                                        SpreadConstraints.provisional(view, pod, selector)))
+                        .stream()
+                        .toList();
+        return holdForPolicy(review, pod, spread, current)
                 .orElseGet(() -> WebhookAnswer.untouched(review));
     }
 

@@ -1,9 +1,12 @@
 package dev.holdfast.admission;
 
+import dev.holdfast.guard.ControllerEvictions;
 import dev.holdfast.guard.Guard;
 import dev.holdfast.guard.Refusal;
 import dev.holdfast.guard.Verdict;
 import dev.holdfast.guard.VolumeChoice;
+import dev.holdfast.placement.Descheduling;
+import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ReasonCode;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
@@ -15,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -34,10 +38,15 @@ public final class GuardWebhooks {
     private static final AdmissionReview.Rule EVICTION =
             new AdmissionReview.Rule("Eviction.policy", "eviction", Set.of("CREATE"));
 
+    /** Finds the plugin in the annotation {@code reason}: "triggered by PROFILE/PLUGIN: ...". */
+    private static final Pattern PLUGIN = Pattern.compile("/(\\w+):");
+
+    private final ControllerEvictions controllers;
     private final GuardCalls calls;
     private final Guard guard;
 
-    public GuardWebhooks(GuardCalls calls, Guard guard) {
+    public GuardWebhooks(GuardCalls calls, Guard guard, ControllerEvictions controllers) {
+        this.controllers = controllers;
         this.calls = calls;
         this.guard = guard;
     }
@@ -67,22 +76,67 @@ public final class GuardWebhooks {
      * @param timeout how long the API server waits from now
      */
     public CompletableFuture<WebhookAnswer> eviction(byte[] body, Duration timeout) {
-        return calls.ask(
-                body,
-                EVICTION,
-                (review, view) -> {
-                    JsonNode options = review.object().path("deleteOptions");
-                    // kubectl drain --dry-run=server says so in the object only.
-                    boolean dryRun = review.dryRun() || !options.path("dryRun").isEmpty();
-                    String uid = options.path("preconditions").path("uid").asString("");
-                    return calls.departure(
+        return calls.ask(body, EVICTION, (review, view) -> eviction(review, view, timeout));
+    }
+
+    private CompletableFuture<WebhookAnswer> eviction(
+            AdmissionReview review, ClusterView view, Duration timeout) throws IOException {
+        JsonNode options = review.object().path("deleteOptions");
+        // kubectl drain --dry-run=server says so in the object only.
+        boolean dryRun = review.dryRun() || !options.path("dryRun").isEmpty();
+        String uid = options.path("preconditions").path("uid").asString("");
+        Optional<PodState> seen =
+                Optional.ofNullable(view.pod(review.namespace(), review.name()))
+                        .filter(pod -> uid.isEmpty() || pod.uid().equals(uid));
+        Optional<Reason> useless =
+                deschedulerPlugin(review)
+                        .flatMap(plugin ->
+                                seen.flatMap(
+                                        pod -> controllers.againstDescheduler(view, pod, plugin)));
+        if (useless.isPresent()) {
+            // Nobody waits for this eviction, so its refusal causes no event and no alert.
+            return CompletableFuture.completedFuture(
+                    WebhookAnswer.denied(
                             review,
-                            Refusal.Action.EVICTION,
-                            dryRun,
-                            () -> guard.evict(view, review.namespace(), review.name(), uid, dryRun),
-                            timeout,
-                            GuardCalls.TOO_MANY_REQUESTS);
-                });
+                            GuardCalls.TOO_MANY_REQUESTS,
+                            Reason.withFixes(List.of(useless.get()))));
+        }
+        GuardCalls.Asking asking =
+                () -> {
+                    Optional<Reason> stranded =
+                            seen.isEmpty()
+                                    ? Optional.empty()
+                                    : controllers.againstAutoscaler(view, seen.get());
+                    return stranded.isPresent()
+                            ? CompletableFuture.completedFuture(
+                                    new Verdict.Refused(List.of(stranded.get())))
+                            : guard.evict(view, review.namespace(), review.name(), uid, dryRun);
+                };
+        return calls.departure(
+                review,
+                Refusal.Action.EVICTION,
+                dryRun,
+                asking,
+                timeout,
+                GuardCalls.TOO_MANY_REQUESTS);
+    }
+
+    /**
+     * Reads the <a
+     * href="https://github.com/kubernetes-sigs/descheduler/blob/v0.36.0/pkg/descheduler/evictions/evictions.go#L616">descheduler's
+     * annotations</a> of an Eviction.
+     */
+    private static Optional<String> deschedulerPlugin(AdmissionReview review) {
+        JsonNode annotations = review.object().path("metadata").path("annotations");
+        return annotations
+                        .path(Descheduling.REQUESTED_BY)
+                        .asString("")
+                        .equals(Descheduling.DESCHEDULER)
+                ? PLUGIN.matcher(annotations.path("reason").asString(""))
+                        .results()
+                        .findFirst()
+                        .map(match -> match.group(1))
+                : Optional.empty();
     }
 
     private CompletableFuture<WebhookAnswer> binding(AdmissionReview review, ClusterView view)

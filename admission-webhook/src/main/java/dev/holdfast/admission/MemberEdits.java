@@ -33,6 +33,7 @@ record MemberEdits(ClusterView view, PolicyMembers policy, Schedulers schedulers
         edits.add(PodEdits.memberResource(schedulers));
         edits.add(PodEdits.label(WellKnown.POLICY, policy.policy().label()));
         if (scope.allows(EditScope.COMMON)) {
+            edits.add(PodEdits.withoutProvisionalConstraints());
             edits.add(
                     PodEdits.topologySpreadConstraints(SpreadConstraints.of(view, policy, member)));
         }

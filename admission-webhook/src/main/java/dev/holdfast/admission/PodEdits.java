@@ -47,7 +47,7 @@ final class PodEdits {
                 return;
             }
             if (enforced || schedulers.state() != Schedulers.State.MISSING) {
-                pod.spec().put("schedulerName", schedulers.own());
+                pod.spec().put("schedulerName", schedulers.replacementFor(given));
             } else {
                 pod.warnings()
                         .add(
@@ -88,6 +88,18 @@ final class PodEdits {
                         given.add(constraint);
                     }
                 });
+    }
+
+    /**
+     * Removes the constraints that {@link FirstPodWebhook} wrote while it did not know the pod's
+     * policy.
+     */
+    static PodEdit withoutProvisionalConstraints() {
+        return pod -> {
+            if (pod.spec().path("topologySpreadConstraints") instanceof ArrayNode given) {
+                given.removeIf(SpreadConstraints::isProvisional);
+            }
+        };
     }
 
     /** Allows the pod only these nodes. With no nodes, it changes nothing. */

@@ -6,8 +6,10 @@ import dev.holdfast.policy.Replication;
 import dev.holdfast.policy.Role;
 import dev.holdfast.policy.Spread;
 import dev.holdfast.policy.WellKnown;
+import dev.holdfast.replica.UsableNodes;
 import dev.holdfast.replica.VolumeInUse;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.RoleMembers;
@@ -19,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -41,6 +44,23 @@ final class SpreadConstraints {
     private static final String WHEN_UNSATISFIABLE = "whenUnsatisfiable";
     private static final String TEMPLATE_HASH = "pod-template-hash";
     private static final String HARD = "DoNotSchedule";
+
+    /**
+     * Tells a provisional constraint from the pod's own. No pod has this label, so it excludes
+     * none.
+     */
+    private static final LabelSelector.Requirement PROVISIONAL =
+            new LabelSelector.Requirement(
+                    WellKnown.AWAITS_POLICY, LabelSelector.Operator.DoesNotExist, List.of());
+
+    private static final NodeAffinity HAS_ZONE =
+            new NodeAffinity(
+                    List.of(
+                            new NodeAffinity.Term(
+                                    List.of(
+                                            new NodeAffinity.Requirement(
+                                                    Domain.ZONE.key(), "Exists", List.of())),
+                                    List.of())));
 
     private final Topology topology;
     private final PolicyMembers policy;
@@ -75,7 +95,76 @@ final class SpreadConstraints {
         for (int index : policy.rolesOf(pod)) {
             constraints.add(policy.roles().get(index).role(), policy.enforcesAny(List.of(index)));
         }
-        return constraints.byKey;
+        return withoutUnattainable(view, pod, constraints.byKey);
+    }
+
+    /**
+     * Returns soft constraints for a pod whose policy does not exist yet, so that an autoscaler
+     * adds nodes in several zones. Nodes are named too, because any constraint switches
+     * kube-scheduler's default spreading off.
+     *
+     * @param peers selects the pods that probably hold the same data
+     */
+    static Map<String, ObjectNode> provisional(
+            ClusterView view, PodState pod, LabelSelector peers) {
+        Map<String, ObjectNode> byKey = new LinkedHashMap<>();
+        if (VolumeInUse.tiesReplicas(view, pod)
+                || !VolumeInUse.of(view, pod).isEmpty()
+                || (view.nodeCount() > 0 && view.matching(HAS_ZONE).length == 0)) {
+            return byKey;
+        }
+        List<LabelSelector.Requirement> expressions = new ArrayList<>(peers.matchExpressions());
+        expressions.add(PROVISIONAL);
+        for (Domain domain : List.of(Domain.NODE, Domain.ZONE)) {
+            byKey.put(
+                    domain.key(),
+                    constraint(
+                            domain,
+                            1,
+                            false,
+                            selector(new TreeMap<>(peers.matchLabels()), expressions)));
+        }
+        return withoutUnattainable(view, pod, byKey);
+    }
+
+    /** Whether a pod's constraint was made by {@link #provisional}. */
+    static boolean isProvisional(JsonNode constraint) {
+        return constraint
+                .at("/labelSelector/matchExpressions")
+                .valueStream()
+                .anyMatch(expression ->
+                        expression.path("key").asString("").equals(PROVISIONAL.key()));
+    }
+
+    /**
+     * Drops the soft constraints for domains that the pod's volumes have fixed. A descheduler would
+     * evict the pod for them in every run.
+     */
+    private static Map<String, ObjectNode> withoutUnattainable(
+            ClusterView view, PodState pod, Map<String, ObjectNode> byKey) {
+        boolean nodeFixed = UsableNodes.volumesFixNode(view, pod);
+        boolean zoneFixed = UsableNodes.volumesFixZone(view, pod);
+        byKey.entrySet()
+                .removeIf(entry ->
+                        !isHard(entry.getValue())
+                                && (nodeFixed
+                                        || (zoneFixed
+                                                && entry.getKey().equals(Domain.ZONE.key()))));
+        return byKey;
+    }
+
+    private static boolean isHard(JsonNode constraint) {
+        return constraint.path(WHEN_UNSATISFIABLE).asString("").equals(HARD);
+    }
+
+    private static ObjectNode constraint(
+            Domain domain, int maxSkew, boolean hard, ObjectNode selector) {
+        return AdmissionJson.MAPPER
+                .createObjectNode()
+                .put("maxSkew", maxSkew)
+                .put("topologyKey", domain.key())
+                .put(WHEN_UNSATISFIABLE, hard ? HARD : "ScheduleAnyway")
+                .set("labelSelector", selector);
     }
 
     /**
@@ -125,16 +214,15 @@ final class SpreadConstraints {
                         && isDefinedByLabelAlone(domain, index);
         @Nullable ObjectNode other = byKey.get(domain.key());
         // The first constraint for a key stays, unless a hard one replaces a soft one.
-        if (other != null && (!hard || other.path(WHEN_UNSATISFIABLE).asString("").equals(HARD))) {
+        if (other != null && (!hard || isHard(other))) {
             return;
         }
         ObjectNode constraint =
-                AdmissionJson.MAPPER
-                        .createObjectNode()
-                        .put("maxSkew", spread.mode() == Spread.Mode.Auto ? 1 : spread.max())
-                        .put("topologyKey", domain.key())
-                        .put(WHEN_UNSATISFIABLE, hard ? HARD : "ScheduleAnyway");
-        constraint.set("labelSelector", peerSelector);
+                constraint(
+                        domain,
+                        spread.mode() == Spread.Mode.Auto ? 1 : spread.max(),
+                        hard,
+                        peerSelector);
         // Members count where they are, also on nodes that this pod may not use.
         constraint.put("nodeAffinityPolicy", "Ignore");
         if (hard) {

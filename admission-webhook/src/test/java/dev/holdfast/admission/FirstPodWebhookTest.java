@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.guard.MemberOwners;
 import dev.holdfast.policy.GeneratedState;
+import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Change;
@@ -52,6 +53,7 @@ final class FirstPodWebhookTest extends PodReviews {
                         () -> schedulers,
                         Optional.of(new ApiServer()),
                         (_, owner) -> owner.filter(set -> set.replicas() == 3).isPresent(),
+                        (_, _) -> Optional.of(new LabelSelector(Map.of("app", "db"), List.of())),
                         Reviewed.TIME);
         return Reviewed.of(hook.review(AdmissionJson.MAPPER.writeValueAsBytes(review)), review);
     }
@@ -148,5 +150,17 @@ final class FirstPodWebhookTest extends PodReviews {
 
         assertThat(annotations(pod).has(WellKnown.AWAITS_POLICY)).isEqualTo(waits);
         assertThat(Reviewed.pod(view, pod.again(review)).patch()).isEmpty();
+    }
+
+    @Test
+    void theConstraintsOfAPolicyReplaceTheProvisionalOnes() {
+        ObjectNode review = Reviewed.db0("{}");
+        String path = "/spec/topologySpreadConstraints";
+
+        Reviewed marked = first(enforced(THREE), OWN, review);
+
+        assertThat(marked.at(path)).hasSize(2).allMatch(SpreadConstraints::isProvisional);
+        assertThat(Reviewed.pod(enforced(THREE), marked.again(review)).at(path))
+                .isEqualTo(Reviewed.pod(enforced(THREE), review).at(path));
     }
 }

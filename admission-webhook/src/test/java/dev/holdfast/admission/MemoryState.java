@@ -2,6 +2,7 @@ package dev.holdfast.admission;
 
 import dev.holdfast.eviction.DisruptionBudget;
 import dev.holdfast.eviction.Exemption;
+import dev.holdfast.guard.ControllerEvictions;
 import dev.holdfast.guard.CurrentState;
 import dev.holdfast.guard.CurrentState.CurrentClaim;
 import dev.holdfast.guard.CurrentState.CurrentPod;
@@ -12,9 +13,11 @@ import dev.holdfast.guard.Refusal;
 import dev.holdfast.guard.Restarts;
 import dev.holdfast.guard.ScaleDowns;
 import dev.holdfast.policy.DataPlacementPolicy;
+import dev.holdfast.policy.WellKnown;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.ReportState;
+import dev.holdfast.view.Schedulers;
 import dev.holdfast.view.ViewState;
 import java.io.IOException;
 import java.time.Duration;
@@ -57,7 +60,14 @@ class MemoryState implements CurrentState, MemberOwners {
     }
 
     GuardWebhooks hooks() {
-        return new GuardWebhooks(calls(), guard());
+        return new GuardWebhooks(
+                calls(),
+                guard(),
+                new ControllerEvictions(
+                        _ -> List.of(),
+                        () -> Schedulers.of(WellKnown.SCHEDULER),
+                        true,
+                        InstantSource.system()));
     }
 
     WorkloadWebhooks workloads() {

@@ -65,7 +65,7 @@ final class RequeueHints {
             if (wait == Long.MAX_VALUE) {
                 continue;
             }
-            next = earliest(next, pod.created(), wait, now);
+            next = earliest(next, pod.schedulableSince(), wait, now);
             for (int id = 0; !view.allReady() && id < view.nodeBound(); id++) {
                 @Nullable NodeState node = view.node(id);
                 if (node != null && !node.ready()) {

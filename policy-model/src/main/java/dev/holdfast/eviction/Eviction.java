@@ -2,8 +2,10 @@ package dev.holdfast.eviction;
 
 import dev.holdfast.eviction.GroupEviction.Back;
 import dev.holdfast.fit.NodeFit;
+import dev.holdfast.policy.Domain;
 import dev.holdfast.policy.Role;
 import dev.holdfast.reason.Reason;
+import dev.holdfast.replica.UsableNodes;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
@@ -43,6 +45,21 @@ public final class Eviction {
     /** The same for a drain, in which a member may stay down if its pause is accepted. */
     public static EvictionAnswer ofDrain(ClusterView view, PodState pod, Instant now) {
         return of(view, pod, now, Back.AFTER_EVICTION);
+    }
+
+    /**
+     * Whether a pod could be evicted from its node if an autoscaler first added a node with the
+     * same labels.
+     */
+    public static boolean mayMoveToNewNode(
+            ClusterView view, PodState pod, NodeState node, Instant now) {
+        // No real node has a space in its name.
+        String name = "new " + node.name();
+        Map<String, String> labels = new HashMap<>(node.labels());
+        labels.replaceAll((key, value) ->
+                key.equals(Domain.NODE.key()) || value.equals(node.name()) ? name : value);
+        return !UsableNodes.volumesFixNode(view, pod)
+                && of(view.withNodes(List.of(NodeState.ready(name, labels))), pod, now).allowed();
     }
 
     /**

@@ -39,7 +39,7 @@ public record Exemption(Optional<Instant> until, String reason) {
     }
 
     /** Whether a pod has one that holds. */
-    static boolean holdsFor(PodState pod, Instant now) {
+    public static boolean holdsFor(PodState pod, Instant now) {
         return of(pod.annotations())
                 .filter(exemption -> exemption.fault(now).isEmpty())
                 .isPresent();

@@ -143,8 +143,8 @@ public final class Placement {
     }
 
     private static boolean waitIsOver(ClusterView view, PolicyMembers policy, MemoKey key) {
-        long created = key.pod.created();
-        return (created > 0 && key.second - created > policy.policy().spec().maxWaitSeconds())
+        long since = key.pod.schedulableSince();
+        return (since > 0 && key.second - since > policy.policy().spec().maxWaitSeconds())
                 || NeededMember.skipsWait(view, policy, key.pod);
     }
 

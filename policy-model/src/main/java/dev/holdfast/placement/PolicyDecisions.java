@@ -140,9 +140,10 @@ record PolicyDecisions(
                     new PlacementHold(
                             pod,
                             PlacementHold.Cause.BETTER_PLACE,
-                            wait == Long.MAX_VALUE || pod.created() == 0
+                            wait == Long.MAX_VALUE || pod.schedulableSince() == 0
                                     ? Optional.empty()
-                                    : Optional.of(Instant.ofEpochSecond(pod.created() + wait))));
+                                    : Optional.of(
+                                            Instant.ofEpochSecond(pod.schedulableSince() + wait))));
         }
         return pod.refused() && (policy.bestAvailable() < 0 || !waited())
                 ? Optional.of(new PlacementHold(pod, PlacementHold.Cause.RULE, Optional.empty()))

@@ -266,6 +266,9 @@ public final class WellKnown {
     /** Annotation of a new database's pod: until when it waits for its policy at the latest. */
     public static final String AWAITS_POLICY = "holdfast.dev/awaits-policy-until";
 
+    /** Annotation of a member: when its last scheduling gate was removed, in RFC 3339. */
+    public static final String UNGATED_AT = "holdfast.dev/ungated-at";
+
     /** Annotation beside {@link #AWAITS_POLICY}: the name of the policy that ended the wait. */
     public static final String PLACED_BY = "holdfast.dev/placed-by";
 

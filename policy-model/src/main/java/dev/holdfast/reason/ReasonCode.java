@@ -97,7 +97,9 @@ public enum ReasonCode {
     /** The last copy of some data would be deleted, or a volume would stop. */
     LAST_COPY("HF4009", "the last copy of some data would go"),
     /** No node would take the pod that replaces an evicted one, not even after the drain. */
-    STAYS_PENDING("HF4010", "the pod would stay Pending after the drain");
+    STAYS_PENDING("HF4010", "the pod would stay Pending after the drain"),
+    /** Holdfast would undo an eviction by the descheduler. */
+    WOULD_RETURN("HF4011", "the descheduler would evict the pod again and again");
 
     /** Numbers are below this. */
     public static final int NUMBERS = values().length + 1;

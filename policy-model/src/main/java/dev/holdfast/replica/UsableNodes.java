@@ -5,6 +5,7 @@ import dev.holdfast.policy.Domain;
 import dev.holdfast.quorum.Assume;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.NamedPlaces;
 import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.NodeClasses;
 import dev.holdfast.view.NodeState;
@@ -57,6 +58,20 @@ public final class UsableNodes {
         DataVolume.allOf(view, pod).forEach(data -> affinities.add(data.affinity()));
         affinities.removeIf(NodeAffinity::isEmpty);
         return affinities;
+    }
+
+    /** Whether a volume of a pod can be attached on one node only. */
+    public static boolean volumesFixNode(ClusterView view, PodState pod) {
+        return DataVolume.allOf(view, pod).stream()
+                .anyMatch(data -> data.isOnOneNode() || data.isPinned());
+    }
+
+    /** Whether a volume of a pod can be attached or made in one zone only. */
+    public static boolean volumesFixZone(ClusterView view, PodState pod) {
+        return volumesFixNode(view, pod)
+                || volumeAffinities(view, pod).stream()
+                        .anyMatch(
+                                affinity -> NamedPlaces.of(affinity).isOne(NamedPlaces.Kind.Zones));
     }
 
     /** Whether all volumes of a pod can be attached or made on a node. */

@@ -177,6 +177,16 @@ public record NodeState(
     }
 
     /**
+     * Whether an autoscaler empties this node, and no person. {@code kubectl drain} cordons a node,
+     * and Karpenter does not. cluster-autoscaler may, but soon gives up and removes its taint.
+     */
+    public boolean isDrainedByAutoscaler() {
+        return schedulable
+                ? isChosenByAutoscaler()
+                : taints.stream().anyMatch(taint -> taint.key().equals(Taint.TO_BE_DELETED));
+    }
+
+    /**
      * Whether nobody can tell what runs on it: it sends no sign of life, and was not declared dead.
      */
     public boolean isSilent() {
@@ -250,11 +260,10 @@ public record NodeState(
         /** Kubernetes has had no sign of life of the node for a while. */
         static final String UNREACHABLE = "node.kubernetes.io/unreachable";
 
+        private static final String TO_BE_DELETED = "ToBeDeletedByClusterAutoscaler";
+
         private static final Set<String> CHOSEN =
-                Set.of(
-                        "karpenter.sh/disrupted",
-                        "karpenter.sh/disruption",
-                        "ToBeDeletedByClusterAutoscaler");
+                Set.of("karpenter.sh/disrupted", "karpenter.sh/disruption", TO_BE_DELETED);
 
         /** Keys of nodes that start, drain or vanish: by how they begin, and by how they end. */
         private static final List<String> PASSING =

@@ -1,6 +1,8 @@
 package dev.holdfast.view;
 
 import dev.holdfast.policy.WellKnown;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -8,6 +10,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What rules read of a Pod.
@@ -99,6 +102,24 @@ public record PodState(
     public boolean isParked() {
         // The label alone proves nothing: anybody may put it on a pod that runs.
         return node.isEmpty() && labels.containsKey(WellKnown.PARKED);
+    }
+
+    /**
+     * Returns since when kube-scheduler may place the pod: its creation, or the removal of its last
+     * scheduling gate. Seconds since the epoch; 0 if that is unknown or still to come.
+     */
+    public long schedulableSince() {
+        if (created == 0 || needs.isGated()) {
+            return 0;
+        }
+        @Nullable String ungated = annotations.get(WellKnown.UNGATED_AT);
+        try {
+            return ungated == null
+                    ? created
+                    : Math.max(created, Instant.parse(ungated).getEpochSecond());
+        } catch (DateTimeParseException _) {
+            return created;
+        }
     }
 
     /** The node that it is on, or that is held for it. */

@@ -13,6 +13,7 @@ import java.util.Set;
  * @param asking others that ask Holdfast about pods that request {@link WellKnown#MEMBER}
  * @param state whether {@code own} works
  * @param mismatch present where {@code own} is known not to fit the cluster
+ * @param binPacking whether {@code own} is known to have the profile {@link #BIN_PACKING}
  */
 public record Schedulers(
         String own,
@@ -20,7 +21,14 @@ public record Schedulers(
         Set<String> replaced,
         Set<String> asking,
         State state,
-        Optional<Mismatch> mismatch) {
+        Optional<Mismatch> mismatch,
+        boolean binPacking) {
+    /**
+     * The suffix of the profile of Holdfast's kube-scheduler that prefers full nodes, as {@link
+     * #GKE} does.
+     */
+    public static final String BIN_PACKING = "-bin-packing";
+
     /** What a pod gets that names no scheduler. */
     public static final String DEFAULT = "default-scheduler";
 
@@ -53,7 +61,7 @@ public record Schedulers(
 
     /** Without aliases, and without a known mismatch. */
     public Schedulers(String own, Set<String> replaced, Set<String> asking, State state) {
-        this(own, Set.of(), replaced, asking, state, Optional.empty());
+        this(own, Set.of(), replaced, asking, state, Optional.empty(), false);
     }
 
     public Schedulers {
@@ -78,22 +86,36 @@ public record Schedulers(
 
     /** The same with these aliases. */
     public Schedulers alsoCalled(Set<String> names) {
-        return new Schedulers(own, names, replaced, asking, state, mismatch);
+        return new Schedulers(own, names, replaced, asking, state, mismatch, binPacking);
     }
 
     /** Whether our own kube-scheduler serves this name. */
     public boolean isOwn(String scheduler) {
-        return scheduler.equals(own) || aliases.contains(scheduler);
+        return scheduler.equals(own)
+                || scheduler.equals(own + BIN_PACKING)
+                || aliases.contains(scheduler);
     }
 
     /** The same in another state. */
     public Schedulers in(State now) {
-        return new Schedulers(own, aliases, replaced, asking, now, mismatch);
+        return new Schedulers(own, aliases, replaced, asking, now, mismatch, binPacking);
     }
 
     /** The same with what is known of the versions. */
     public Schedulers with(Optional<Mismatch> found) {
-        return new Schedulers(own, aliases, replaced, asking, state, found);
+        return new Schedulers(own, aliases, replaced, asking, state, found, binPacking);
+    }
+
+    /** Returns these schedulers with or without the profile {@link #BIN_PACKING}. */
+    public Schedulers withBinPacking(boolean present) {
+        return new Schedulers(own, aliases, replaced, asking, state, mismatch, present);
+    }
+
+    /**
+     * Returns the name that a pod gets in place of a name that is {@linkplain #replaces replaced}.
+     */
+    public String replacementFor(String scheduler) {
+        return binPacking && scheduler.equals(GKE) ? own + BIN_PACKING : own;
     }
 
     /** Whether the pod webhook writes {@link #own} in place of this name. */

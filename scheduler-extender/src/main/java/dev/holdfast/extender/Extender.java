@@ -235,13 +235,22 @@ public final class Extender {
     }
 
     /**
-     * The leader wakes a refused pod only in a namespace that it watches. Elsewhere the answer is
-     * an error, after which kube-scheduler tries again by itself.
+     * Answers with an error, because Karpenter buys nodes for a pod that is Unschedulable.
+     * kube-scheduler skips the error of an ignorable extender, so that one refuses all nodes,
+     * provided that the leader watches the namespace and can wake the pod.
      */
-    private static ExtenderAnswer refuseHeldPod(ExtenderArgs args, ClusterView view) {
-        return view.protection(args.pod().namespace()).isPresent()
-                ? FilterAnswer.none(args, ReasonCode.AWAITS_POLICY)
-                : notReady(ReasonCode.AWAITS_POLICY.text(), args);
+    private ExtenderAnswer refuseHeldPod(ExtenderArgs args, ClusterView view) {
+        ReasonCode reason = ReasonCode.AWAITS_POLICY;
+        if (view.protection(args.pod().namespace()).isEmpty()) {
+            return notReady(reason.text(), args);
+        }
+        return failurePolicy == FailurePolicy.Ignore
+                ? FilterAnswer.none(args, reason)
+                : ExtenderAnswer.refusedAll(
+                        FilterAnswer.error(reason.text()),
+                        args.pod().key(),
+                        args.nodes().count(),
+                        reason);
     }
 
     /** Whether the pod may have a policy that this instance has not loaded yet. */

@@ -12,7 +12,6 @@ import java.time.InstantSource;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
@@ -52,10 +51,18 @@ final class HeldPodTest {
                 extender(new ViewState.Ready(view), FailurePolicy.Fail).filter(asked(annotations)));
     }
 
-    @ParameterizedTest
-    @EnumSource(FailurePolicy.class)
-    void aHeldPodIsRefusedEveryNodeWithOneTextAndPreemptsNobody(FailurePolicy failurePolicy) {
-        Extender extender = extender(new ViewState.Ready(PROTECTED), failurePolicy);
+    @Test
+    void aHeldPodGetsAnErrorSoThatItIsNotUnschedulable() {
+        Extender extender = extender(new ViewState.Ready(PROTECTED), FailurePolicy.Fail);
+
+        assertThat(filter(PROTECTED, HELD).get("Error").asString()).isEqualTo(TEXT);
+        assertThat(Fixture.tree(extender.preempt(asked(HELD))).get("NodeNameToMetaVictims"))
+                .isEmpty();
+    }
+
+    @Test
+    void anIgnorableExtenderRefusesAHeldPodEveryNode() {
+        Extender extender = extender(new ViewState.Ready(PROTECTED), FailurePolicy.Ignore);
 
         JsonNode answer = Fixture.tree(extender.filter(asked(HELD)));
 
@@ -68,7 +75,7 @@ final class HeldPodTest {
 
     @Test
     void thePolicyAloneDoesNotEndTheWait() {
-        assertThat(filter(WITH_POLICY, HELD).get("NodeNames")).isEmpty();
+        assertThat(filter(WITH_POLICY, HELD).get("Error").asString()).isEqualTo(TEXT);
         assertThat(filter(WITH_POLICY, LET_GO).get("NodeNames")).hasSize(3);
     }
 
@@ -97,6 +104,6 @@ final class HeldPodTest {
         String more =
                 ", \"a\": \"%1$s\", \"b\": \"%1$s\", \"c\": \"%1$s\"".formatted("x".repeat(4000));
 
-        assertThat(filter(PROTECTED, HELD + more).get("NodeNames")).isEmpty();
+        assertThat(filter(PROTECTED, HELD + more).get("Error").asString()).isEqualTo(TEXT);
     }
 }

@@ -186,6 +186,11 @@ public final class SchedulerConfigCommand implements Callable<Integer> {
         profiles:
         - schedulerName: %4$s
           percentageOfNodesToScore: 100
+        # For pods that asked for GKE's bin packing. They get it if admission.schedulerConfig names this file.
+        - schedulerName: %4$s-bin-packing
+          percentageOfNodesToScore: 100
+          pluginConfig:
+          - {name: NodeResourcesFit, args: {scoringStrategy: {type: MostAllocated}}}
         %5$s\
         """
                 .formatted(

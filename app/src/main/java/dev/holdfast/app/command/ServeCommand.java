@@ -96,6 +96,12 @@ public final class ServeCommand implements Callable<Integer> {
             description = "the Lease of Holdfast's own kube-scheduler")
     private Optional<String> schedulerLease = Optional.empty();
 
+    @Option(
+            names = "--scheduler-config",
+            paramLabel = "FILE",
+            description = "the configuration of Holdfast's own kube-scheduler")
+    private Optional<String> schedulerConfig = Optional.empty();
+
     @Override
     public Integer call() throws CommandFailed {
         return serve(settings(), Service::start);
@@ -165,6 +171,7 @@ public final class ServeCommand implements Callable<Integer> {
         if (settings.get("admission").isPresent()) {
             flags.put("admission.listen.host", host);
             flags.put("admission.schedulerLease", schedulerLease);
+            flags.put("admission.schedulerConfig", schedulerConfig);
         }
         for (Map.Entry<String, Optional<?>> flag : flags.entrySet()) {
             if (flag.getValue().isPresent()) {

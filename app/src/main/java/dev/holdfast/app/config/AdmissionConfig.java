@@ -1,5 +1,7 @@
 package dev.holdfast.app.config;
 
+import dev.holdfast.cluster.object.Field;
+import dev.holdfast.cluster.object.MalformedObjectException;
 import dev.holdfast.extender.FailurePolicy;
 import dev.holdfast.policy.Schema;
 import dev.holdfast.policy.ServiceAccount;
@@ -10,6 +12,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -28,6 +31,9 @@ import java.util.stream.Collectors;
  * @param url how it reaches them instead, where it is not in the cluster's network
  * @param caBundle the authority of the certificate in {@code listen.tls}
  * @param operators service accounts that are operators of all policies
+ * @param refuseDescheduling whether the descheduler is also refused useless evictions of pods under
+ *     {@code Warn} and {@code Preferred}
+ * @param schedulerConfig the KubeSchedulerConfiguration of the scheduler {@code schedulerName}
  */
 public record AdmissionConfig(
         ListenConfig listen,
@@ -40,7 +46,9 @@ public record AdmissionConfig(
         Service service,
         Optional<HookUrl> url,
         Optional<Path> caBundle,
-        @Schema.Size(max = Configuration.UNBOUNDED) List<Operator> operators) {
+        @Schema.Size(max = Configuration.UNBOUNDED) List<Operator> operators,
+        @Schema.Default("false") boolean refuseDescheduling,
+        Optional<Path> schedulerConfig) {
     /** The default name of the Service. Certificates have it also where no webhooks are served. */
     public static final String SERVICE_NAME = "holdfast";
 
@@ -111,6 +119,24 @@ public record AdmissionConfig(
                         DEADLINE,
                         THREADS,
                         WAITING));
+    }
+
+    /**
+     * Reads whether {@link #schedulerConfig} has the profile for bin packing. A pod that named a
+     * missing profile would stay Pending, so a file that cannot be read has none.
+     */
+    public boolean hasBinPackingProfile() {
+        try {
+            return schedulerConfig.isPresent()
+                    && YamlTree.read(schedulerConfig.get()) instanceof Map<?, ?> tree
+                    && Field.root(tree).at("profiles").items().stream()
+                            .anyMatch(profile ->
+                                    profile.at("schedulerName")
+                                            .text()
+                                            .equals(schedulerName + Schedulers.BIN_PACKING));
+        } catch (InvalidConfiguration | MalformedObjectException _) {
+            return false;
+        }
     }
 
     /** The user names by which the API server knows the operators. */

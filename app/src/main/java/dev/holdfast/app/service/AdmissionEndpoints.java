@@ -1,6 +1,7 @@
 package dev.holdfast.app.service;
 
 import dev.holdfast.admission.FirstPodWebhook;
+import dev.holdfast.admission.GateWebhook;
 import dev.holdfast.admission.LocalityWebhook;
 import dev.holdfast.admission.PodWebhook;
 import dev.holdfast.admission.PolicyWebhook;
@@ -97,13 +98,15 @@ final class AdmissionEndpoints {
 
         List<Endpoint> all = new ArrayList<>();
         all.add(pods(views, scheduler));
+        NewPods newPods = new NewPods(Presets.builtIn());
         FirstPodWebhook firstPods =
                 new FirstPodWebhook(
                         views,
                         tree -> pod(WITH_SOFTWARE, tree),
                         scheduler,
                         guarding.map(GuardService::owners),
-                        new NewPods(Presets.builtIn())::mayGetPolicy,
+                        newPods::mayGetPolicy,
+                        newPods::peers,
                         InstantSource.system());
         all.add(endpoint("first-pods", Runs.ON_VIRTUAL_THREAD, firstPods::review));
         all.add(endpoint("restored-pods", Runs.ON_EVENT_LOOP, firstPods::reviewRestored));
@@ -118,6 +121,12 @@ final class AdmissionEndpoints {
                                         (_, _) -> Optional.empty()));
         all.add(endpoint("locality", Runs.ON_VIRTUAL_THREAD, locality::review));
         all.add(endpoint("locality-required", Runs.ON_VIRTUAL_THREAD, locality::reviewRequired));
+        all.add(
+                endpoint(
+                        "ungated-pods",
+                        Runs.ON_EVENT_LOOP,
+                        new GateWebhook(views, AdmissionEndpoints::pod, InstantSource.system())
+                                ::review));
         all.add(endpoint("probe", Runs.ON_EVENT_LOOP, ProbeWebhook::review));
         // The checks try placements, which may take long.
         all.add(endpoint("policies", Runs.ON_VIRTUAL_THREAD, new PolicyWebhook(views)::review));

@@ -16,7 +16,9 @@ import dev.holdfast.controller.ledger.LedgerWatch;
 import dev.holdfast.controller.ledger.Ledgers;
 import dev.holdfast.controller.ledger.RefusedRestarts;
 import dev.holdfast.controller.metrics.RefusedEvictions;
+import dev.holdfast.controller.room.ApiServerPods;
 import dev.holdfast.extender.ExtenderAnswer;
+import dev.holdfast.guard.ControllerEvictions;
 import dev.holdfast.guard.CurrentState;
 import dev.holdfast.guard.Guard;
 import dev.holdfast.guard.MemberOwners;
@@ -95,7 +97,18 @@ final class GuardService implements AutoCloseable {
                         new RefusedEvictions(registry, Clock.systemUTC())::note);
         Consumer<Refusal> refusals = restarts::note;
         GuardCalls calls = new GuardCalls(states, refusals.andThen(events::tell));
-        this.hooks = new GuardWebhooks(calls, guard);
+        this.hooks =
+                new GuardWebhooks(
+                        calls,
+                        guard,
+                        new ControllerEvictions(
+                                new ApiServerPods(client),
+                                source::schedulers,
+                                configuration
+                                        .admission()
+                                        .filter(AdmissionConfig::refuseDescheduling)
+                                        .isPresent(),
+                                InstantSource.system()));
         this.room = source.unbound().map(unbound -> new RoomWebhooks(states, unbound.nodes()));
         this.owners = new ApiServerOwners(impatient);
         this.locality =

@@ -26,7 +26,16 @@ record WatchedSchedulers(Schedulers configured, Optional<SchedulerWatch> watch)
                         .map(lease ->
                                 SchedulerWatch.start(
                                         ClusterClient.impatient(client), namespace, lease));
-        WatchedSchedulers schedulers = new WatchedSchedulers(configuration.schedulers(), watch);
+        WatchedSchedulers schedulers =
+                new WatchedSchedulers(
+                        configuration
+                                .schedulers()
+                                .withBinPacking(
+                                        configuration
+                                                .admission()
+                                                .filter(AdmissionConfig::hasBinPackingProfile)
+                                                .isPresent()),
+                        watch);
         Gauge.builder(
                         "holdfast.scheduler.missing",
                         () -> schedulers.get().state() == Schedulers.State.MISSING ? 1 : 0)

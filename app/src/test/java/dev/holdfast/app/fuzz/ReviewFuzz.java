@@ -9,17 +9,20 @@ import dev.holdfast.admission.WorkloadWebhooks;
 import dev.holdfast.cluster.object.ObjectReader;
 import dev.holdfast.cluster.object.ObservedObject;
 import dev.holdfast.cluster.storage.StorageReader;
+import dev.holdfast.guard.ControllerEvictions;
 import dev.holdfast.guard.CurrentState;
 import dev.holdfast.guard.Guard;
 import dev.holdfast.guard.MemberOwners;
 import dev.holdfast.guard.Restarts;
 import dev.holdfast.guard.ScaleDowns;
+import dev.holdfast.policy.WellKnown;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.Schedulers;
 import dev.holdfast.view.ViewState;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -36,7 +39,15 @@ public final class ReviewFuzz {
     private static final GuardCalls CALLS = new GuardCalls(() -> STATE, _ -> {});
     private static final Guard GUARD =
             new Guard(silentServer(), UnaryOperator.identity(), () -> Cluster.NOW, Runnable::run);
-    private static final GuardWebhooks GUARDED = new GuardWebhooks(CALLS, GUARD);
+    private static final GuardWebhooks GUARDED =
+            new GuardWebhooks(
+                    CALLS,
+                    GUARD,
+                    new ControllerEvictions(
+                            _ -> List.of(),
+                            () -> Schedulers.of(WellKnown.SCHEDULER),
+                            true,
+                            InstantSource.system()));
     private static final WorkloadWebhooks WORKLOADS =
             new WorkloadWebhooks(
                     CALLS,

@@ -4,6 +4,7 @@ import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.policy.document.RecordDocument;
 import dev.holdfast.view.PodNeeds;
+import dev.holdfast.view.Schedulers;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -36,7 +37,11 @@ final class NeedsReader {
                     "secret");
 
     private static final Set<String> SCHEDULERS =
-            Set.of("", "default-scheduler", WellKnown.SCHEDULER);
+            Set.of(
+                    "",
+                    "default-scheduler",
+                    WellKnown.SCHEDULER,
+                    WellKnown.SCHEDULER + Schedulers.BIN_PACKING);
 
     private static final RecordDocument<LabelSelector> SELECTOR =
             RecordDocument.of(LabelSelector.class);

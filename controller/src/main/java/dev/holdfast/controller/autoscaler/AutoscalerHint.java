@@ -1,8 +1,11 @@
 package dev.holdfast.controller.autoscaler;
 
 import dev.holdfast.policy.WellKnown;
+import dev.holdfast.view.PodState;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** An annotation by which a pod asks one autoscaler to leave its node alone. */
 enum AutoscalerHint {
@@ -36,5 +39,20 @@ enum AutoscalerHint {
         return Arrays.stream(values())
                 .filter(mark -> label.equals(BOTH) || label.equals(mark.autoscaler))
                 .toList();
+    }
+
+    /**
+     * Returns whether a pod of the view needs no write to have these hints. The view keeps only
+     * Karpenter's annotation.
+     */
+    static boolean areOn(PodState pod, Set<AutoscalerHint> wanted) {
+        @Nullable String label = pod.labels().get(WellKnown.MARKS);
+        if (label == null || wanted.isEmpty()) {
+            return label == null && wanted.isEmpty();
+        }
+        boolean written = of(label).contains(KARPENTER);
+        return wanted.contains(KARPENTER)
+                ? written || pod.annotations().containsKey(KARPENTER.key)
+                : !written;
     }
 }

@@ -1,7 +1,10 @@
 package dev.holdfast.controller.autoscaler;
 
 import dev.holdfast.controller.Reconciler;
+import dev.holdfast.controller.room.ApiServerPods;
 import dev.holdfast.eviction.Eviction;
+import dev.holdfast.guard.PodsByNode;
+import dev.holdfast.placement.RoomBesideCopies;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PodState;
@@ -12,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -34,9 +38,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes hints on the members of enforced policies that may not go now, and takes Holdfast's hints
- * from all other pods. The hints are a hint: the guard decides about each eviction, with or without
- * them.
+ * Writes hints on the members of enforced policies that may not go now, and on pods that lack
+ * {@link RoomBesideCopies}. It takes Holdfast's hints from all other pods. The hints are a hint:
+ * the guard decides about each eviction, with or without them.
  */
 public final class AutoscalerHints extends Reconciler {
     /** Between two reconciles of one policy or namespace. */
@@ -51,6 +55,12 @@ public final class AutoscalerHints extends Reconciler {
     /** Stands for all namespaces as a key. */
     private static final String EVERYWHERE = "";
 
+    /** After a namespace, the key of its pods that need a copy and have no enforced policy. */
+    private static final String UNGUARDED = "/";
+
+    /** Stretches the time between two checks of room, for each key that needs them. */
+    private static final Duration RECHECK_PER_KEY = Duration.ofMillis(500);
+
     private static final Logger LOG = LoggerFactory.getLogger(AutoscalerHints.class);
 
     /** The pods in the cluster. */
@@ -59,7 +69,7 @@ public final class AutoscalerHints extends Reconciler {
         List<PodState> marked(Optional<String> namespace) throws IOException;
 
         /** Adds or removes the hints; false if the pod of this uid needs no change, or is gone. */
-        boolean mark(PodState pod, boolean wanted) throws IOException;
+        boolean mark(PodState pod, Set<AutoscalerHint> wanted) throws IOException;
     }
 
     /** One pass over all members of a policy, in turns. */
@@ -77,6 +87,7 @@ public final class AutoscalerHints extends Reconciler {
     }
 
     private final Pods pods;
+    private final PodsByNode podsByNode;
     private final boolean enabled;
 
     private final InstantSource clock;
@@ -90,18 +101,23 @@ public final class AutoscalerHints extends Reconciler {
     /** The keys among them with a pod that could not be written. */
     private final Set<String> retried = new HashSet<>();
 
+    /** The keys with a pod whose hints depend on the room of other nodes. */
+    private final Set<String> rechecked = new HashSet<>();
+
     private final Map<String, Integer> counts = new ConcurrentHashMap<>();
     private final LongAdder written = new LongAdder();
     private final LongAdder failed = new LongAdder();
 
     AutoscalerHints(
             Pods pods,
+            PodsByNode podsByNode,
             boolean enabled,
             BooleanSupplier leads,
             LongSupplier nanos,
             InstantSource clock) {
         super("write the hints for autoscalers", GAP, leads, nanos);
         this.pods = pods;
+        this.podsByNode = new RecentLists(podsByNode, nanos);
         this.enabled = enabled;
         this.clock = clock;
     }
@@ -115,7 +131,12 @@ public final class AutoscalerHints extends Reconciler {
     public static AutoscalerHints of(
             KubernetesClient client, boolean enabled, BooleanSupplier leads) {
         return new AutoscalerHints(
-                new HintedPods(client), enabled, leads, System::nanoTime, InstantSource.system());
+                new HintedPods(client),
+                new ApiServerPods(client),
+                enabled,
+                leads,
+                System::nanoTime,
+                InstantSource.system());
     }
 
     /** How many members are marked; none while this instance does not lead. */
@@ -135,9 +156,12 @@ public final class AutoscalerHints extends Reconciler {
 
     @Override
     protected Collection<String> allKeys(ClusterView view) {
-        return Stream.concat(
-                        Stream.of(EVERYWHERE), enabled ? policies(view).stream() : Stream.empty())
-                .toList();
+        List<String> keys = new ArrayList<>(List.of(EVERYWHERE));
+        if (enabled) {
+            keys.addAll(policies(view));
+            view.namespaces().forEach(namespace -> keys.add(namespace + UNGUARDED));
+        }
+        return keys;
     }
 
     @Override
@@ -146,6 +170,7 @@ public final class AutoscalerHints extends Reconciler {
             return List.of();
         }
         Set<String> keys = new LinkedHashSet<>(change.policies());
+        change.namespaces().forEach(namespace -> keys.add(namespace + UNGUARDED));
         // To begin again with each change would never reach the last members.
         keys.stream().map(passes::get).filter(Objects::nonNull).forEach(pass -> pass.again = true);
         ClusterView now = change.now();
@@ -162,7 +187,9 @@ public final class AutoscalerHints extends Reconciler {
     }
 
     private static boolean isWatched(ClusterView view, String namespace) {
-        return !view.policies(namespace).isEmpty() || !view.pending(namespace).isEmpty();
+        return !view.policies(namespace).isEmpty()
+                || !view.pending(namespace).isEmpty()
+                || view.hasPods(namespace);
     }
 
     private static boolean isMarked(PodState pod) {
@@ -170,7 +197,9 @@ public final class AutoscalerHints extends Reconciler {
     }
 
     private boolean mayBeMarked(ClusterView view, PodState pod) {
-        return enabled && !Eviction.enforcing(view, pod).isEmpty();
+        return enabled
+                && (!Eviction.enforcing(view, pod).isEmpty()
+                        || RoomBesideCopies.needsCopy(view, pod));
     }
 
     @Override
@@ -179,6 +208,7 @@ public final class AutoscalerHints extends Reconciler {
         dampings.clear();
         strays.clear();
         retried.clear();
+        rechecked.clear();
         counts.clear();
     }
 
@@ -187,7 +217,7 @@ public final class AutoscalerHints extends Reconciler {
         failed.increment();
     }
 
-    /** A key is that of a policy, or a namespace. */
+    /** A key is that of a policy, or a namespace with or without {@link #UNGUARDED}. */
     @Override
     protected Optional<Duration> reconcile(ClusterView view, String key) throws IOException {
         return key.contains("/") ? turn(view, key) : clean(view, key);
@@ -205,7 +235,7 @@ public final class AutoscalerHints extends Reconciler {
         for (int taken = 0; taken < TURN && !left.isEmpty(); taken++) {
             PodState pod = left.remove();
             @Nullable PodState seen = view.pod(pod.namespace(), pod.name());
-            if ((seen == null || !mayBeMarked(view, seen)) && !write(pod, false)) {
+            if ((seen == null || !mayBeMarked(view, seen)) && !write(pod, Set.of())) {
                 retried.add(namespace);
             }
         }
@@ -217,70 +247,102 @@ public final class AutoscalerHints extends Reconciler {
         return retried.remove(namespace) ? Optional.of(AGAIN) : Optional.empty();
     }
 
-    private Pass begin(PolicyMembers policy, HintDamping damping) {
-        Set<String> members = new TreeSet<>();
-        policy.roles().forEach(role -> role.all().forEach((name, _) -> members.add(name)));
-        damping.retain(members);
-        return new Pass(clock.instant(), members);
+    /** Returns the names of the pods of a key. */
+    private static Set<String> candidates(ClusterView view, String key) {
+        Set<String> names = new TreeSet<>();
+        if (key.endsWith(UNGUARDED)) {
+            view.pods(namespaceOf(key)).stream()
+                    .filter(pod ->
+                            Eviction.enforcing(view, pod).isEmpty()
+                                    && RoomBesideCopies.needsCopy(view, pod))
+                    .forEach(pod -> names.add(pod.name()));
+        } else {
+            view.policy(key)
+                    .filter(PolicyMembers::isEnforced)
+                    .ifPresent(policy ->
+                            policy.roles()
+                                    .forEach(role ->
+                                            role.all().forEach((name, _) -> names.add(name))));
+        }
+        return names;
     }
 
-    private Optional<Duration> turn(ClusterView view, String key) {
-        @Nullable PolicyMembers policy =
-                view.policy(key).filter(PolicyMembers::isEnforced).orElse(null);
-        if (policy == null) {
-            passes.remove(key);
-            dampings.remove(key);
-            counts.remove(key);
-            return Optional.empty();
-        }
+    private static String namespaceOf(String key) {
+        return key.substring(0, key.indexOf('/'));
+    }
+
+    private Optional<Duration> turn(ClusterView view, String key) throws IOException {
         HintDamping damping = dampings.computeIfAbsent(key, _ -> new HintDamping());
-        Pass pass = passes.computeIfAbsent(key, _ -> begin(policy, damping));
-        for (int judged = 0; judged < TURN && !pass.members.isEmpty(); judged++) {
-            @Nullable PodState pod = view.pod(policy.policy().namespace(), pass.members.remove());
-            if (pod == null || policy.rolesOf(pod).isEmpty()) {
-                continue;
+        // After an exception, the retry begins a new pass.
+        @Nullable Pass pass = passes.remove(key);
+        if (pass == null) {
+            Set<String> names = candidates(view, key);
+            rechecked.remove(key);
+            if (names.isEmpty()) {
+                dampings.remove(key);
+                counts.remove(key);
+                return Optional.empty();
             }
-            boolean wanted = isWanted(view, pod, damping);
-            if (wanted != isMarked(pod) && !write(pod, wanted)) {
-                // Without the permission to write, a thousand members would fail one after the
-                // other.
-                if (++pass.failures >= TURN) {
-                    pass.members.clear();
+            damping.retain(names);
+            pass = new Pass(clock.instant(), names);
+        }
+        for (int judged = 0; judged < TURN && !pass.members.isEmpty(); judged++) {
+            @Nullable PodState pod = view.pod(namespaceOf(key), pass.members.remove());
+            if (pod != null && mayBeMarked(view, pod)) {
+                update(view, pod, pass, damping);
+                if (RoomBesideCopies.needsCopy(view, pod)) {
+                    rechecked.add(key);
                 }
-            } else if (wanted) {
-                pass.marked++;
             }
         }
         if (pass.members.isEmpty()) {
-            return end(view, policy, pass, damping);
+            return end(view, key, pass, damping);
         }
+        passes.put(key, pass);
         resume(key);
         return Optional.empty();
     }
 
-    private boolean isWanted(ClusterView view, PodState pod, HintDamping damping) {
+    private void update(ClusterView view, PodState pod, Pass pass, HintDamping damping)
+            throws IOException {
         Instant now = clock.instant();
-        HintNeed standing = HintNeed.of(view, pod, now);
-        if (standing == HintNeed.FREE && isMarked(pod)) {
-            return damping.keeps(pod.name(), now);
+        HintNeed need = HintNeed.of(view, pod, podsByNode, now);
+        if (need != HintNeed.FREE || !isMarked(pod)) {
+            damping.forget(pod.name());
+        } else if (damping.keeps(pod.name(), now)) {
+            pass.marked++;
+            return;
         }
-        damping.forget(pod.name());
-        if (standing == HintNeed.NEEDED && !isMarked(pod)) {
+        Set<AutoscalerHint> wanted = need.hints();
+        if (!wanted.isEmpty() && !isMarked(pod)) {
             damping.marked(now);
         }
-        return standing == HintNeed.NEEDED;
+        if (AutoscalerHint.areOn(pod, wanted) || write(pod, wanted)) {
+            pass.marked += wanted.isEmpty() ? 0 : 1;
+        } else if (++pass.failures >= TURN) {
+            // Without the permission to write, a thousand members would fail one after the other.
+            pass.members.clear();
+        }
     }
 
-    private Optional<Duration> end(
-            ClusterView view, PolicyMembers policy, Pass pass, HintDamping damping) {
-        String key = policy.policy().key();
-        passes.remove(key);
+    private Optional<Duration> end(ClusterView view, String key, Pass pass, HintDamping damping) {
         counts.put(key, pass.marked);
         if (pass.again) {
             enqueue(key);
         }
+        Optional<Instant> recheck =
+                Optional.of(
+                                clock.instant()
+                                        .plus(RecentLists.MAX_AGE)
+                                        .plus(RECHECK_PER_KEY.multipliedBy(rechecked.size())))
+                        .filter(_ -> rechecked.contains(key));
         Optional<Duration> byTime =
-                Stream.of(HintNeed.changesAfter(view, policy, pass.begun), damping.next())
+                Stream.of(
+                                view.policy(key)
+                                        .flatMap(policy ->
+                                                HintNeed.changesAfter(view, policy, pass.begun)),
+                                damping.next(),
+                                recheck)
                         .flatMap(Optional::stream)
                         .min(Comparator.naturalOrder())
                         .map(time -> Duration.between(clock.instant(), time));
@@ -288,7 +350,7 @@ public final class AutoscalerHints extends Reconciler {
     }
 
     /** Whether the pod is as wanted now, or is gone. */
-    private boolean write(PodState pod, boolean wanted) {
+    private boolean write(PodState pod, Set<AutoscalerHint> wanted) {
         if (!leads()) {
             return false;
         }
@@ -297,7 +359,9 @@ public final class AutoscalerHints extends Reconciler {
                 written.increment();
                 LOG.atDebug()
                         .addKeyValue("pod", pod.key())
-                        .log("{} the hints for autoscalers", wanted ? "added" : "removed");
+                        .log(
+                                "{} the hints for autoscalers",
+                                wanted.isEmpty() ? "removed" : "added");
             }
             return true;
         } catch (IOException e) {

@@ -3,41 +3,68 @@ package dev.holdfast.controller.autoscaler;
 import dev.holdfast.controller.report.PolicyReports;
 import dev.holdfast.eviction.Eviction;
 import dev.holdfast.eviction.Exemption;
+import dev.holdfast.guard.PodsByNode;
+import dev.holdfast.placement.RoomBesideCopies;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.RoleMembers;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Whether a member of an enforced policy is to have the hints. */
+/** Which hints a pod is to have, if it has an enforced policy or the locality {@code Required}. */
 enum HintNeed {
     /** It may not go now, or nobody knows. */
     NEEDED,
+    /**
+     * It may go once there is a new node. Karpenter starts that node before it evicts, but never
+     * for a marked pod.
+     */
+    UNTIL_NEW_NODE,
     /** It may go. */
     FREE,
     /** A mark would only be in the way: it is down, a person let it go, or its drain has begun. */
     RELEASED;
 
-    static HintNeed of(ClusterView view, PodState pod, Instant now) {
+    Set<AutoscalerHint> hints() {
+        return switch (this) {
+            case NEEDED -> EnumSet.allOf(AutoscalerHint.class);
+            case UNTIL_NEW_NODE -> Set.of(AutoscalerHint.CLUSTER_AUTOSCALER);
+            case FREE, RELEASED -> Set.of();
+        };
+    }
+
+    static HintNeed of(ClusterView view, PodState pod, PodsByNode pods, Instant now)
+            throws IOException {
         @Nullable NodeState node = pod.node().map(view::node).orElse(null);
+        boolean guarded = !Eviction.enforcing(view, pod).isEmpty();
         // Karpenter does not try to evict a marked pod, and waits for it. So on a node that it has
         // chosen, the guard alone decides, and says why.
         if (!pod.ready()
                 || pod.terminating()
                 || node == null
                 || !node.ready()
-                || node.isChosenByAutoscaler()
+                || (guarded && node.isChosenByAutoscaler())
                 || exemptUntil(pod, now).isPresent()) {
             return RELEASED;
         }
-        return Eviction.of(view, pod, now).allowed() ? FREE : NEEDED;
+        @Nullable RoomBesideCopies room = RoomBesideCopies.of(view, pod).orElse(null);
+        if (room != null && room.objection(pods.onEach(room.nodesToList())).isPresent()) {
+            return NEEDED;
+        }
+        if (!guarded || Eviction.of(view, pod, now).allowed()) {
+            return FREE;
+        }
+        return Eviction.mayMoveToNewNode(view, pod, node, now) ? UNTIL_NEW_NODE : NEEDED;
     }
 
     private static Optional<Instant> exemptUntil(PodState pod, Instant now) {

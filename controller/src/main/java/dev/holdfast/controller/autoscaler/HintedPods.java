@@ -12,13 +12,14 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -56,9 +57,7 @@ final class HintedPods implements AutoscalerHints.Pods {
     }
 
     @Override
-    public boolean mark(PodState pod, boolean wanted) throws IOException {
-        Function<ObjectMeta, Optional<ObjectMeta>> change =
-                wanted ? HintedPods::adding : HintedPods::removing;
+    public boolean mark(PodState pod, Set<AutoscalerHint> wanted) throws IOException {
         try {
             @Nullable String read =
                     client.raw(
@@ -68,7 +67,7 @@ final class HintedPods implements AutoscalerHints.Pods {
                             .map(json -> JSON.readTree(json).path("metadata"))
                             .map(metadata -> JSON.treeToValue(metadata, ObjectMeta.class))
                             .filter(has -> has.getUid().equals(pod.uid()))
-                            .flatMap(change);
+                            .flatMap(has -> change(has, wanted));
             return patch.isPresent() && apply(pod, patch.get());
         } catch (KubernetesClientException e) {
             throw new IOException(e.getMessage(), e);
@@ -87,33 +86,31 @@ final class HintedPods implements AutoscalerHints.Pods {
         };
     }
 
-    /** The patch that adds the hints which a pod has no value for; empty if it is marked. */
-    static Optional<ObjectMeta> adding(ObjectMeta has) {
-        if (has.getLabels().containsKey(WellKnown.MARKS)) {
-            return Optional.empty();
-        }
-        List<AutoscalerHint> lacking =
-                Arrays.stream(AutoscalerHint.values())
-                        .filter(mark -> !has.getAnnotations().containsKey(mark.key))
-                        .toList();
+    /**
+     * Returns the patch after which a pod has just these hints of Holdfast, or empty if it needs
+     * none. A value that somebody else wrote stays.
+     */
+    static Optional<ObjectMeta> change(ObjectMeta has, Set<AutoscalerHint> wanted) {
+        @Nullable String before = has.getLabels().get(WellKnown.MARKS);
+        List<AutoscalerHint> written =
+                new ArrayList<>(AutoscalerHint.of(Objects.requireNonNullElse(before, "")));
         Map<String, String> annotations = new HashMap<>();
-        lacking.forEach(mark -> annotations.put(mark.key, mark.value));
-        return Optional.of(patch(has, AutoscalerHint.label(lacking), annotations));
-    }
-
-    /** The patch that removes the hints which are still Holdfast's; empty if it is not marked. */
-    static Optional<ObjectMeta> removing(ObjectMeta has) {
-        @Nullable String label = has.getLabels().get(WellKnown.MARKS);
-        if (label == null) {
-            return Optional.empty();
-        }
-        Map<String, String> annotations = new HashMap<>();
-        for (AutoscalerHint mark : AutoscalerHint.of(label)) {
-            if (mark.value.equals(has.getAnnotations().get(mark.key)) && !isClaimed(has, mark)) {
-                annotations.put(mark.key, null);
+        for (AutoscalerHint hint : AutoscalerHint.values()) {
+            if (wanted.contains(hint)) {
+                if (!written.contains(hint) && !has.getAnnotations().containsKey(hint.key)) {
+                    written.add(hint);
+                    annotations.put(hint.key, hint.value);
+                }
+            } else if (written.remove(hint)
+                    && hint.value.equals(has.getAnnotations().get(hint.key))
+                    && !isClaimed(has, hint)) {
+                annotations.put(hint.key, null);
             }
         }
-        return Optional.of(patch(has, null, annotations));
+        @Nullable String label = wanted.isEmpty() ? null : AutoscalerHint.label(written);
+        return Objects.equals(label, before)
+                ? Optional.empty()
+                : Optional.of(patch(has, label, annotations));
     }
 
     /** Whether somebody else wrote the same value. Whoever owns the label wrote as Holdfast. */

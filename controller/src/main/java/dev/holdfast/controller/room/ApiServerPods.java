@@ -4,6 +4,7 @@ import dev.holdfast.cluster.live.Kinds;
 import dev.holdfast.cluster.object.ObjectReader;
 import dev.holdfast.cluster.object.OccupantReader;
 import dev.holdfast.fit.Occupant;
+import dev.holdfast.guard.PodsByNode;
 import dev.holdfast.guard.room.SharedNodes;
 import dev.holdfast.kube.ApiErrors;
 import dev.holdfast.kube.ClusterClient;
@@ -19,14 +20,14 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /** Reads pods, a few requests at a time, so that the guard's requests do not wait behind them. */
-final class ApiServerPods implements SharedNodes.Pods {
+public final class ApiServerPods implements SharedNodes.Pods, PodsByNode {
     private static final int AT_ONCE = 8;
     private static final Duration TURN = Duration.ofSeconds(1);
 
     private final KubernetesClient client;
     private final Semaphore requests = new Semaphore(AT_ONCE, true);
 
-    ApiServerPods(KubernetesClient client) {
+    public ApiServerPods(KubernetesClient client) {
         this.client = ClusterClient.impatient(client);
     }
 
@@ -41,6 +42,11 @@ final class ApiServerPods implements SharedNodes.Pods {
                 "",
                 "spec.nodeName=" + node + ",status.phase!=Succeeded,status.phase!=Failed",
                 cached);
+    }
+
+    @Override
+    public List<Occupant> on(String node) throws IOException {
+        return on(node, true);
     }
 
     private List<Occupant> list(String namespace, String fields, boolean cached)

@@ -4,9 +4,11 @@ import static dev.holdfast.controller.webhook.Cel.condition;
 
 import dev.holdfast.cluster.storage.StorageProfile;
 import dev.holdfast.eviction.EvictionCaller;
+import dev.holdfast.placement.Descheduling;
 import dev.holdfast.policy.DataPlacementPolicy;
 import dev.holdfast.policy.ServiceAccount;
 import dev.holdfast.policy.WellKnown;
+import io.fabric8.kubernetes.api.model.LabelSelectorBuilder;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.MatchCondition;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhook;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhookBuilder;
@@ -69,7 +71,32 @@ record DisruptionEntries(WebhookEntries entries) {
                             .withNamespaceSelector(WebhookSelectors.namespaces(warned))
                             .build());
         }
+        entries.settings()
+                .locality()
+                .ifPresent(locality ->
+                        all.add(byDescheduler(List.of(enforced, warned, locality.never()))));
         return all;
+    }
+
+    /** For pods with locality and without a policy. It fails open, and no drain waits for it. */
+    private ValidatingWebhook byDescheduler(List<Set<String>> leftOut) {
+        Set<String> namespaces = new TreeSet<>(entries.settings().unprepared());
+        leftOut.forEach(namespaces::addAll);
+        return evictions("evictions-by-descheduler")
+                .withTimeoutSeconds(FirstPodEntries.TIMEOUT_SECONDS)
+                .withNamespaceSelector(
+                        new LabelSelectorBuilder()
+                                .withMatchExpressions(WebhookSelectors.otherNamespaces(namespaces))
+                                .build())
+                .withMatchConditions(
+                        condition(
+                                "by-the-descheduler",
+                                "%s && object.metadata.annotations[%s] == %s"
+                                        .formatted(
+                                                Cel.annotated("object", Descheduling.REQUESTED_BY),
+                                                Cel.text(Descheduling.REQUESTED_BY),
+                                                Cel.text(Descheduling.DESCHEDULER))))
+                .build();
     }
 
     private ValidatingWebhook enforcing(ValidatingWebhookBuilder entry, Set<String> namespaces) {

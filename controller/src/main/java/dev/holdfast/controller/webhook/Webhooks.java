@@ -38,6 +38,9 @@ final class Webhooks {
     List<ConfigurationPart> mutating(String scheduler) {
         List<MutatingWebhook> first =
                 new ArrayList<>(new PlacementEntries(entries, scheduler).of(policies));
+        if (!policies.enforcedNamespaces().isEmpty()) {
+            first.add(forUngatedPods());
+        }
         first.add(forProbe());
         // Before the entries of policies, whose webhook takes the mark away again.
         entries.settings()
@@ -59,6 +62,21 @@ final class Webhooks {
                         pods::of);
         parts.getFirst().policies().addAll(shared.policies());
         return parts;
+    }
+
+    /** For the update that removes a pod's last scheduling gate. It fails open. */
+    private MutatingWebhook forUngatedPods() {
+        return entries.mutating(
+                        "ungated-pods",
+                        "ungated-pods",
+                        WebhookEntries.rule("", "v1", "pods", "UPDATE"))
+                .withTimeoutSeconds(FirstPodEntries.TIMEOUT_SECONDS)
+                .withNamespaceSelector(WebhookSelectors.namespaces(policies.enforcedNamespaces()))
+                .withMatchConditions(
+                        Cel.condition(
+                                "loses-its-last-gate",
+                                "has(oldObject.spec.schedulingGates) && !has(object.spec.schedulingGates)"))
+                .build();
     }
 
     /** For {@link WebhookProbe}. It fails closed, so that the API server tells what went wrong. */

@@ -45,7 +45,8 @@ final class AutoscalerHintsTest implements AutoscalerHints.Pods {
     }
 
     private AutoscalerHints leader(boolean enabled) {
-        return new AutoscalerHints(this, enabled, () -> true, () -> nanos, this::now);
+        return new AutoscalerHints(
+                this, _ -> List.of(), enabled, () -> true, () -> nanos, this::now);
     }
 
     private Instant now() {
@@ -58,7 +59,8 @@ final class AutoscalerHintsTest implements AutoscalerHints.Pods {
     }
 
     @Override
-    public boolean mark(PodState pod, boolean wanted) throws IOException {
+    public boolean mark(PodState pod, Set<AutoscalerHint> hints) throws IOException {
+        boolean wanted = !hints.isEmpty();
         calls++;
         nanos += Duration.ofMillis(5).toNanos();
         if (forbidden) {

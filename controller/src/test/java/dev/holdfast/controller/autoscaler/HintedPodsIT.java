@@ -13,6 +13,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
@@ -55,8 +56,8 @@ final class HintedPodsIT {
                                 .build())) {
             HintedPods pods = new HintedPods(client);
 
-            assertThat(pods.mark(Scene.member("gone", Optional.empty()), false)).isFalse();
-            assertThat(pods.mark(Scene.member("db-0", Optional.empty()), false)).isTrue();
+            assertThat(pods.mark(Scene.member("gone", Optional.empty()), Set.of())).isFalse();
+            assertThat(pods.mark(Scene.member("db-0", Optional.empty()), Set.of())).isTrue();
         } finally {
             server.stop(0);
         }

@@ -10,6 +10,8 @@ import io.fabric8.kubernetes.api.model.ManagedFieldsEntryBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Holdfast changes no annotation of somebody else. */
@@ -25,7 +27,7 @@ final class HintedPodsTest {
     }
 
     private static Map<String, String> removed(ObjectMetaBuilder pod) {
-        ObjectMeta patch = HintedPods.removing(pod.build()).orElseThrow();
+        ObjectMeta patch = removing(pod.build()).orElseThrow();
         assertThat(patch.getLabels()).containsExactly(entry(WellKnown.MARKS, null));
         return patch.getAnnotations();
     }
@@ -43,8 +45,7 @@ final class HintedPodsTest {
     @Test
     void onePatchWritesBothMarksAndSaysSo() {
         ObjectMeta patch =
-                HintedPods.adding(new ObjectMetaBuilder().withResourceVersion("7").build())
-                        .orElseThrow();
+                adding(new ObjectMetaBuilder().withResourceVersion("7").build()).orElseThrow();
         assertThat(patch.getAnnotations())
                 .isEqualTo(Map.of(KARPENTER, "true", AUTOSCALER, "false"));
         assertThat(patch.getLabels()).isEqualTo(Map.of(WellKnown.MARKS, "both"));
@@ -54,10 +55,7 @@ final class HintedPodsTest {
     @Test
     void aValueThatWasThereIsNeitherWrittenNorRemoved() {
         ObjectMeta patch =
-                HintedPods.adding(
-                                new ObjectMetaBuilder()
-                                        .addToAnnotations(KARPENTER, "false")
-                                        .build())
+                adding(new ObjectMetaBuilder().addToAnnotations(KARPENTER, "false").build())
                         .orElseThrow();
         assertThat(patch.getAnnotations()).containsOnlyKeys(AUTOSCALER);
         assertThat(patch.getLabels()).containsValue("cluster-autoscaler");
@@ -79,7 +77,30 @@ final class HintedPodsTest {
 
     @Test
     void aStaleViewCausesNoWrite() {
-        assertThat(HintedPods.adding(marked("both", "true").build())).isEmpty();
-        assertThat(HintedPods.removing(new ObjectMeta())).isEmpty();
+        assertThat(adding(marked("both", "true").build())).isEmpty();
+        assertThat(removing(new ObjectMeta())).isEmpty();
+    }
+
+    @Test
+    void karpentersHintComesAndGoesAlone() {
+        ObjectMeta fewer =
+                HintedPods.change(marked("both", "true").build(), HintNeed.UNTIL_NEW_NODE.hints())
+                        .orElseThrow();
+        ObjectMeta more =
+                adding(marked("cluster-autoscaler", "").removeFromAnnotations(KARPENTER).build())
+                        .orElseThrow();
+
+        assertThat(fewer.getAnnotations()).containsExactly(entry(KARPENTER, null));
+        assertThat(fewer.getLabels()).containsValue("cluster-autoscaler");
+        assertThat(more.getAnnotations()).containsExactly(entry(KARPENTER, "true"));
+        assertThat(more.getLabels()).containsValue("both");
+    }
+
+    private static Optional<ObjectMeta> adding(ObjectMeta pod) {
+        return HintedPods.change(pod, HintNeed.NEEDED.hints());
+    }
+
+    private static Optional<ObjectMeta> removing(ObjectMeta pod) {
+        return HintedPods.change(pod, Set.of());
     }
 }

@@ -68,8 +68,7 @@ public final class NewPods {
                             .flatMap(NewPods::initializers)
                             .anyMatch(selector -> selector.matches(pod.labels()));
         }
-        ClusterView view =
-                ClusterView.of(owner.<Change>map(Change.StatefulSetPut::new).stream().toList());
+        ClusterView view = viewWith(owner);
         Optional<String> said = Workload.annotation(view, PresetResources.NONE, pod);
         if (said.isPresent()) {
             return WITH_POLICY.contains(said.get().strip().toLowerCase(Locale.ROOT));
@@ -79,6 +78,29 @@ public final class NewPods {
         return (!stateless || Workload.hasDisk(pod))
                 && Recognition.of(view, List.of(pod), presets, PresetResources.NONE).stream()
                         .anyMatch(database -> !database.preset().roles().isEmpty());
+    }
+
+    /**
+     * Selects the pods that probably hold the same data as a pod that {@link #mayGetPolicy}: those
+     * of its StatefulSet, or else those of its database.
+     */
+    public Optional<LabelSelector> peers(PodState pod, Optional<StatefulSetState> owner) {
+        if (owner.isPresent() && owner.get().replicas() > 1) {
+            Map<String, String> labels = new HashMap<>(owner.get().template().labels());
+            labels.entrySet().retainAll(pod.labels().entrySet());
+            return labels.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(new LabelSelector(labels, List.of()));
+        }
+        return Recognition.of(viewWith(owner), List.of(pod), presets, PresetResources.NONE).stream()
+                .findFirst()
+                .map(database ->
+                        PolicyTree.decodedSelector(
+                                PolicyTree.selector(database.preset(), database.labels())));
+    }
+
+    private static ClusterView viewWith(Optional<StatefulSetState> owner) {
+        return ClusterView.of(owner.<Change>map(Change.StatefulSetPut::new).stream().toList());
     }
 
     /** One of these fits each member that has neither a StatefulSet nor the annotation. */
