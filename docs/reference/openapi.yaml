@@ -570,6 +570,20 @@ components:
                     description: "`planned`: its pods get nodes. `used`: it changes the cluster. `unrelated`: it is of no concern to placement. `unplanned`: it makes or limits pods, and is left out."
                     type: string
                     maxLength: 2048
+            pods:
+              description: "With `apply`: whether all pods get a node. Only with `?fields=all`."
+              type: string
+              enum:
+              - "yes"
+              - "no"
+              - unknown
+            data:
+              description: "With `apply`: whether the data survives; nothing where no data is judged. Unlike `verdict`, it also counts the volumes of Deployments without a policy. Only with `?fields=all`."
+              type: string
+              enum:
+              - "yes"
+              - "no"
+              - unknown
     DrainCheck:
       type: object
       required:

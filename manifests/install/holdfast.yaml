@@ -214,6 +214,13 @@ rules:
 - apiGroups: [policy]
   resources: [poddisruptionbudgets]
   verbs: [list]
+# For the dry run: whether the API server would change or refuse new pods.
+- apiGroups: [""]
+  resources: [limitranges, resourcequotas]
+  verbs: [list]
+- apiGroups: [scheduling.k8s.io]
+  resources: [priorityclasses]
+  verbs: [list]
 # Whether a database is being stopped or deleted: then its members may go.
 - apiGroups: [cassandra.datastax.com]
   resources: [cassandradatacenters]
@@ -496,7 +503,7 @@ spec:
         app.kubernetes.io/component: server
       annotations:
         # Both programs read their configuration once.
-        checksum/configuration: "e6184901cdf1679a"
+        checksum/configuration: "2bfe340813fe2535"
     spec:
       # Never by the scheduler that runs in this pod.
       schedulerName: default-scheduler

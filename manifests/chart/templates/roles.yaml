@@ -64,6 +64,13 @@ rules:
 - apiGroups: [policy]
   resources: [poddisruptionbudgets]
   verbs: [list]
+# For the dry run: whether the API server would change or refuse new pods.
+- apiGroups: [""]
+  resources: [limitranges, resourcequotas]
+  verbs: [list]
+- apiGroups: [scheduling.k8s.io]
+  resources: [priorityclasses]
+  verbs: [list]
 # Whether a database is being stopped or deleted: then its members may go.
 - apiGroups: [cassandra.datastax.com]
   resources: [cassandradatacenters]

@@ -22,4 +22,9 @@ public record Run(int exitCode, String out, String err) {
         int exitCode = line.execute(arguments);
         return new Run(exitCode, out.toString(), err.toString());
     }
+
+    /** Returns the output of a plan without the two questions before its verdict. */
+    public String fromVerdict() {
+        return out.replaceFirst("^Do all pods get a node.*\nDoes the data survive.*\n", "");
+    }
 }

@@ -52,10 +52,6 @@ public final class AppliedObjects implements ObjectSink {
                     "MutatingWebhookConfiguration",
                     "ValidatingWebhookConfiguration");
 
-    /** They may change or refuse pods. */
-    private static final Set<String> LIMITING =
-            Set.of("LimitRange", "ResourceQuota", "RuntimeClass", "PriorityClass");
-
     private final ObjectReader reader = new ObjectReader(new StorageReader(List.of()), true);
     private final String namespace;
     private final List<Change> changes = new ArrayList<>();
@@ -98,7 +94,10 @@ public final class AppliedObjects implements ObjectSink {
                             ? UnplannedPods.guess(named, placed)
                             : Optional.ofNullable(workloads.get(named))
                                     .map(WorkloadManifest::example);
-            if (use == Use.unrelated && (pod.isPresent() || LIMITING.contains(id.kind()))) {
+            if (use == Use.unrelated
+                    && (pod.isPresent()
+                            || id.kind().equals("RuntimeClass")
+                            || UnplannedPods.isBackup(id))) {
                 use = Use.unplanned;
                 objects.add(placed);
             }

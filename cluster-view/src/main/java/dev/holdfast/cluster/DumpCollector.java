@@ -111,7 +111,8 @@ final class DumpCollector implements ObjectSink {
                     lists.see(pod);
                 }
                 Map<String, Object> copy =
-                        copies.map(it -> it.of(traced, fact.get())).orElse(Map.of());
+                        copies.map(it -> it.of(traced, fact.get(), more.isPresent()))
+                                .orElse(Map.of());
                 seen.add(
                         new ObjectVersions.Seen(
                                 id, fact.get(), ObjectVersions.of(object), file, line, copy));

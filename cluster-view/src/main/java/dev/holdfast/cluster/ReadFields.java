@@ -40,10 +40,14 @@ final class ReadFields {
         this.profiles = profiles;
     }
 
-    /** The fields that the readers used; empty if it says nothing. */
-    Map<String, Object> of(TracedTree object, ObservedObject fact) {
+    /**
+     * The fields that the readers used; empty if it says nothing.
+     *
+     * @param listed whether it also has a fact that only commands read
+     */
+    Map<String, Object> of(TracedTree object, ObservedObject fact, boolean listed) {
         switch (fact) {
-            case ObservedObject.OfStorage(var facts) when facts.isEmpty() -> {
+            case ObservedObject.OfStorage(var facts) when facts.isEmpty() && !listed -> {
                 return Map.of();
             }
             case ObservedObject.OfReport _ ->

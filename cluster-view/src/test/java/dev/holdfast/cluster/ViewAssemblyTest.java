@@ -20,6 +20,7 @@ import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodNeeds;
+import dev.holdfast.view.PodResources;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.SchedulingConstraints;
 import dev.holdfast.view.StatefulSetState;
@@ -175,17 +176,23 @@ class ViewAssemblyTest {
                         PodState.pending("db", "db-1")
                                 .with(pod -> {
                                     pod.needs =
-                                            new PodNeeds(
-                                                    Map.of(
-                                                            "cpu",
-                                                            500L,
-                                                            "memory",
-                                                            1000L << 30,
-                                                            "pods",
-                                                            1000L),
-                                                    List.of(),
-                                                    List.of(),
-                                                    false);
+                                            PodNeeds.NONE.with(
+                                                    new PodResources(
+                                                            List.of(
+                                                                    new PodResources.Amounts(
+                                                                            PodResources.Runs
+                                                                                    .ALWAYS,
+                                                                            Map.of(
+                                                                                    "cpu",
+                                                                                    500L,
+                                                                                    "memory",
+                                                                                    1000L << 30),
+                                                                            Map.of(
+                                                                                    "memory",
+                                                                                    1000L << 30))),
+                                                            PodResources.NONE.podLevel(),
+                                                            Map.of(),
+                                                            ""));
                                     pod.uid = "u1";
                                     pod.labels = Map.of("app", "db");
                                     pod.owner =

@@ -3,7 +3,7 @@ package dev.holdfast.dryrun;
 import dev.holdfast.dryrun.Unanswerable.Cause;
 import dev.holdfast.dryrun.advice.Advice;
 import dev.holdfast.dryrun.advice.LocalityAdvice;
-import dev.holdfast.dryrun.advice.SearchDeadline;
+import dev.holdfast.dryrun.advice.SearchBudget;
 import dev.holdfast.dryrun.drain.DrainCheck;
 import dev.holdfast.dryrun.drain.DrainTable;
 import dev.holdfast.dryrun.lint.Lint;
@@ -36,11 +36,9 @@ import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.Schedulers;
 import dev.holdfast.view.Unread;
-import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -50,22 +48,22 @@ import org.jspecify.annotations.Nullable;
  * concurrent use.
  */
 public final class Questions {
-    /** The time for changes that are tried to make failing goals hold. */
-    private static final Duration FOR_ADVICE = Duration.ofSeconds(2);
 
     private final Situation situation;
-    private final LongSupplier clock;
+    private final long adviceSteps;
 
     private @Nullable Databases databases;
     private final Map<Evidence, Questions> stricter = new EnumMap<>(Evidence.class);
 
-    /**
-     * @param clock nanoseconds from any origin, as {@link System#nanoTime}; it limits the search
-     *     for advice only
-     */
-    public Questions(Situation situation, LongSupplier clock) {
+    /** */
+    public Questions(Situation situation) {
+        this(situation, SearchBudget.stepsFor(situation.view()));
+    }
+
+    /** Creates questions whose answers each try at most so many changes for their advice. */
+    public Questions(Situation situation, long adviceSteps) {
+        this.adviceSteps = adviceSteps;
         this.situation = situation;
-        this.clock = clock;
     }
 
     /**
@@ -73,8 +71,8 @@ public final class Questions {
      *
      * @param databases what {@link Situation#databases} gives for its view
      */
-    public static Questions knowing(Situation situation, Databases databases, LongSupplier clock) {
-        Questions questions = new Questions(situation, clock);
+    public static Questions knowing(Situation situation, Databases databases) {
+        Questions questions = new Questions(situation);
         questions.databases = databases;
         return questions;
     }
@@ -86,7 +84,7 @@ public final class Questions {
 
     /** The same questions about another state of the same source. */
     public Questions about(Situation other) {
-        return new Questions(other, clock);
+        return new Questions(other, adviceSteps);
     }
 
     /**
@@ -94,7 +92,7 @@ public final class Questions {
      * searched again.
      */
     public Questions supposing(List<Change> changes) {
-        return knowing(situation.with(changes), databases().with(changes), clock);
+        return knowing(situation.with(changes), databases().with(changes));
     }
 
     /** The cluster that is asked about. */
@@ -338,8 +336,8 @@ public final class Questions {
         return situation.unreadableAbout(key).isEmpty();
     }
 
-    private SearchDeadline budget() {
-        return SearchDeadline.of(FOR_ADVICE, clock);
+    private SearchBudget budget() {
+        return SearchBudget.of(adviceSteps);
     }
 
     /** What could not be read of a pod's namespace, and of the databases that its own needs. */

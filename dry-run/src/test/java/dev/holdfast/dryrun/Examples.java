@@ -3,7 +3,7 @@ package dev.holdfast.dryrun;
 import static dev.holdfast.testkit.Answers.NOW;
 
 import dev.holdfast.dryrun.advice.Advice;
-import dev.holdfast.dryrun.advice.SearchDeadline;
+import dev.holdfast.dryrun.advice.SearchBudget;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.dryrun.survive.Survive;
 import dev.holdfast.eviction.DisruptionBudgets;
@@ -17,7 +17,6 @@ import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.StatefulSetState;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import tools.jackson.core.type.TypeReference;
@@ -43,7 +42,7 @@ public final class Examples {
                 Databases.without(cluster.view()),
                 DisruptionBudgets.NONE,
                 NOW,
-                SearchDeadline.of(Duration.ofSeconds(1), () -> 0));
+                SearchBudget.of(Long.MAX_VALUE));
     }
 
     /** The fields of an answer, as a program reads them. */
@@ -89,7 +88,6 @@ public final class Examples {
     static Questions about(ProtectedNamespace db) {
         return new Questions(
                 new Situation(
-                        db.cluster.view(), Presets.builtIn(), db.resources, NOW, true, List.of()),
-                () -> 0);
+                        db.cluster.view(), Presets.builtIn(), db.resources, NOW, true, List.of()));
     }
 }

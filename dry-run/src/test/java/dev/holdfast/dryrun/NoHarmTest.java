@@ -249,7 +249,7 @@ final class NoHarmTest {
                                                 Map.of("component", "etcd", "tier", "backend"))));
 
         assertThat(
-                        new Questions(Examples.situation(cluster), () -> 0)
+                        new Questions(Examples.situation(cluster))
                                 .waves(new WaveOptions(nodes, WaveOptions.UNLIMITED, true))
                                 .waves())
                 .hasSize(3);

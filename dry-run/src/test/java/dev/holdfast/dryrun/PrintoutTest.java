@@ -31,8 +31,7 @@ final class PrintoutTest {
                         .db("db-0@a1", "db-1@a2", "db-2@b1");
         return new Questions(
                 new Situation(
-                        cluster.view(), List.of(), PresetResources.NONE, NOW, everyPod, List.of()),
-                () -> 0);
+                        cluster.view(), List.of(), PresetResources.NONE, NOW, everyPod, List.of()));
     }
 
     @Test

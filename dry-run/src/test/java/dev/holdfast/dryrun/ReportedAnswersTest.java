@@ -69,8 +69,7 @@ final class ReportedAnswersTest {
 
     private Questions questions() {
         return new Questions(
-                new Situation(cluster.view(), Presets.builtIn(), resources, NOW, true, List.of()),
-                () -> 0);
+                new Situation(cluster.view(), Presets.builtIn(), resources, NOW, true, List.of()));
     }
 
     private Result survives() throws Unanswerable {

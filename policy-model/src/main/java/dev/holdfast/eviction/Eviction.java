@@ -2,7 +2,6 @@ package dev.holdfast.eviction;
 
 import dev.holdfast.eviction.GroupEviction.Back;
 import dev.holdfast.fit.NodeFit;
-import dev.holdfast.policy.Domain;
 import dev.holdfast.policy.Role;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.replica.UsableNodes;
@@ -55,11 +54,13 @@ public final class Eviction {
             ClusterView view, PodState pod, NodeState node, Instant now) {
         // No real node has a space in its name.
         String name = "new " + node.name();
-        Map<String, String> labels = new HashMap<>(node.labels());
-        labels.replaceAll((key, value) ->
-                key.equals(Domain.NODE.key()) || value.equals(node.name()) ? name : value);
         return !UsableNodes.volumesFixNode(view, pod)
-                && of(view.withNodes(List.of(NodeState.ready(name, labels))), pod, now).allowed();
+                && of(
+                                view.withNodes(
+                                        List.of(NodeState.ready(name, node.labelsFor(name)))),
+                                pod,
+                                now)
+                        .allowed();
     }
 
     /**

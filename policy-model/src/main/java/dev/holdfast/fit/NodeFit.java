@@ -3,10 +3,10 @@ package dev.holdfast.fit;
 import dev.holdfast.fit.Obstacle.Kind;
 import dev.holdfast.replica.UsableNodes;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.ListedFact;
 import dev.holdfast.view.NodeState;
+import dev.holdfast.view.PodResources;
 import dev.holdfast.view.PodState;
-import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -145,11 +145,56 @@ public final class NodeFit {
     }
 
     private Optional<Obstacle> tooLittle(PodState pod, NodeState node) {
-        Map<String, Long> requests = pod.needs().requests();
+        Map<String, Long> requests = requestsOn(pod, node);
         FreeRoom free = neighbours.roomAfterNominated(pod, node);
         return free.lacking(requests)
                 .filter(_ -> isKnown(node))
                 .map(resource -> tooLittle(free, resource, requests.getOrDefault(resource, 0L)));
+    }
+
+    /** kube-scheduler leaves a device that a node does not list to dynamic resource allocation. */
+    private Map<String, Long> requestsOn(PodState pod, NodeState node) {
+        Map<String, Long> requests = pod.needs().requests();
+        if (node.allocatable().keySet().containsAll(requests.keySet())) {
+            return requests;
+        }
+        Map<String, Long> counted = new HashMap<>(requests);
+        counted.keySet()
+                .removeIf(resource ->
+                        !node.allocatable().containsKey(resource) && isDevice(view, pod, resource));
+        return counted;
+    }
+
+    /**
+     * Whether a DeviceClass serves an extended resource, or the pod runs with it on a node that
+     * does not list it.
+     */
+    static boolean isDevice(ClusterView view, PodState pod, String resource) {
+        return resource.contains("/")
+                && (view.listed()
+                                .about(ListedFact.DeviceResource.class, resource)
+                                .findAny()
+                                .isPresent()
+                        || pod.node()
+                                .map(view::node)
+                                .filter(node ->
+                                        pod.ready()
+                                                && isKnown(node)
+                                                && !node.allocatable().containsKey(resource))
+                                .isPresent());
+    }
+
+    /**
+     * Returns a StorageClass whose capacity on a node is enough for each new volume, but not for
+     * their sum. Only a thin pool then takes them all.
+     */
+    public Optional<String> overbooked(PodState pod, NodeState node) {
+        return pod.claims().isEmpty() ? Optional.empty() : of(pod).volumes.overbooked(node);
+    }
+
+    /** Returns the fit for a view with other nodes or storage. It shares the pods with this fit. */
+    public NodeFit withNodesOf(ClusterView changed) {
+        return new NodeFit(changed, neighbours);
     }
 
     private static Obstacle tooLittle(FreeRoom free, String resource, long request) {
@@ -158,22 +203,10 @@ public final class NodeFit {
         return new Obstacle(
                 full ? Kind.Full : Kind.TooSmall,
                 resource,
-                Optional.of(text(resource, request)),
-                Optional.of(text(resource, full ? Math.max(0, free.left(resource)) : all)));
-    }
-
-    /** Formats an amount that is given in thousandths. Bytes are shown in Gi or Mi. */
-    private static String text(String resource, long thousandths) {
-        boolean bytes = resource.matches("memory|ephemeral-storage|hugepages-.*");
-        BigDecimal amount = BigDecimal.valueOf(thousandths).movePointLeft(3);
-        if (!bytes) {
-            return amount.stripTrailingZeros().toPlainString();
-        }
-        boolean large = thousandths >= 1000L << 30;
-        return amount.divide(BigDecimal.valueOf(1L << (large ? 30 : 20)), 1, RoundingMode.HALF_UP)
-                        .stripTrailingZeros()
-                        .toPlainString()
-                + (large ? "Gi" : "Mi");
+                Optional.of(PodResources.text(resource, request)),
+                Optional.of(
+                        PodResources.text(
+                                resource, full ? Math.max(0, free.left(resource)) : all)));
     }
 
     /** Whether a node is Ready, schedulable, and has no taint that the pod does not tolerate. */
@@ -188,7 +221,7 @@ public final class NodeFit {
      */
     public boolean hasRoom(PodState pod, NodeState node) {
         return !isKnown(node)
-                || neighbours.roomFor(pod, node).lacking(pod.needs().requests()).isEmpty();
+                || neighbours.roomFor(pod, node).lacking(requestsOn(pod, node)).isEmpty();
     }
 
     /**

@@ -94,20 +94,18 @@ public record Obstacle(
         return switch (kind) {
             case Parked -> "unpark the pod";
             case Cordoned -> "uncordon " + node;
-            case Full -> "free " + subject + " on " + node + ", or add a node like it";
+            case Full -> "free " + subject + " on " + node;
             case NotReady -> "bring " + node + " back";
-            case PodAntiAffinity ->
-                    "move the pod that is in the way, or add a node that is apart from it";
+            case PodAntiAffinity -> "move the pod that is in the way";
             case TopologySpread ->
                     subject.isEmpty()
-                            ? "give the pod a node in the domain with the fewest pods, or relax its topologySpreadConstraints"
+                            ? "relax its topologySpreadConstraints"
                             : "give the nodes the label %s, or remove that constraint from the pod template"
                                     .formatted(subject);
             case PodAffinity ->
                     "start the pods that its required podAffinity asks for, or relax that";
-            case HostPort -> "free its host ports on " + node + ", or add a node like it";
-            case VolumeLimit ->
-                    "move a pod with a volume away from " + node + ", or add a node like it";
+            case HostPort -> "free its host ports on " + node;
+            case VolumeLimit -> "move a pod with a volume away from " + node;
             case NoFreeVolume ->
                     "add a PersistentVolume of StorageClass " + subject + " on " + node;
             case StorageFull ->
@@ -117,16 +115,13 @@ public record Obstacle(
                             + node
                             + ", or ask for a smaller volume";
             case VolumeUnavailable -> "make the volume of claim " + subject + " available";
-            case TooSmall ->
-                    "ask for less " + subject + ", or add a node that is larger than " + node;
+            case TooSmall -> "ask for less " + subject;
             case Taint -> "remove the taint of " + node + ", or tolerate it in the pod template";
             case NodeAffinity ->
                     "let the nodeSelector or node affinity of the pod template allow " + node;
             case Volume -> "add a node where its volumes are";
             case VolumeInUse ->
-                    "stop "
-                            + subject
-                            + " first; a Deployment does that with strategy: Recreate and one replica";
+                    "run it on the node of " + subject + ", or after that pod has ended";
         };
     }
 }

@@ -42,7 +42,10 @@ final class PodFit {
      */
     private boolean dependsOnOrder() {
         return pod.unschedulable().isEmpty()
-                && !DataVolume.allOf(view, pod).stream().allMatch(DataVolume::unbound)
+                && !DataVolume.allOf(view, pod).stream()
+                        .allMatch(data ->
+                                data.unbound()
+                                        || (data.volume() != null && data.volume().isPlanned()))
                 && view.pendingPods(pod.namespace()).stream()
                         .anyMatch(other ->
                                 !other.name().equals(pod.name())
@@ -106,6 +109,10 @@ final class PodFit {
                         pod.needs().notModelled().stream().filter(what -> !isChecked(what)),
                         affinities.unchecked().stream(),
                         volumes.unchecked(),
+                        pod.needs().requests().keySet().stream()
+                                .filter(resource -> NodeFit.isDevice(view, pod, resource))
+                                .sorted()
+                                .map(resource -> "which nodes have a free device for " + resource),
                         Provisioning.doubts(view, pod))
                 .flatMap(some -> some)
                 .distinct()

@@ -1,11 +1,12 @@
 package dev.holdfast.fit;
 
 import dev.holdfast.replica.DataVolume;
+import dev.holdfast.replica.UsableNodes;
 import dev.holdfast.replica.VolumeInUse;
 import dev.holdfast.view.AccessModes;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
-import dev.holdfast.view.ListedFact;
+import dev.holdfast.view.CsiMigration;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.StorageClassState;
 import java.util.Objects;
@@ -32,9 +33,6 @@ public final class Provisioning {
                             + "|exoscale|hetzner|iscsi|linodebs|mayastor|ovirt|pd|proxmox|rbd)\\b"
                             + "|^csi\\.scaleway");
 
-    /** Longhorn creates a volume even with fewer nodes than replicas, by default. */
-    private static final String LONGHORN = "driver.longhorn.io";
-
     private Provisioning() {}
 
     /** Whether the name of its provisioner says that a class ties each volume to one node. */
@@ -59,9 +57,10 @@ public final class Provisioning {
                                 .stream());
     }
 
-    private static Optional<String> doubt(
+    /** Describes why a class may make no volume for a claim, or returns empty. */
+    public static Optional<String> doubt(
             ClusterView view, ClaimState claim, StorageClassState storageClass) {
-        String driver = storageClass.provisioner();
+        String driver = CsiMigration.driverOf(storageClass.provisioner());
         String whether = "whether StorageClass " + storageClass.name() + " can make ";
         if (claim.access() == AccessModes.MANY_NODES
                 && !claim.request().block()
@@ -70,23 +69,9 @@ public final class Provisioning {
             return Optional.of(
                     whether + "a volume for several nodes, as claim " + claim.name() + " asks");
         }
-        if (storageClass.copies() > view.nodeCount() && !driver.equals(LONGHORN)) {
-            return Optional.of(
-                    whether
-                            + "%d copies, which is more than there are nodes"
-                                    .formatted(storageClass.copies()));
-        }
-        return driver.contains("csi") && isOnNoNode(view, driver)
+        return (driver.contains("csi") || !storageClass.layout().system().isEmpty())
+                        && UsableNodes.isOnNoNode(view, driver)
                 ? Optional.of(whether + "a volume: no node has its driver " + driver)
                 : Optional.empty();
-    }
-
-    private static boolean isOnNoNode(ClusterView view, String driver) {
-        return view.listed().has(ListedFact.VolumeLimits.class)
-                && view.nodes().stream()
-                        .allMatch(node ->
-                                view.listed()
-                                        .about(ListedFact.VolumeLimits.class, node.name())
-                                        .anyMatch(its -> !its.drivers().contains(driver)));
     }
 }

@@ -12,6 +12,7 @@ import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodNeeds;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.StorageClassState;
+import dev.holdfast.view.VolumeState;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -148,10 +149,26 @@ final class VolumeRoom {
     private Optional<Capacity> capacity(NewClaim claim, NodeState node) {
         return facts.about(Capacity.class, claim.storageClass.name())
                 .filter(room ->
-                        room.largest() >= claim.size()
-                                && room.nodes().matches(node.labels())
-                                && room.total() - used.getOrDefault(room, 0L) >= claim.size())
-                .findFirst();
+                        room.largest() >= claim.size() && room.nodes().matches(node.labels()))
+                .max(Comparator.comparingLong(this::left));
+    }
+
+    private long left(Capacity room) {
+        return room.total() - used.getOrDefault(room, 0L);
+    }
+
+    /** kube-scheduler compares each claim alone with the capacity, so the sum is no obstacle. */
+    Optional<String> overbooked(NodeState node) {
+        Map<Capacity, Long> own = new HashMap<>();
+        for (NewClaim claim : unboundClaims) {
+            if (isKnown(claim) && free(claim, node, Set.of()).isEmpty()) {
+                capacity(claim, node).ifPresent(room -> own.merge(room, claim.size(), Long::sum));
+            }
+        }
+        return own.entrySet().stream()
+                .filter(wanted -> wanted.getValue() > left(wanted.getKey()))
+                .map(wanted -> wanted.getKey().storageClass())
+                .min(Comparator.naturalOrder());
     }
 
     Optional<Obstacle> obstacle(NodeState node) {
@@ -244,7 +261,14 @@ final class VolumeRoom {
     /** Returns what is assumed because some kinds of objects were not read, as sentences. */
     List<String> assumed() {
         List<String> assumed = new ArrayList<>();
-        if (claims(pod).filter(claim -> claim.volume().isEmpty()).count()
+        if (claims(pod)
+                        .filter(claim ->
+                                claim.volume().isEmpty()
+                                        || claim.volume()
+                                                .map(view::volume)
+                                                .filter(VolumeState::isPlanned)
+                                                .isPresent())
+                        .count()
                 > unboundClaims.stream().filter(this::isKnown).count()) {
             assumed.add("The storage has room for new volumes on the chosen nodes.");
         }

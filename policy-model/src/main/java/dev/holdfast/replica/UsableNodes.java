@@ -5,6 +5,8 @@ import dev.holdfast.policy.Domain;
 import dev.holdfast.quorum.Assume;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.CsiMigration;
+import dev.holdfast.view.ListedFact;
 import dev.holdfast.view.NamedPlaces;
 import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.NodeClasses;
@@ -94,9 +96,13 @@ public final class UsableNodes {
 
     /** The same for one claim. */
     public static Optional<String> driver(ClusterView view, ClaimState claim) {
-        return claim.volume().isPresent()
-                ? claim.volume().map(view::volume).map(VolumeState::driver)
-                : claim.storageClass().map(view::storageClass).map(StorageClassState::provisioner);
+        Optional<String> named =
+                claim.volume().isPresent()
+                        ? claim.volume().map(view::volume).map(VolumeState::driver)
+                        : claim.storageClass()
+                                .map(view::storageClass)
+                                .map(StorageClassState::provisioner);
+        return named.map(CsiMigration::driverOf);
     }
 
     /** The first of a pod's {@link #drivers} that a node does not have. */
@@ -220,5 +226,15 @@ public final class UsableNodes {
                             }
                             return up.containsValue(false);
                         });
+    }
+
+    /** Whether the CSINodes of all nodes were read, and none lists a driver. */
+    public static boolean isOnNoNode(ClusterView view, String driver) {
+        return view.listed().has(ListedFact.VolumeLimits.class)
+                && view.nodes().stream()
+                        .allMatch(node ->
+                                view.listed()
+                                        .about(ListedFact.VolumeLimits.class, node.name())
+                                        .anyMatch(its -> !its.drivers().contains(driver)));
     }
 }

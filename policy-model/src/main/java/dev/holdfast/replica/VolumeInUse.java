@@ -2,6 +2,7 @@ package dev.holdfast.replica;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.holdfast.reason.ToDo;
 import dev.holdfast.view.AccessModes;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
@@ -15,6 +16,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -188,5 +190,24 @@ public record VolumeInUse(String claim, PodState user, NodeState node, boolean a
     public String text() {
         return "pod %s uses the volume of claim %s on %s"
                 .formatted(user.name(), claim, node.name());
+    }
+
+    /**
+     * Says how a pod gets a volume that another pod uses on another node. Only its own predecessor
+     * is to be stopped for it.
+     */
+    public static ToDo wayOut(PodState pod, String user) {
+        boolean replaces =
+                pod.deployment()
+                        .filter(name -> user.matches(Pattern.quote(name) + "-[^-]+(-[^-]+)?"))
+                        .isPresent();
+        return ToDo.of(
+                replaces
+                        ? "stop "
+                                + user
+                                + " first; a Deployment does that with strategy: Recreate and one replica"
+                        : "run it on the node of "
+                                + user
+                                + ": give it a required podAffinity to that pod");
     }
 }

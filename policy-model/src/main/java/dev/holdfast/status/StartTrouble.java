@@ -33,6 +33,8 @@ public record StartTrouble(Kind kind, PodState pod, String claim, String subject
         LOST_CLAIM,
         DELETED_CLAIM,
         NO_CLASS,
+        NO_DRIVER,
+        NO_DISK,
         UNBOUND,
         LOST_DISK,
         OLD_TEMPLATE,
@@ -140,6 +142,10 @@ public record StartTrouble(Kind kind, PodState pod, String claim, String subject
                                             subject.isEmpty()
                                                     ? "no StorageClass"
                                                     : "there is no StorageClass " + subject);
+                    case NO_DRIVER ->
+                            "%s needs the CSI driver %s, which no node has"
+                                    .formatted(volume, subject);
+                    case NO_DISK -> "Longhorn has found no disk for a replica of " + volume;
                     case LOST_DISK ->
                             "%s is on a node that is gone or fenced%s"
                                     .formatted(volume, subject.isEmpty() ? "" : ": " + subject);
@@ -185,6 +191,10 @@ public record StartTrouble(Kind kind, PodState pod, String claim, String subject
             case NO_CLASS ->
                     ToDo.of(
                             "create a PersistentVolume for the claim, or recreate it with a StorageClass that exists");
+            case NO_DRIVER -> ToDo.of("install the CSI driver " + subject);
+            case NO_DISK ->
+                    ToDo.of(
+                            "read the condition Scheduled of its Longhorn Volume; then add a disk, or recreate the claim with a smaller size");
             case LOST_DISK -> ToDo.of("bring that node back, or restore the data into a new claim");
             case UNBOUND ->
                     ToDo.of(
@@ -194,7 +204,7 @@ public record StartTrouble(Kind kind, PodState pod, String claim, String subject
                     ToDo.of(
                             "delete the pod, so that it is recreated from the new template",
                             Kubectl.delete(pod.namespace(), pod.name()));
-            case IN_USE -> ToDo.of(Obstacle.of(Obstacle.Kind.VolumeInUse, subject).fix(""));
+            case IN_USE -> VolumeInUse.wayOut(pod, subject);
             case NO_STORAGE -> ToDo.of("bring the storage system back on " + subject);
             case ATTACHED_ELSEWHERE, NOT_ATTACHED, UNREADY ->
                     ToDo.of(

@@ -1,10 +1,12 @@
 package dev.holdfast.status;
 
 import dev.holdfast.replica.DataVolume;
+import dev.holdfast.replica.UsableNodes;
 import dev.holdfast.replica.VolumeInUse;
 import dev.holdfast.status.StartTrouble.Kind;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.CsiMigration;
 import dev.holdfast.view.ListedFact;
 import dev.holdfast.view.NamedPlaces;
 import dev.holdfast.view.NodeState;
@@ -69,6 +71,19 @@ final class VolumeTroubles {
                 && !volume.isUnused()
                 && isOffline(listed)) {
             add(Kind.NO_COPY, Wording.names(listed.withData().sorted().toList()));
+        }
+        String driver = CsiMigration.driverOf(volume.driver());
+        if (!driver.equals(volume.driver())
+                && (pod.isPending() || pod.starting())
+                && UsableNodes.isOnNoNode(view, driver)) {
+            add(Kind.NO_DRIVER, driver);
+        }
+        if (data.awaitsCopies()
+                && view.listed()
+                        .about(ListedFact.UnscheduledVolume.class, volume.name())
+                        .findAny()
+                        .isPresent()) {
+            add(Kind.NO_DISK, "");
         }
         if (data.hasLostItsNode(view)) {
             add(Kind.LOST_DISK, String.join(", ", NamedPlaces.of(data.affinity()).values()));

@@ -361,9 +361,26 @@ public final class ClusterView {
         return parts.storageClasses.get(name);
     }
 
-    /** The StorageClasses that claims may get that name none; one at most where all is well. */
+    /**
+     * Returns the StorageClass of a claim that names none: the newest default, as the API server
+     * chooses it. There are several if their ages are unknown.
+     */
     public List<StorageClassState> defaultStorageClasses() {
-        return parts.storageClasses.values().stream().filter(StorageClassState::byDefault).toList();
+        List<StorageClassState> defaults =
+                parts.storageClasses.values().stream()
+                        .filter(StorageClassState::byDefault)
+                        .toList();
+        List<StorageClassState> undated =
+                defaults.stream().filter(each -> each.created() == 0).toList();
+        return undated.isEmpty()
+                ? defaults.stream()
+                        .min(
+                                Comparator.comparingLong(StorageClassState::created)
+                                        .reversed()
+                                        .thenComparing(StorageClassState::name))
+                        .stream()
+                        .toList()
+                : undated;
     }
 
     /** A StatefulSet, or null. */

@@ -63,8 +63,70 @@ public sealed interface ListedFact {
     /** The zones that the label of a PersistentVolume without a node affinity names. */
     record VolumeZones(String volume, List<String> zones) implements ListedFact {}
 
-    /** All labels of a Namespace. */
-    record NamespaceLabels(String name, Map<String, String> labels) implements ListedFact {}
+    /** All labels of a Namespace, and the node selector that its annotations give its pods. */
+    record NamespaceLabels(
+            String name, Map<String, String> labels, Map<String, String> nodeSelector)
+            implements ListedFact {}
+
+    /** A LimitRange, with the defaults that the API server fills in. */
+    record LimitRange(String namespace, String name, List<Limit> limits) implements ListedFact {}
+
+    /**
+     * One item of a LimitRange.
+     *
+     * @param type {@code Container}, {@code Pod} or {@code PersistentVolumeClaim}
+     */
+    record Limit(
+            String type,
+            Map<String, Long> min,
+            Map<String, Long> max,
+            Map<String, Long> defaultLimit,
+            Map<String, Long> defaultRequest,
+            Map<String, Long> maxRatio) {}
+
+    /**
+     * A ResourceQuota.
+     *
+     * @param used from its status; empty for a quota that is still to be applied
+     * @param scopes both {@code scopes} and {@code scopeSelector}, with the scope's name as the key
+     */
+    record Quota(
+            String namespace,
+            String name,
+            Map<String, Long> hard,
+            Map<String, Long> used,
+            List<NodeAffinity.Requirement> scopes)
+            implements ListedFact {}
+
+    /** A PriorityClass. */
+    record PriorityClass(String name, PodNeeds.Priority priority, boolean byDefault)
+            implements ListedFact {}
+
+    /** An extended resource that a DeviceClass serves, so that nodes need not list it. */
+    record DeviceResource(String name) implements ListedFact {}
+
+    /** The tags of a Longhorn node, and its disks that take new replicas. */
+    record ReplicaDisks(String node, List<String> tags, List<ReplicaDisk> disks)
+            implements ListedFact {}
+
+    /**
+     * One disk of a Longhorn node.
+     *
+     * @param size without its reserved part
+     * @param scheduled the sizes of its replicas together
+     */
+    record ReplicaDisk(List<String> tags, long size, long scheduled) {}
+
+    /** A setting of Longhorn that decides about the replicas of a new volume. */
+    record ReplicaSetting(String name, String value) implements ListedFact {
+        public static final String COUNT = "default-replica-count";
+        public static final String OVER_PROVISIONING = "storage-over-provisioning-percentage";
+        public static final String SHARES_ZONES = "replica-zone-soft-anti-affinity";
+        public static final String DEGRADED = "allow-volume-creation-with-degraded-availability";
+    }
+
+    /** A volume for whose replicas Longhorn has found too few disks. */
+    record UnscheduledVolume(String volume) implements ListedFact {}
 
     /**
      * The status of a StatefulSet.

@@ -2,10 +2,8 @@ package dev.holdfast.view;
 
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -16,7 +14,7 @@ public final class ListedFacts {
     static final ListedFacts NONE = new ListedFacts(List.of());
 
     private final List<ListedFact> all;
-    private final Set<Class<?>> kinds = new HashSet<>();
+    private final Map<Class<?>, List<ListedFact>> byKind = new HashMap<>();
     private final Map<Key, List<ListedFact>> byKey = new HashMap<>();
     private final Map<String, List<ListedFact.Attachment>> attachments = new HashMap<>();
 
@@ -25,7 +23,7 @@ public final class ListedFacts {
     private ListedFacts(List<ListedFact> all) {
         this.all = all;
         for (ListedFact fact : all) {
-            kinds.add(fact.getClass());
+            byKind.computeIfAbsent(fact.getClass(), _ -> new ArrayList<>()).add(fact);
             byKey.computeIfAbsent(new Key(fact.getClass(), subject(fact)), _ -> new ArrayList<>(1))
                     .add(fact);
             if (fact instanceof ListedFact.Attachment attachment) {
@@ -46,6 +44,13 @@ public final class ListedFacts {
             case ListedFact.FreeVolume it -> it.storageClass();
             case ListedFact.VolumeZones it -> it.volume();
             case ListedFact.NamespaceLabels it -> it.name();
+            case ListedFact.LimitRange it -> it.namespace();
+            case ListedFact.Quota it -> it.namespace();
+            case ListedFact.PriorityClass it -> it.name();
+            case ListedFact.DeviceResource it -> it.name();
+            case ListedFact.ReplicaDisks it -> it.node();
+            case ListedFact.ReplicaSetting it -> it.name();
+            case ListedFact.UnscheduledVolume it -> it.volume();
             case ListedFact.SetStatus it -> it.key();
             case ListedFact.UnusableClaim it -> it.key();
         };
@@ -57,7 +62,7 @@ public final class ListedFacts {
 
     /** Whether there is any fact of a kind. Without one, its objects may not have been read. */
     public boolean has(Class<? extends ListedFact> kind) {
-        return kinds.contains(kind);
+        return byKind.containsKey(kind);
     }
 
     /**
@@ -68,9 +73,9 @@ public final class ListedFacts {
         return byKey.getOrDefault(new Key(kind, subject), List.of()).stream().map(kind::cast);
     }
 
-    /** All facts of a kind. This looks at every fact. */
+    /** All facts of a kind. */
     public <F extends ListedFact> Stream<F> all(Class<F> kind) {
-        return all.stream().filter(kind::isInstance).map(kind::cast);
+        return byKind.getOrDefault(kind, List.of()).stream().map(kind::cast);
     }
 
     /** The VolumeAttachments of a node. */

@@ -1,8 +1,11 @@
 package dev.holdfast.view;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -128,5 +131,41 @@ public record NodeAffinity(List<Term> terms) {
                 return 0;
             }
         }
+    }
+
+    /** Returns this affinity with further requirements that every node must meet. */
+    public NodeAffinity and(Collection<Requirement> more) {
+        if (more.isEmpty()) {
+            return this;
+        }
+        return new NodeAffinity(
+                (terms.isEmpty() ? Stream.of(new Term(List.of(), List.of())) : terms.stream())
+                        .map(term ->
+                                new Term(
+                                        Stream.concat(term.labels().stream(), more.stream())
+                                                .distinct()
+                                                .toList(),
+                                        term.fields()))
+                        .toList());
+    }
+
+    /** Returns the requirements on labels that all terms have, such as those of a nodeSelector. */
+    public List<Requirement> common() {
+        return terms.stream()
+                .limit(1)
+                .flatMap(term -> term.labels().stream())
+                .filter(label -> terms.stream().allMatch(term -> term.labels().contains(label)))
+                .toList();
+    }
+
+    /** Whether another affinity differs at most in the order of its requirements. */
+    public boolean isEquivalent(NodeAffinity other) {
+        return unordered().equals(other.unordered());
+    }
+
+    private List<List<Set<Requirement>>> unordered() {
+        return terms.stream()
+                .map(term -> List.of(Set.copyOf(term.labels()), Set.copyOf(term.fields())))
+                .toList();
     }
 }

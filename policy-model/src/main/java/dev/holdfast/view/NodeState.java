@@ -1,5 +1,7 @@
 package dev.holdfast.view;
 
+import dev.holdfast.policy.Domain;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -93,6 +95,14 @@ public record NodeState(
     /** Whether it is down only in a question about its loss. */
     public boolean isSupposedLost() {
         return notReadySince == LONG_AGO;
+    }
+
+    /** Returns the labels of another node like this one. */
+    public Map<String, String> labelsFor(String other) {
+        Map<String, String> same = new HashMap<>(labels);
+        same.replaceAll((key, value) ->
+                key.equals(Domain.NODE.key()) || value.equals(name) ? other : value);
+        return same;
     }
 
     /** This node, cordoned. */

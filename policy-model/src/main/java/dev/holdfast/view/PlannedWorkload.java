@@ -1,6 +1,8 @@
 package dev.holdfast.view;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * The pods of a Deployment, a Job or a Pod once its manifest is applied.
@@ -10,6 +12,7 @@ import java.util.List;
  * @param leaving the pods that go. Their claims stay
  * @param surges whether the first new pod must start while all of those still run
  * @param passing whether its pods end by themselves, so that they keep no room
+ * @param daemon for a DaemonSet, its pod for any node. The lists are then empty
  */
 public record PlannedWorkload(
         String namespace,
@@ -18,7 +21,21 @@ public record PlannedWorkload(
         List<ClaimState> claims,
         List<PodState> leaving,
         boolean surges,
-        boolean passing) {
+        boolean passing,
+        Optional<PodState> daemon) {
+    /** Returns this workload with each pod changed. */
+    public PlannedWorkload withPods(UnaryOperator<PodState> change) {
+        return new PlannedWorkload(
+                namespace,
+                name,
+                pods.stream().map(change).toList(),
+                claims,
+                leaving,
+                surges,
+                passing,
+                daemon.map(change));
+    }
+
     /** {@code namespace/name}. */
     public String key() {
         return namespace + "/" + name;

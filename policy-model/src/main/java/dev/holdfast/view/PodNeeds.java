@@ -34,7 +34,8 @@ public record PodNeeds(
         boolean emptyDir,
         Priority priority,
         List<AffinityTerm> affinity,
-        Set<String> hostPorts) {
+        Set<String> hostPorts,
+        PodResources resources) {
     /** Among {@link #notModelled} where a pod has such constraints, read or not. */
     public static final String SPREAD = "its topologySpreadConstraints with DoNotSchedule";
 
@@ -82,7 +83,59 @@ public record PodNeeds(
                 false,
                 new Priority(0, true),
                 List.of(),
-                Set.of());
+                Set.of(),
+                PodResources.NONE);
+    }
+
+    /** Returns these needs with other resources and their requests. */
+    public PodNeeds with(PodResources other) {
+        return new PodNeeds(
+                other.requests(),
+                antiAffinity,
+                notModelled,
+                mayPreempt,
+                spread,
+                storesOnNode,
+                storesInPod,
+                emptyDir,
+                priority,
+                affinity,
+                hostPorts,
+                other);
+    }
+
+    /** Returns these needs with another priority. */
+    public PodNeeds with(Priority other, boolean preempting) {
+        return new PodNeeds(
+                requests,
+                antiAffinity,
+                notModelled,
+                preempting,
+                spread,
+                storesOnNode,
+                storesInPod,
+                emptyDir,
+                other,
+                affinity,
+                hostPorts,
+                resources);
+    }
+
+    /** Returns these needs with other rules about the pods around. */
+    public PodNeeds with(List<Spread> constraints, List<AffinityTerm> near, Set<String> ports) {
+        return new PodNeeds(
+                requests,
+                antiAffinity,
+                notModelled,
+                mayPreempt,
+                constraints,
+                storesOnNode,
+                storesInPod,
+                emptyDir,
+                priority,
+                near,
+                ports,
+                resources);
     }
 
     /**

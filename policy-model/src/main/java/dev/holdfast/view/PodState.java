@@ -238,7 +238,7 @@ public record PodState(
                 || !needs.hostPorts().containsAll(made.needs.hostPorts())
                 || !needs.spread().containsAll(made.needs.spread())
                 || !needs.notModelled().containsAll(made.needs.notModelled())
-                || !made.constraints.affinity().equals(constraints.affinity())
+                || !made.constraints.affinity().isEquivalent(constraints.affinity())
                 || !constraints.tolerations().containsAll(made.constraints.tolerations());
     }
 

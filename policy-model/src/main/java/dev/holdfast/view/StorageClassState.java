@@ -8,7 +8,7 @@ package dev.holdfast.view;
  * @param byDefault whether claims get it that name none
  * @param stored its annotation {@code holdfast.dev/stored}, or empty
  * @param provisioner empty when unknown
- * @param copies how many each new volume gets, if it then attaches on any node; else 0
+ * @param created seconds since the epoch; 0 for a class that is still to be applied, or if unknown
  */
 public record StorageClassState(
         String name,
@@ -17,7 +17,8 @@ public record StorageClassState(
         boolean byDefault,
         String stored,
         String provisioner,
-        int copies) {
+        VolumeLayout layout,
+        long created) {
     /** Makes no volumes: those that exist say where they are. */
     public static final String NO_PROVISIONER = "kubernetes.io/no-provisioner";
 
@@ -29,7 +30,7 @@ public record StorageClassState(
             boolean byDefault,
             String stored,
             String provisioner) {
-        this(name, affinity, immediate, byDefault, stored, provisioner, 0);
+        this(name, affinity, immediate, byDefault, stored, provisioner, VolumeLayout.UNKNOWN, 0);
     }
 
     /** Without annotation and provisioner. */
@@ -40,6 +41,7 @@ public record StorageClassState(
 
     /** This class as if it had no annotation. */
     public StorageClassState withoutStored() {
-        return new StorageClassState(name, affinity, immediate, byDefault, "", provisioner, copies);
+        return new StorageClassState(
+                name, affinity, immediate, byDefault, "", provisioner, layout, created);
     }
 }

@@ -29,6 +29,12 @@ public record VolumeState(
         Map<String, String> attributes,
         String stored,
         AccessModes access) {
+    /**
+     * Begins the name of a planned volume, which then reads well after "volume". No real name has a
+     * space.
+     */
+    private static final String PLANNED = "of claim ";
+
     private static final Set<String> CLOUD_SERVICES =
             Set.of(
                     "efs.csi.aws.com",
@@ -67,6 +73,24 @@ public record VolumeState(
      */
     public static boolean isCloudService(String driver) {
         return CLOUD_SERVICES.contains(driver);
+    }
+
+    /** Returns the volume that a plan expects for a claim. */
+    public static VolumeState planned(
+            ClaimState claim, StorageClassState made, NodeAffinity affinity, Copies copies) {
+        return new VolumeState(
+                PLANNED + claim.key(),
+                affinity,
+                copies,
+                CsiMigration.driverOf(made.provisioner()),
+                made.layout().attributes(),
+                "",
+                claim.access());
+    }
+
+    /** Whether it exists only in a plan. */
+    public boolean isPlanned() {
+        return name.startsWith(PLANNED);
     }
 
     /** Whether its storage system says that it never held data. */

@@ -9,7 +9,6 @@ import dev.holdfast.placement.NodeFilter;
 import dev.holdfast.placement.Placement;
 import dev.holdfast.placement.PlacementDecision;
 import dev.holdfast.policy.Domain;
-import dev.holdfast.reason.Kubectl;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ToDo;
 import dev.holdfast.replica.PodLocality;
@@ -251,7 +250,9 @@ public final class PodPlaces {
     private Optional<NodeState> bestOf(Stream<OfNode> some) {
         Map<String, Long> siblings = decision.isOfMember() ? Map.of() : siblingsByZone();
         return some.max(
-                        byScore()
+                        Comparator.comparing(
+                                        (OfNode one) -> room.overbooked(pod, one.node).isEmpty())
+                                .thenComparing(byScore())
                                 .thenComparingLong(
                                         one -> -siblings.getOrDefault(zone(one.node), 0L))
                                 .thenComparingDouble(one -> room.left(one.node))
@@ -326,18 +327,33 @@ public final class PodPlaces {
         if (ofClass.isPresent()) {
             return ofClass;
         }
-        return nodes.stream()
-                .filter(one -> one.allowedByPolicy() && !given.contains(one.node.name()))
-                .min(Comparator.comparing((OfNode one) -> hardest(one).kind()))
-                .map(this::remove)
-                .or(this::byLimits)
+        PodFixes fixes = new PodFixes(view, room, pod, now);
+        Optional<ToDo> ofNodes =
+                nodes.stream()
+                        .filter(one ->
+                                !given.contains(one.node.name())
+                                        && one.obstacle().isPresent()
+                                        && (one.allowedByPolicy()
+                                                || hardest(one).kind() == Kind.Taint))
+                        .sorted(Comparator.comparing((OfNode one) -> hardest(one).kind()))
+                        .limit(PodFixes.MAX_NODES)
+                        .flatMap(one -> fixes.on(one.node).stream())
+                        .findFirst();
+        return ofNodes.or(this::byLimits)
                 .or(this::byPolicy)
                 .or(() -> VolumeObstacles.of(view, pod))
+                .or(() -> fixes.lastResort(given))
                 .or(() ->
                         Optional.of(
                                 ToDo.of(
-                                        "add a node that matches the nodeSelector, the node affinity and the volumes of "
-                                                + pod.name())));
+                                        "read why each node is excluded; Holdfast knows no change that gives "
+                                                + pod.name()
+                                                + " a node")));
+    }
+
+    /** Returns the answer for one node of the view. */
+    OfNode on(NodeState node) {
+        return new OfNode(node);
     }
 
     /** To uncordon a node does not help if something else is in the way, too. */
@@ -346,36 +362,6 @@ public final class PodPlaces {
         return first.kind() == Kind.Cordoned
                 ? obstacle(WhatIf.uncordoned(one.node)).orElse(first)
                 : first;
-    }
-
-    private ToDo remove(OfNode one) {
-        String node = one.node.name();
-        Obstacle obstacle = hardest(one);
-        String fix =
-                obstacle.kind() == Kind.PodAntiAffinity
-                        ? apart(obstacle.subject(), node)
-                        : obstacle.fix(node);
-        if (one.node.schedulable()) {
-            return ToDo.of(fix);
-        }
-        return ToDo.of(
-                obstacle.kind() == Kind.Cordoned ? fix : fix + "; and uncordon " + node,
-                Kubectl.uncordon(node));
-    }
-
-    /** A new node is of no use to a pod whose volumes tie it to the old ones. */
-    private String apart(String other, String node) {
-        if (VolumeInUse.sharers(view, pod).stream().map(PodState::key).anyMatch(other::equals)) {
-            return "remove the podAntiAffinity, or give each pod a claim of its own: it shares a ReadWriteOnce volume with "
-                    + other;
-        }
-        // Who asks may have no permission to see other namespaces.
-        String named =
-                other.startsWith(pod.namespace() + "/") ? other : "a pod of another namespace";
-        return "move %s, which keeps %s from %s".formatted(named, pod.name(), node)
-                + (UsableNodes.volumeAffinities(view, pod).isEmpty()
-                        ? ", or add a node that is apart from it"
-                        : "");
     }
 
     private Optional<ToDo> byLimits() {

@@ -2,6 +2,8 @@ package dev.holdfast.whatif;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.holdfast.eviction.Eviction;
+import dev.holdfast.eviction.EvictionResult;
 import dev.holdfast.fit.NodeFit;
 import dev.holdfast.policy.DataLocality;
 import dev.holdfast.replica.DataVolume;
@@ -15,6 +17,7 @@ import dev.holdfast.view.Schedulers;
 import dev.holdfast.view.StorkKey;
 import dev.holdfast.view.VolumeState;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,8 +30,12 @@ public sealed interface WayHome {
      */
     record Restart(String node, boolean needsLabel) implements WayHome {}
 
-    /** No restart helps, so its node needs a copy. */
-    record NoBetterNode(List<RemoteCause> causes) implements WayHome {}
+    /**
+     * No restart of this pod alone helps, so its node needs a copy.
+     *
+     * @param partner a pod with which it would change places if both were restarted together
+     */
+    record NoBetterNode(List<RemoteCause> causes, Optional<String> partner) implements WayHome {}
 
     /** It is not to be restarted, so its node needs a copy. */
     enum Stays implements WayHome {
@@ -65,7 +72,33 @@ public sealed interface WayHome {
         return stays(on, pod)
                 .<WayHome>map(why -> why)
                 .or(() -> nextNode(on, pod, now).map(node -> new Restart(node, needsLabel)))
-                .orElseGet(() -> new NoBetterNode(RemoteCause.ofCopies(on, pod, now)));
+                .orElseGet(() ->
+                        new NoBetterNode(
+                                RemoteCause.ofCopies(on, pod, now), partner(on, pod, now)));
+    }
+
+    private static Optional<String> partner(ClusterView view, PodState pod, Instant now) {
+        return view.siblings(pod).stream()
+                .filter(other ->
+                        other.node()
+                                .map(view::node)
+                                .filter(node ->
+                                        DataDistance.isBeside(view, pod, node)
+                                                && !DataDistance.isBeside(view, other, node))
+                                .isPresent())
+                .filter(other ->
+                        stays(view, other).isEmpty()
+                                && Eviction.together(view, List.of(pod, other), now).result()
+                                        != EvictionResult.REFUSED
+                                && goesHomeWith(view, pod, other, now)
+                                && goesHomeWith(view, other, pod, now))
+                .map(PodState::name)
+                .min(Comparator.naturalOrder());
+    }
+
+    private static boolean goesHomeWith(
+            ClusterView view, PodState pod, PodState other, Instant now) {
+        return nextNode(view.apply(new Change.PodPut(WhatIf.waiting(other))), pod, now).isPresent();
     }
 
     /** Whether Holdfast would place a pod's successor only with a label on its namespace. */

@@ -149,7 +149,8 @@ public final class WhatIf {
                         .toList());
     }
 
-    static NodeState uncordoned(NodeState node, List<NodeState.Taint> taints) {
+    /** Returns a node that is schedulable, with only these taints. */
+    public static NodeState uncordoned(NodeState node, List<NodeState.Taint> taints) {
         return new NodeState(
                         node.name(),
                         node.labels(),

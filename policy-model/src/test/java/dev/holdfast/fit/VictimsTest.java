@@ -6,6 +6,7 @@ import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodNeeds;
+import dev.holdfast.view.PodResources;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,7 +38,8 @@ final class VictimsTest {
                 false,
                 new PodNeeds.Priority(priority, true),
                 List.of(),
-                Set.of());
+                Set.of(),
+                PodResources.NONE);
     }
 
     @ParameterizedTest

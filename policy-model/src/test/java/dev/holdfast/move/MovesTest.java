@@ -11,6 +11,7 @@ import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.NodeAffinity;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodNeeds;
+import dev.holdfast.view.PodResources;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.VolumeState;
 import java.time.Instant;
@@ -200,7 +201,8 @@ class MovesTest {
                                     false,
                                     PodNeeds.NONE.priority(),
                                     List.of(),
-                                    Set.of()));
+                                    Set.of(),
+                                    PodResources.NONE));
 
             assertThat(cause()).isEqualTo(Cause.DELETES_DATA);
         }

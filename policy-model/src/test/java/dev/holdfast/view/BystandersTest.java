@@ -45,7 +45,8 @@ final class BystandersTest {
                                     false,
                                     PodNeeds.NONE.priority(),
                                     List.of(),
-                                    Set.of());
+                                    Set.of(),
+                                    PodResources.NONE);
                 });
     }
 

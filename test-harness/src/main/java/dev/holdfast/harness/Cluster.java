@@ -240,9 +240,13 @@ public final class Cluster {
                 ---
                 {apiVersion: v1, kind: Namespace, metadata: {name: %s}}
                 ---
-                {apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: %s}, provisioner: %s}
+                {apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: %s}, provisioner: %s, parameters: {numberOfReplicas: '%d'}}
                 """
-                        .formatted(LonghornObjects.NAMESPACE, storageClass, LonghornModel.DRIVER));
+                        .formatted(
+                                LonghornObjects.NAMESPACE,
+                                storageClass,
+                                LonghornModel.DRIVER,
+                                replicas));
         longhorns.add(new SimulatedLonghorn(client(), storageClass, replicas));
         return longhorns.getLast();
     }

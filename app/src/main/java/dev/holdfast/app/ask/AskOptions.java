@@ -98,7 +98,7 @@ final class AskOptions {
                                 domain,
                                 Set.copyOf(secrets))
                         .into(cluster.situation(), concerned(cluster.databases(), about), err);
-        return new Questions(asked, System::nanoTime);
+        return new Questions(asked);
     }
 
     static List<PodState> concerned(Databases databases, Predicate<PodState> about) {

@@ -128,10 +128,9 @@ final class ClusterOptions {
                 && source.unread().isEmpty()
                 && now.isEmpty()
                 && policies.isEmpty()) {
-            return Questions.knowing(
-                    situation, source.judged().get().databases(), System::nanoTime);
+            return Questions.knowing(situation, source.judged().get().databases());
         }
-        return new Questions(situation.with(instead(situation.view(), given)), System::nanoTime);
+        return new Questions(situation.with(instead(situation.view(), given)));
     }
 
     /** The same questions with the settings for locality of a running cluster's installation. */

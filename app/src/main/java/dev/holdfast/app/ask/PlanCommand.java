@@ -140,12 +140,7 @@ public final class PlanCommand implements Callable<Integer> {
         PrintWriter err = command.commandLine().getErr();
         Situation read = source.situation(List.of(), Optional.of(""), ExitCode.CANNOT_TELL, err);
         Situation situation =
-                ask.of(
-                                source.asInstalled(
-                                        new Questions(read, System::nanoTime), List.of()),
-                                source,
-                                _ -> true,
-                                err)
+                ask.of(source.asInstalled(new Questions(read), List.of()), source, _ -> true, err)
                         .situation()
                         .requiring(required.evidence());
         boolean byContext = name.isPresent() && source.namespace().isEmpty() && manifests.isEmpty();
@@ -161,7 +156,7 @@ public final class PlanCommand implements Callable<Integer> {
         if (!applied.errors().isEmpty()) {
             throw CommandFailed.mistakes(DumpFinding.lines(applied.errors()));
         }
-        return switch (new Questions(situation, System::nanoTime).plan(changes, spec)) {
+        return switch (new Questions(situation).plan(changes, spec)) {
             case Conclusion.Answered answered -> answered.status();
             case Conclusion.Refused refused -> throw refused(refused.problems());
         };

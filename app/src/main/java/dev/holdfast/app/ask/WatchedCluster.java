@@ -70,8 +70,7 @@ record WatchedCluster(
                                                 lacks,
                                                 budgets.caughtUpWith(seen),
                                                 NamespaceScope.ALL,
-                                                mode)),
-                                System::nanoTime);
+                                                mode)));
         Questions questions = lacking.apply(unread);
         if (!judged) {
             return questions;

@@ -14,6 +14,7 @@ import dev.holdfast.presets.Presets;
 import dev.holdfast.presets.format.Preset;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.ListedFact;
 import dev.holdfast.view.Unread;
 import dev.holdfast.view.ViewState;
 import dev.holdfast.web.snapshot.Snapshot;
@@ -22,6 +23,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The cluster of the service for people's questions, databases without a policy among it. */
@@ -62,6 +64,20 @@ final class ServedClusters implements Snapshot.Source {
                             + ApiErrors.of(e));
         } catch (MalformedObjectException e) {
             throw new Snapshot.NotKnown(DrainLease.ID + " cannot be read: " + e.getMessage());
+        }
+    }
+
+    @Override
+    public List<ListedFact> admission(Set<String> namespaces) throws Snapshot.NotKnown {
+        try {
+            return source.client()
+                    .map(ClusterClient::impatient)
+                    .map(client -> ClusterListing.admission(client, namespaces))
+                    .orElse(List.of());
+        } catch (KubernetesClientException e) {
+            throw new Snapshot.NotKnown(
+                    "the list of LimitRanges, ResourceQuotas or PriorityClasses failed: "
+                            + ApiErrors.of(e));
         }
     }
 

@@ -21,7 +21,6 @@ import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +28,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
@@ -152,14 +150,13 @@ final class FieldPoliciesTest {
         return questions;
     }
 
-    /** The clock runs so fast that no advice is searched, which nothing here looks at. */
+    /** No advice is searched, because nothing here looks at it. */
     private static Questions ask(List<String> cluster, String... options) throws CommandFailed {
-        AtomicLong clock = new AtomicLong();
         return new Questions(
                 CommandLine.populateCommand(new ClusterOptions(), options)
                         .cluster(paths(cluster), Optional.empty(), ExitCode.DATA, QUIET)
                         .situation(),
-                () -> clock.addAndGet(Duration.ofMinutes(1).toNanos()));
+                0);
     }
 
     /** For the goals of these policies, the loss of each zone and node, and each drain. */

@@ -35,7 +35,7 @@ final class PlanCommandTest {
         Run run = plan("replicas: 3", "replicas: 3");
 
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
-        assertThat(run.out()).startsWith("Yes: ").contains("zone a", "zone b", "zone c");
+        assertThat(run.fromVerdict()).startsWith("Yes: ").contains("zone a", "zone b", "zone c");
         assertThat(run.out().lines()).allMatch(line -> line.length() <= 80);
     }
 
@@ -44,7 +44,7 @@ final class PlanCommandTest {
         Run run = plan("cpu: \"2\"", "cpu: \"17\"");
 
         assertThat(run.exitCode()).isEqualTo(ExitCode.NO);
-        assertThat(run.out())
+        assertThat(run.fromVerdict())
                 .startsWith(
                         "No: db/store-0 has no node; not on a1 to a3, b1 to b3, c1 to c3: the node has");
     }
@@ -55,15 +55,15 @@ final class PlanCommandTest {
         Run run = plan("containers:\n", "resourceClaims: [{name: gpu}]\n      containers:\n");
 
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.CANNOT_TELL);
-        assertThat(run.out()).startsWith("Unknown: not checked: its resourceClaims.");
+        assertThat(run.fromVerdict()).startsWith("Unknown: not checked: its resourceClaims.");
     }
 
     @Test
-    void volumesOfAStorageClassThatNobodyKnowsLeaveTheAnswerOpen() throws IOException {
+    void aClaimOfAMissingStorageClassGetsNoVolume() throws IOException {
         Run run = plan("storageClassName: longhorn", "storageClassName: fast");
 
-        assertThat(run.exitCode()).isEqualTo(ExitCode.CANNOT_TELL);
-        assertThat(run.out()).contains("StorageClass fast is not in");
+        assertThat(run.exitCode()).isEqualTo(1);
+        assertThat(run.out()).contains("there is no StorageClass fast");
     }
 
     @Test
@@ -107,7 +107,7 @@ final class PlanCommandTest {
         Run run = plan("roles: [{", roles, "--lose", "zone=a");
 
         assertThat(run.exitCode()).as(run.out() + run.err()).isEqualTo(ExitCode.NO);
-        assertThat(run.out())
+        assertThat(run.fromVerdict())
                 .startsWith("No: db/store does not work without zone a.")
                 .containsPattern("\\(everybody\\) .* the data cannot be written now")
                 .containsPattern("\\(majority\\) .* zone a is down; works now");

@@ -85,7 +85,7 @@ final class PlanManifestsTest {
                                         Stream.of(more))
                                 .toArray(String[]::new));
         assertThat(run.exitCode()).as("%s", run).isEqualTo(exitCode);
-        return run.out().replaceAll("\\s+", " ");
+        return run.fromVerdict().replaceAll("\\s+", " ");
     }
 
     @ParameterizedTest
@@ -128,11 +128,11 @@ final class PlanManifestsTest {
                                         + workload(
                                                 "Deployment", "", "runtimeClassName: kata, ", "1")
                                         + object("v1", "Service", "web", "")))
-                .contains("Of no concern to placement: Service wiki/web.", "runtimeClassName");
+                .contains("Of no concern: 1.", "runtimeClassName");
         assertThat(plan(1, store() + workload("Deployment", "replicas: 4, ", APART, "0")))
                 .startsWith("No: wiki/web-new-4 has no node");
         assertThat(plan(0, store() + workload("DaemonSet", "", "", "1")))
-                .contains("Not planned: DaemonSet wiki/web.");
+                .contains("Planned: 2 workloads.");
     }
 
     @Test
@@ -285,16 +285,16 @@ final class PlanManifestsTest {
                                                 "wiki",
                                                 "spec: {numberOfInstances: 30, volume: {size: 1Gi}}")))
                 .contains("postgresql wiki/wiki is not planned");
-        assertThat(plan(2, web + object("v1", "ResourceQuota", "few", "spec: {hard: {pods: 0}}")))
-                .contains("ResourceQuota wiki/few");
+        assertThat(plan(1, web + object("v1", "ResourceQuota", "few", "spec: {hard: {pods: 0}}")))
+                .contains("ResourceQuota few allows 0 pods");
         assertThat(plan(1, web + workload("DaemonSet", "", "", "100")))
-                .contains("no node has the cpu");
+                .contains("DaemonSet wiki/web has no pod on a1");
         assertThat(
                         plan(
                                 1,
                                 (workload("Job", "", "", "100") + workload("Job", "", "", "1"))
                                         .replace("name: web", "generateName: m-")))
-                .contains("Job wiki/m-1, Job wiki/m-2");
+                .contains("wiki/m-1-job-1", "wiki/m-2-job-1");
         assertThat(plan(65, web.replace("template", "templates"))).isEmpty();
     }
 

@@ -79,8 +79,8 @@ final class PlanOperatorsTest {
         assertThat(plan(postgres("instances: 1, resources: {limits: {cpu: 9}}")))
                 .contains("too little cpu");
         assertThat(plan(postgres("instances: 3, walStorage: {storageClass: fast}, " + BY_ZONE)))
-                .startsWith("2 Unknown:")
-                .contains("StorageClass fast is not in the state");
+                .startsWith("1 No:")
+                .contains("there is no StorageClass fast");
     }
 
     @Test
@@ -220,7 +220,7 @@ final class PlanOperatorsTest {
                                         "storage: {type: jbod, volumes: [{id: 0, type: persistent-claim}]}"),
                                 pool("c", 3, "controller", DISK + ", " + apart.formatted("c"))))
                 .startsWith("0 Yes:")
-                .contains("db/k-b-0", "db/k-b-2", "db/k-c-3", "db/k-c-5", "(controllers)");
+                .contains("db/k-b-0..2", "db/k-c-3..5", "for each of 2 roles");
     }
 
     @Test
@@ -235,7 +235,7 @@ final class PlanOperatorsTest {
 
         assertThat(plan(kafka(spec.formatted(REPLICATED, DISK))))
                 .startsWith("2 ")
-                .contains("db/k-kafka-0", "db/k-kafka-2", "db/k-zookeeper-2");
+                .contains("db/k-kafka-0..2", "db/k-zookeeper-0..2");
     }
 
     @Test
@@ -252,7 +252,7 @@ final class PlanOperatorsTest {
 
         assertThat(plan(pool("b", 3, "broker", DISK))).startsWith("0 Yes:");
         assertThat(plan(pool("b", 4, "broker", DISK)))
-                .contains("db/k-b-6", "db/k-c-3 a1 zone a stays");
+                .contains("db/k-b-6", "db/k-c-3..5 a1, b1, c1 3 domains 3 stay");
         assertThat(plan(pool("b", 2, "broker", DISK)))
                 .startsWith("1 No:")
                 .contains("db/k-b-2 - removed");
@@ -283,7 +283,7 @@ final class PlanOperatorsTest {
                                 search(
                                         "{name: m, count: 1, config: {node.roles: [master]}}, {name: d, count: 3, config: {node: {roles: [data]}}}")))
                 .startsWith("1 No:")
-                .contains("db/es-es-m-0", "db/es-es-d-2", "(masters)");
+                .contains("db/es-es-m-0", "db/es-es-d-0..2", "(masters)");
         assertThat(plan(search("{name: all, count: 25}"))).contains("too little memory left");
     }
 

@@ -134,6 +134,6 @@ final class PlannedCluster {
 
     /** The exit code and all output, with single spaces between the words. */
     static String said(Run run) {
-        return (run.exitCode() + " " + run.out() + run.err()).replaceAll("\\s+", " ");
+        return (run.exitCode() + " " + run.fromVerdict() + run.err()).replaceAll("\\s+", " ");
     }
 }

@@ -126,7 +126,7 @@ final class VolumeTroubleTest {
                 Run.of(
                         Stream.concat(Stream.of(words), Stream.of("--state=" + state))
                                 .toArray(String[]::new));
-        return (run.out() + run.err()).replaceAll("\\s+", " ");
+        return (run.fromVerdict() + run.err()).replaceAll("\\s+", " ");
     }
 
     private String plan(String manifest) throws IOException {

@@ -153,8 +153,7 @@ final class PlacementLawTest {
                                 PresetResources.NONE,
                                 Answers.NOW,
                                 true,
-                                List.of()),
-                        () -> 0);
+                                List.of()));
         var spec =
                 new PlacementReview.Spec(
                         Optional.empty(),

@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
-import java.util.concurrent.atomic.AtomicLong;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -96,8 +95,6 @@ record Recorded(String name, List<ObjectNode> objects) {
     Questions questions() {
         Dump dump = read();
         assertThat(dump.errors()).isEmpty();
-        // The search for advice counts tries in place of time.
-        AtomicLong clock = new AtomicLong();
         return new Questions(
                 new Situation(
                                 dump.view(),
@@ -107,7 +104,7 @@ record Recorded(String name, List<ObjectNode> objects) {
                                 true,
                                 List.of())
                         .with(dump.budgets()),
-                () -> clock.addAndGet(10_000_000));
+                200);
     }
 
     /** Whether kubectl would take this word for the kind of an object. */

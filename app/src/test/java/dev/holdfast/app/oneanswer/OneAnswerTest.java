@@ -225,7 +225,7 @@ final class OneAnswerTest {
                                 .situation()
                                 .with(List.of(new Change.NodePut(node.cordoned())));
                 List<String> allowed =
-                        new Questions(cordoned, () -> 0)
+                        new Questions(cordoned)
                                 .why(new PodName("ns", pod.name())).nodes().stream()
                                         .filter(Why.OfNode::allowed)
                                         .map(Why.OfNode::name)
@@ -377,7 +377,7 @@ final class OneAnswerTest {
                                 cluster.questions()
                                         .situation()
                                         .with(List.of(new Change.NodePut(node.cordoned())));
-                        Questions questions = new Questions(cordoned, () -> 0);
+                        Questions questions = new Questions(cordoned);
                         boolean moves =
                                 questions.move(pod, MoveDecision.Aim.ANY_PLACE, true)
                                         instanceof MoveDecision.Go;

@@ -264,7 +264,6 @@ final class PresetCluster {
 
     Questions questions() {
         return new Questions(
-                new Situation(dump.view(), Presets.builtIn(), resources, NOW, true, List.of()),
-                () -> 0);
+                new Situation(dump.view(), Presets.builtIn(), resources, NOW, true, List.of()));
     }
 }

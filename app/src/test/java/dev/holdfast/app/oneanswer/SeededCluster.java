@@ -151,7 +151,6 @@ final class SeededCluster {
     /** What people would ask, when this could not be read. */
     Questions questions(Unread... unread) {
         return new Questions(
-                new Situation(view(), List.of(), PresetResources.NONE, NOW, true, List.of(unread)),
-                () -> 0);
+                new Situation(view(), List.of(), PresetResources.NONE, NOW, true, List.of(unread)));
     }
 }

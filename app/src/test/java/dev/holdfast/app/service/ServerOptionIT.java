@@ -206,7 +206,10 @@ final class ServerOptionIT {
         Run mine = command(folder, "dba", "plan", "-f", store.toString());
         Run all = command(folder, "dba", "plan", "--lose", "zone=a");
 
-        assertThat(mine.out()).as(mine.err()).startsWith("Yes: ").contains("cassandra/store-0");
+        assertThat(mine.fromVerdict())
+                .as(mine.err())
+                .startsWith("Yes: ")
+                .contains("cassandra/store-0");
         assertThat(all.exitCode()).isEqualTo(ExitCode.DATA);
         assertThat(all.err()).contains("answered 403: dba may not list pods in all namespaces");
     }

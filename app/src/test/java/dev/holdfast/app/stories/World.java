@@ -40,7 +40,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
@@ -173,12 +172,10 @@ final class World {
                 : setting.database.resources();
     }
 
-    /** The command line's answers. The search for advice counts tries in place of time. */
+    /** The command line's answers. */
     Questions questions(ClusterView state) {
-        AtomicLong clock = new AtomicLong();
         return new Questions(
-                new Situation(state, troubles.presets(), resources(), now, true, List.of()),
-                () -> clock.addAndGet(10_000_000));
+                new Situation(state, troubles.presets(), resources(), now, true, List.of()), 200);
     }
 
     // --- nodes

@@ -40,7 +40,9 @@ public final class BundleInventory {
     /** Paths in any folder that say that the file has nothing that is read. */
     private static final Pattern NOT_NEEDED =
             Pattern.compile(
-                    "/(pod-?)?logs?/|/(events?|logs?|services|endpoints|endpointslices|secrets|leases|ingress(es)?|deployments|replicasets|daemonsets|jobs|cronjobs)\\.[a-z.]+\\z");
+                    "/(pod-?)?logs?/|/(events?|logs?|services|endpoints|endpointslices|secrets|leases|ingress(es)?|deployments|replicasets|daemonsets|jobs|cronjobs"
+                            + "|serviceaccounts|(cluster)?role(binding)?s|networkpolicies|horizontalpodautoscalers|replicationcontrollers|controllerrevisions|podtemplates|ingressclasses|customresourcedefinitions|apiservices|[a-z]+webhookconfigurations|certificatesigningrequests)"
+                            + "(\\.[a-z0-9.]+)?(/[^/]+)?\\z");
 
     /** Names in any folder that promise objects. */
     private static final Pattern NEEDED =
@@ -63,7 +65,7 @@ public final class BundleInventory {
     /** The path of each such file, by its name. */
     private final Map<String, String> withoutObjects = new LinkedHashMap<>();
 
-    /** The same for files with nothing in them. A file that was named has no path. */
+    /** The same for files with nothing in them. */
     private final Map<String, String> empty = new LinkedHashMap<>();
 
     /** The same for files with objects whose kind nothing tells. */

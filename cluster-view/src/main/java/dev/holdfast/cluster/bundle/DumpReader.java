@@ -91,7 +91,7 @@ public final class DumpReader {
             } else if (Archive.isZip(start)) {
                 new Archive(name, maxBytes, this::entry).readZip(file);
             } else if (isEmpty(start)) {
-                inventory.empty(name, "");
+                inventory.empty(name, "/" + file.getFileName());
             } else {
                 document(in, start, name, sink);
             }

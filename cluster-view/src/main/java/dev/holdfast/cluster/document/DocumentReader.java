@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.LoadSettings;
@@ -119,8 +120,24 @@ public final class DocumentReader {
         Charset charset = isUtf16(text) ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
         ParserFailures failures =
                 new ParserFailures(name, Optional.of(TextStart.of(text, charset, json)));
-        try (JsonParser parser =
-                json ? JSON.createParser(ObjectReadContext.empty(), text) : yaml(text, charset)) {
+        JsonDocuments documents = new JsonDocuments(text);
+        if (json) {
+            parse(
+                    () -> JSON.createParser(ObjectReadContext.empty(), documents),
+                    name,
+                    failures,
+                    sink);
+        }
+        Optional<InputStream> yaml = json ? documents.yaml() : Optional.of(text);
+        if (yaml.isPresent()) {
+            parse(() -> yaml(yaml.get(), charset), name, failures, sink);
+        }
+    }
+
+    private static void parse(
+            Supplier<JsonParser> open, String name, ParserFailures failures, ObjectSink sink)
+            throws IOException {
+        try (JsonParser parser = open.get()) {
             new ListReader(new TreeParser(parser, failures, sink), name, sink.unread(), sink)
                     .readAll();
         } catch (JacksonException | YamlEngineException e) {

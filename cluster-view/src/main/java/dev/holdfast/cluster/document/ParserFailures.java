@@ -31,7 +31,7 @@ record ParserFailures(String file, Optional<TextStart> start) {
         String message = String.valueOf(failure.getMessage());
         if (failure instanceof JacksonException e) {
             line = e.getLocation() == null ? 0 : e.getLocation().getLineNr();
-            message = SETTING.matcher(e.getOriginalMessage()).replaceAll("");
+            message = SETTING.matcher(String.valueOf(e.getOriginalMessage())).replaceAll("");
         }
         for (@Nullable Throwable cause = failure; cause != null; cause = cause.getCause()) {
             switch (cause) {

@@ -6,7 +6,9 @@ import dev.holdfast.cluster.document.ObjectSink;
 import dev.holdfast.cluster.object.BudgetReader;
 import dev.holdfast.cluster.object.DrainLease;
 import dev.holdfast.cluster.object.Field;
+import dev.holdfast.cluster.object.ListedFactReader;
 import dev.holdfast.cluster.object.MalformedObjectException;
+import dev.holdfast.cluster.object.ObjectId;
 import dev.holdfast.cluster.object.ObjectReader;
 import dev.holdfast.cluster.object.ObservedObject;
 import dev.holdfast.cluster.storage.StorageProfile;
@@ -15,6 +17,7 @@ import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.kube.ApiErrors;
 import dev.holdfast.kube.ApiResource;
 import dev.holdfast.kube.ListRequest;
+import dev.holdfast.view.ListedFact;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -122,6 +125,35 @@ public record ClusterListing(Dump read, Map<String, String> refused, List<String
     }
 
     /**
+     * Lists what admission reads for the new pods of some namespaces, as far as that is allowed.
+     *
+     * @throws KubernetesClientException when the API server fails
+     */
+    public static List<ListedFact> admission(KubernetesClient client, Set<String> namespaces) {
+        List<String> valid = namespaces.stream().filter(NAMESPACE.asMatchPredicate()).toList();
+        List<ListRequest> lists = new ArrayList<>();
+        valid.forEach(name ->
+                lists.add(ListRequest.of(Kinds.NAMESPACE, "").where("metadata.name=" + name)));
+        for (ApiResource resource : Kinds.OF_ADMISSION) {
+            (resource.namespaced() ? valid : List.of(""))
+                    .forEach(namespace -> lists.add(ListRequest.of(resource, namespace)));
+        }
+        List<ListedFact> facts = new ArrayList<>();
+        for (ListRequest list : lists) {
+            try {
+                list.all(
+                        client,
+                        object ->
+                                ListedFactReader.read(ObjectId.of(object), object)
+                                        .ifPresent(facts::add));
+            } catch (KubernetesClientException e) {
+                requireForbidden(e);
+            }
+        }
+        return facts;
+    }
+
+    /**
      * The Lease of {@code holdfast drain}, if there is one.
      *
      * @param forbidden gets the API server's words if the user may not read it
@@ -166,6 +198,9 @@ public record ClusterListing(Dump read, Map<String, String> refused, List<String
         private final Consumer<ApiResource> progress;
         private final Set<StorageProfile> used = new LinkedHashSet<>();
 
+        /** The storage systems that have a StorageClass. */
+        private final Set<StorageProfile> offered = new LinkedHashSet<>();
+
         /** The namespaces of Ceph clusters, by the namespaces that have volumes there. */
         private final Map<String, Set<String>> cephOf = new HashMap<>();
 
@@ -192,6 +227,10 @@ public record ClusterListing(Dump read, Map<String, String> refused, List<String
             list(Kinds.CSI_DRIVER, "", (_, _) -> {});
             list(Kinds.NAMESPACE, "", (_, _) -> {});
             Kinds.ONLY_LISTED.forEach(each -> list(each, "", (_, _) -> {}));
+            for (ApiResource resource : Kinds.OF_ADMISSION) {
+                (resource.namespaced() ? namespaces : List.of(""))
+                        .forEach(namespace -> list(resource, namespace, (_, _) -> {}));
+            }
             Set<String> needed = new TreeSet<>();
             for (String namespace : namespaces) {
                 within(namespace, refused::put);
@@ -214,8 +253,15 @@ public record ClusterListing(Dump read, Map<String, String> refused, List<String
                     .flatMap(profile -> profile.resources().stream())
                     .distinct()
                     .forEach(resource -> list(resource, "", refused::put));
+            // A plan needs the nodes of a storage system before its first volume.
+            offered.stream()
+                    .filter(profile -> !used.contains(profile))
+                    .flatMap(profile -> profile.resources().stream())
+                    .distinct()
+                    .forEach(resource -> list(resource, "", (_, _) -> {}));
             // Without it the system's default counts.
-            used.stream()
+            Stream.concat(used.stream(), offered.stream())
+                    .distinct()
                     .flatMap(profile -> profile.settings().stream())
                     .forEach(setting -> list(setting, "", (_, _) -> {}));
         }
@@ -247,6 +293,11 @@ public record ClusterListing(Dump read, Map<String, String> refused, List<String
                                     if (resource.kind().equals("PersistentVolume")) {
                                         storage(object);
                                         ceph(Field.root(object).at("spec"));
+                                    } else if (object.get("provisioner") instanceof String driver) {
+                                        profiles.stream()
+                                                .filter(profile ->
+                                                        profile.drivers().contains(driver))
+                                                .forEach(offered::add);
                                     }
                                     sink.accept(object, "the cluster", 0);
                                     progress.accept(resource);

@@ -51,7 +51,17 @@ public final class Kinds {
                             "v1",
                             "csistoragecapacities",
                             "CSIStorageCapacity",
-                            true));
+                            true),
+                    new ApiResource(
+                            "resource.k8s.io", "v1", "deviceclasses", "DeviceClass", false));
+
+    /** What changes or refuses new pods. Commands and the dry-run API list these, if they may. */
+    static final List<ApiResource> OF_ADMISSION =
+            List.of(
+                    new ApiResource(
+                            "scheduling.k8s.io", "v1", "priorityclasses", "PriorityClass", false),
+                    new ApiResource("", "v1", "limitranges", "LimitRange", true),
+                    new ApiResource("", "v1", "resourcequotas", "ResourceQuota", true));
 
     /** Pods. */
     public static final ApiResource POD = ApiResource.POD;

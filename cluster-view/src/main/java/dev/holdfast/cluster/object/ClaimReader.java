@@ -19,7 +19,7 @@ final class ClaimReader {
                 SharedValues.of(Map.copyOf(claim.at("metadata").at("labels").texts())),
                 spec.at("volumeName").nonEmptyText(),
                 claim.at("metadata").at("annotations").at(ClaimState.SELECTED_NODE).nonEmptyText(),
-                spec.at("storageClassName").nonEmptyText(),
+                storageClass(claim),
                 goesWithItsPod(claim.at("metadata")),
                 Metadata.seconds(claim.at("metadata").at("creationTimestamp")),
                 AccessModes.of(spec.at("accessModes").textItems()),
@@ -27,13 +27,14 @@ final class ClaimReader {
                 request(spec));
     }
 
-    /** The claim that a controller makes of a spec. */
+    /** The claim that a controller makes of a template. */
     static ClaimState made(
             String namespace,
             String name,
             Map<String, String> labels,
-            Field spec,
+            Field template,
             boolean ephemeral) {
+        Field spec = template.at("spec");
         return new ClaimState(
                 namespace,
                 name,
@@ -41,7 +42,7 @@ final class ClaimReader {
                 labels,
                 Optional.empty(),
                 Optional.empty(),
-                spec.at("storageClassName").nonEmptyText(),
+                storageClass(template),
                 ephemeral,
                 0,
                 AccessModes.of(spec.at("accessModes").textItems()),
@@ -71,5 +72,14 @@ final class ClaimReader {
         return metadata.at("deletionTimestamp").isPresent()
                 || metadata.at("ownerReferences").items().stream()
                         .anyMatch(owner -> owner.at("kind").text().equals("Pod"));
+    }
+
+    /** The deprecated annotation comes before the field, as in Kubernetes. */
+    private static Optional<String> storageClass(Field claim) {
+        return claim.at("metadata")
+                .at("annotations")
+                .at("volume.beta.kubernetes.io/storage-class")
+                .nonEmptyText()
+                .or(() -> claim.at("spec").at("storageClassName").nonEmptyText());
     }
 }

@@ -37,6 +37,18 @@ public final class ListedFactReader {
             case "PersistentVolumeClaim" -> claim(id, root);
             case "Namespace" -> namespace(root);
             case "StatefulSet.apps" -> Optional.of(status(id, root));
+            case "LimitRange" -> Optional.of(AdmissionFacts.limitRange(root));
+            case "ResourceQuota" -> Optional.of(AdmissionFacts.quota(root));
+            case "PriorityClass.scheduling.k8s.io" ->
+                    Optional.of(AdmissionFacts.priorityClass(root));
+            case "DeviceClass.resource.k8s.io" ->
+                    root.at("spec")
+                            .at("extendedResourceName")
+                            .nonEmptyText()
+                            .map(ListedFact.DeviceResource::new);
+            case "Node.longhorn.io" -> LonghornFacts.disks(root);
+            case "Setting.longhorn.io" -> LonghornFacts.setting(root);
+            case "Volume.longhorn.io" -> LonghornFacts.unscheduled(root);
             default -> Optional.empty();
         };
     }
@@ -134,7 +146,9 @@ public final class ListedFactReader {
             return Optional.empty();
         }
         labels.put(PodNeeds.AffinityTerm.NAMESPACE_NAME, Metadata.name(root));
-        return Optional.of(new ListedFact.NamespaceLabels(Metadata.name(root), labels));
+        return Optional.of(
+                new ListedFact.NamespaceLabels(
+                        Metadata.name(root), labels, AdmissionFacts.nodeSelector(root)));
     }
 
     /** With a partition, a deleted pod may come back with the old revision. */

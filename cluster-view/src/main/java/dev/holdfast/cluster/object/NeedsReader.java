@@ -4,6 +4,7 @@ import dev.holdfast.policy.LabelSelector;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.policy.document.RecordDocument;
 import dev.holdfast.view.PodNeeds;
+import dev.holdfast.view.PodResources;
 import dev.holdfast.view.Schedulers;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -51,7 +52,9 @@ final class NeedsReader {
     /**
      * @param paths where on its node the pod may keep data
      */
-    static PodNeeds read(Field spec, Map<String, String> labels, HostPaths paths) {
+    static PodNeeds read(Field pod, Map<String, String> labels, HostPaths paths) {
+        Field spec = pod.at("spec");
+        PodResources resources = SharedValues.of(PodRequests.of(pod));
         List<String> notModelled = notModelled(spec);
         if (paths.haveData(spec)) {
             notModelled.add(PodNeeds.HOST_DATA);
@@ -68,7 +71,7 @@ final class NeedsReader {
         }
         return SharedValues.of(
                 new PodNeeds(
-                        SharedValues.of(PodRequests.of(spec)),
+                        SharedValues.of(resources.requests()),
                         apart,
                         notModelled,
                         spec.at("priority").number(0) > 0
@@ -83,7 +86,8 @@ final class NeedsReader {
                                 spec.at("priority").number(0),
                                 !spec.at("preemptionPolicy").text().equals("Never")),
                         terms(spec.at("affinity").at("podAffinity").at(REQUIRED).items(), labels),
-                        ports));
+                        ports,
+                        resources));
     }
 
     private static boolean hasVolume(Field spec, String kind) {

@@ -55,7 +55,9 @@ Pod.spec.containers.volumeMounts mountPath
 Pod.spec.initContainers args command env envFrom securityContext volumeMounts
 Pod.spec.volumes.projected.sources downwardAPI secret serviceAccountToken
 Pod.spec.tolerations tolerationSeconds
-Pod.status containerStatuses hostIPs initContainerStatuses podIPs
+Pod.status hostIPs podIPs
+Pod.status.containerStatuses containerID image imageID lastState state user volumeMounts
+Pod.status.initContainerStatuses containerID image imageID lastState state user volumeMounts
 Pod.status.conditions lastProbeTime observedGeneration
 """);
 

@@ -84,7 +84,7 @@ public final class PodReader {
                 isMarked(spec),
                 isLocated(metadata),
                 !spec.at("restartPolicy").nonEmptyText().orElse("Always").equals("Always"),
-                NeedsReader.read(spec, labels, mounts.isEmpty() ? paths : HostPaths.NONE),
+                NeedsReader.read(pod, labels, mounts.isEmpty() ? paths : HostPaths.NONE),
                 Software.UNREAD);
     }
 

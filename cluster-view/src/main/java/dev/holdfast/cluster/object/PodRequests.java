@@ -1,49 +1,80 @@
 package dev.holdfast.cluster.object;
 
+import dev.holdfast.view.PodResources;
+import dev.holdfast.view.PodResources.Amounts;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
-/**
- * What a pod asks of its node, in thousandths of each resource's unit, as kube-scheduler counts it
- * (resourcehelper.PodRequests): containers and sidecars together, or the largest init container
- * with the sidecars before it if that is more, and the overhead; {@code pods} counts one.
- */
+/** Reads the requests and limits of a pod, or of a template of pods. */
 public final class PodRequests {
     private PodRequests() {}
 
-    /** The amounts by resource of a pod's spec. */
-    public static Map<String, Long> of(Field spec) {
-        Map<String, Long> sum = new HashMap<>();
-        for (Field container : spec.at("containers").items()) {
-            add(sum, requests(container));
-        }
-        Map<String, Long> sidecars = new HashMap<>();
-        Map<String, Long> most = new HashMap<>();
+    /**
+     * Returns the resources of a pod. During a <a
+     * href="https://kubernetes.io/docs/tasks/configure-pod-container/resize-container-resources/">resize</a>,
+     * kube-scheduler counts the larger of spec and status, and only the status if the resize is
+     * infeasible.
+     */
+    public static PodResources of(Field pod) {
+        Field spec = pod.at("spec");
+        List<Amounts> containers = new ArrayList<>();
         for (Field container : spec.at("initContainers").items()) {
-            Map<String, Long> asks = requests(container);
-            if (container.at("restartPolicy").text().equals("Always")) {
-                add(sidecars, asks);
-                add(sum, asks);
-                sidecars.forEach((resource, amount) -> most.merge(resource, amount, Math::max));
-            } else {
-                add(asks, sidecars);
-                asks.forEach((resource, amount) -> most.merge(resource, amount, Math::max));
-            }
+            containers.add(
+                    container(
+                            pod,
+                            container,
+                            container.at("restartPolicy").text().equals("Always")
+                                    ? PodResources.Runs.SIDECAR
+                                    : PodResources.Runs.INIT));
         }
-        most.forEach((resource, amount) -> sum.merge(resource, amount, Math::max));
-        amounts(spec.at("resources").at("limits")).forEach(sum::putIfAbsent);
-        sum.putAll(amounts(spec.at("resources").at("requests")));
-        add(sum, amounts(spec.at("overhead")));
-        sum.merge("pods", 1000L, Long::sum);
-        sum.values().removeIf(amount -> amount == 0);
-        return Map.copyOf(sum);
+        for (Field container : spec.at("containers").items()) {
+            containers.add(container(pod, container, PodResources.Runs.ALWAYS));
+        }
+        Field own = spec.at("resources");
+        return new PodResources(
+                containers,
+                new Amounts(
+                        PodResources.Runs.ALWAYS,
+                        amounts(own.at("requests")),
+                        amounts(own.at("limits"))),
+                amounts(spec.at("overhead")),
+                spec.at("priorityClassName").text());
     }
 
-    /** What a container requests; a limit stands for a missing request. */
-    private static Map<String, Long> requests(Field of) {
-        Map<String, Long> amounts = amounts(of.at("resources").at("limits"));
-        amounts.putAll(amounts(of.at("resources").at("requests")));
-        return amounts;
+    /** A limit stands for a missing request. */
+    private static Amounts container(Field pod, Field container, PodResources.Runs runs) {
+        Map<String, Long> limits = amounts(container.at("resources").at("limits"));
+        Map<String, Long> requests = new HashMap<>(limits);
+        requests.putAll(amounts(container.at("resources").at("requests")));
+        for (Field status :
+                pod.at("status")
+                        .at(
+                                runs == PodResources.Runs.ALWAYS
+                                        ? "containerStatuses"
+                                        : "initContainerStatuses")
+                        .items()) {
+            if (runs != PodResources.Runs.INIT
+                    && status.at("resources").isPresent()
+                    && status.at("name").text().equals(container.at("name").text())) {
+                if (Metadata.condition(pod, "PodResizePending")
+                        .at("reason")
+                        .text()
+                        .equals("Infeasible")) {
+                    requests.clear();
+                }
+                for (Field actual :
+                        List.of(
+                                status.at("resources").at("requests"),
+                                status.at("allocatedResources"))) {
+                    amounts(actual)
+                            .forEach((resource, amount) ->
+                                    requests.merge(resource, amount, Math::max));
+                }
+            }
+        }
+        return new Amounts(runs, requests, limits);
     }
 
     /**
@@ -72,14 +103,5 @@ public final class PodRequests {
             throw new MalformedObjectException(
                     field.path(), "must be a quantity, for example 500m or 2Gi, not " + text);
         }
-    }
-
-    private static void add(Map<String, Long> sum, Map<String, Long> more) {
-        more.forEach((resource, amount) -> sum.merge(resource, amount, PodRequests::sum));
-    }
-
-    /** What is too large for a long stays the largest long. */
-    private static long sum(long one, long other) {
-        return other > 0 && one > Long.MAX_VALUE - other ? Long.MAX_VALUE : one + other;
     }
 }

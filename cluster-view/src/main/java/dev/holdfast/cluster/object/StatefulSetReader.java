@@ -39,11 +39,7 @@ final class StatefulSetReader {
             mounts.add(new PodState.Mount(volume, volume + "-" + StatefulSetState.POD));
             claims.add(
                     ClaimReader.made(
-                            namespace,
-                            volume + "-" + StatefulSetState.POD,
-                            labels,
-                            claim.at("spec"),
-                            false));
+                            namespace, volume + "-" + StatefulSetState.POD, labels, claim, false));
             bindsToExistingOnly(claim.at("spec"), volume, notModelled);
         }
         for (Field volume : spec.at("template").at("spec").at("volumes").items()) {
@@ -53,11 +49,7 @@ final class StatefulSetReader {
                 Map<String, String> labels = claim.at("metadata").at("labels").texts();
                 claims.add(
                         ClaimReader.made(
-                                namespace,
-                                StatefulSetState.POD + "-" + name,
-                                labels,
-                                claim.at("spec"),
-                                true));
+                                namespace, StatefulSetState.POD + "-" + name, labels, claim, true));
                 bindsToExistingOnly(claim.at("spec"), name, notModelled);
             }
         }
@@ -82,7 +74,8 @@ final class StatefulSetReader {
                                     needs.emptyDir(),
                                     needs.priority(),
                                     needs.affinity(),
-                                    needs.hostPorts());
+                                    needs.hostPorts(),
+                                    needs.resources());
                 }),
                 claims,
                 parked(statefulSet),

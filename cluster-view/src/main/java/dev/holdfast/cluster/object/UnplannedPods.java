@@ -2,10 +2,12 @@ package dev.holdfast.cluster.object;
 
 import dev.holdfast.view.PodNeeds;
 import dev.holdfast.view.PodState;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The pods of an object that a plan does not follow, as far as the names of its fields tell. */
@@ -21,7 +23,31 @@ public final class UnplannedPods {
     private static final Set<String> CLAIMS_OF_OPERATORS =
             Set.of("storage", "volume", "persistence");
 
+    /** Fields at the top of a custom resource's spec that describe pods. */
+    private static final Set<String> OF_PODS =
+            Set.of("image", "imageName", "instances", "podTemplate", "replicas", "tolerations");
+
+    /** Kinds whose replicas are no pods, or which only change the pods of others. */
+    private static final Pattern WITHOUT_PODS =
+            Pattern.compile(
+                    "CustomResourceDefinition|.*(Topic|Stream|Queue|Consumer|KeyValue|Autoscaler|Policy)|Image.*");
+
+    /** Kinds that make pods even with an empty spec. A RabbitmqCluster also makes claims. */
+    private static final Set<String> BY_DEFAULT =
+            Set.of("Prometheus", "Alertmanager", "RabbitmqCluster");
+
+    private static final Pattern BACKUP =
+            Pattern.compile(".*Backup.*|.*Schedule|ReplicationSource|RecurringJob");
+
     private UnplannedPods() {}
+
+    /**
+     * Whether an object only runs backups. Their pods come later and end, so they decide nothing
+     * about a plan.
+     */
+    public static boolean isBackup(ObjectId id) {
+        return id.group().contains(".") && BACKUP.matcher(id.kind()).matches();
+    }
 
     /**
      * A pod with their labels, requests and constraints, and a nameless claim if they have one.
@@ -29,11 +55,20 @@ public final class UnplannedPods {
      */
     public static Optional<PodState> guess(ObjectId id, Map<?, ?> object) {
         @Nullable Object spec = object.get("spec");
+        boolean custom = id.group().contains(".");
         boolean claims =
                 mentions(spec, CLAIMS)
-                        || (id.group().contains(".") && mentions(spec, CLAIMS_OF_OPERATORS));
-        if (id.kind().equals("CustomResourceDefinition")
-                || !(claims || mentions(spec, Set.of("containers")))) {
+                        || (custom && mentions(spec, CLAIMS_OF_OPERATORS))
+                        || id.kind().equals("RabbitmqCluster");
+        boolean ofOperator =
+                custom
+                        && (BY_DEFAULT.contains(id.kind())
+                                || !requests(new Field(spec, null, "spec")).isEmpty()
+                                || (spec instanceof Map<?, ?> fields
+                                        && OF_PODS.stream().anyMatch(fields::containsKey)));
+        if (WITHOUT_PODS.matcher(id.kind()).matches()
+                || isBackup(id)
+                || !(claims || ofOperator || mentions(spec, Set.of("containers")))) {
             return Optional.empty();
         }
         PodState bare =
@@ -49,9 +84,9 @@ public final class UnplannedPods {
             try {
                 Field template = root.at("spec").at("template");
                 pod.labels = template.at("metadata").at("labels").texts();
-                pod.needs =
-                        new PodNeeds(
-                                PodRequests.of(template.at("spec")), List.of(), List.of(), false);
+                Map<String, Long> requests = requests(root.at("spec"));
+                requests.putAll(PodRequests.of(template).requests());
+                pod.needs = new PodNeeds(requests, List.of(), List.of(), false);
                 pod.constraints =
                         PodReader.read(template, bare.namespace(), bare.name(), HostPaths.NONE)
                                 .constraints();
@@ -59,6 +94,29 @@ public final class UnplannedPods {
                 // Its template is not one of pods.
             }
         });
+    }
+
+    /** Returns the largest amounts of all fields {@code resources.requests} in a tree. */
+    private static Map<String, Long> requests(Field tree) {
+        Map<String, Long> largest = new HashMap<>();
+        List<Field> children =
+                switch (tree.value()) {
+                    case Map<?, ?> object ->
+                            object.keySet().stream().map(key -> tree.at(key.toString())).toList();
+                    case List<?> _ -> tree.items();
+                    case null, default -> List.of();
+                };
+        for (Field child : children) {
+            try {
+                (child.name().equals("resources")
+                                ? PodRequests.amounts(child.at("requests"))
+                                : requests(child))
+                        .forEach((resource, amount) -> largest.merge(resource, amount, Math::max));
+            } catch (MalformedObjectException _) {
+                // The field has another meaning there.
+            }
+        }
+        return largest;
     }
 
     private static boolean mentions(@Nullable Object tree, Set<String> fields) {

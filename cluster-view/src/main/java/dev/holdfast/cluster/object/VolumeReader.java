@@ -56,7 +56,7 @@ final class VolumeReader {
                 AccessModes.of(spec.at("accessModes").textItems()));
     }
 
-    private static Map<String, String> cephPlace(Field attributes) {
+    static Map<String, String> cephPlace(Field attributes) {
         Map<String, String> place = new HashMap<>();
         for (String key : CEPH_PLACE) {
             attributes.at(key).nonEmptyText().ifPresent(value -> place.put(key, value));

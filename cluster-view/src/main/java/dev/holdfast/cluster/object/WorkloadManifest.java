@@ -5,6 +5,7 @@ import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.PlannedWorkload;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.Software;
+import dev.holdfast.whatif.PodAdmission;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -17,14 +18,15 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * A Deployment, a ReplicaSet, a Job, a CronJob or a Pod of a manifest, with the pods that
- * Kubernetes makes of it.
+ * A Deployment, a ReplicaSet, a DaemonSet, a Job, a CronJob or a Pod of a manifest, with the pods
+ * that Kubernetes makes of it.
  */
 public final class WorkloadManifest {
     private static final Set<String> TYPES =
             Set.of(
                     "Deployment.apps",
                     "ReplicaSet.apps",
+                    "DaemonSet.apps",
                     "ReplicationController",
                     "Job.batch",
                     "CronJob.batch",
@@ -110,7 +112,10 @@ public final class WorkloadManifest {
         return pod(0, NEW);
     }
 
-    /** What becomes of its pods in a cluster; empty if they are more than {@code most}. */
+    /**
+     * What becomes of its pods in a cluster; empty if they are more than {@code most}, or a
+     * DaemonSet's with claims.
+     */
     public Optional<PlannedWorkload> in(ClusterView view, int most) {
         PodState made = example();
         List<PodState> running =
@@ -123,13 +128,26 @@ public final class WorkloadManifest {
                                         Comparator.comparing((PodState pod) -> !pod.ready())
                                                 .thenComparing(PodState::name))
                                 .toList();
+        if (id.kind().equals("DaemonSet")) {
+            return Optional.of(
+                            new PlannedWorkload(
+                                    id.namespace(),
+                                    id.name(),
+                                    List.of(),
+                                    List.of(),
+                                    List.of(),
+                                    false,
+                                    false,
+                                    Optional.of(made)))
+                    .filter(_ -> made.claims().isEmpty());
+        }
         int count = replicas(running.size());
         if (count > most) {
             return Optional.empty();
         }
         List<PodState> pods =
                 running.stream()
-                        .filter(this::isCurrent)
+                        .filter(pod -> isCurrent(view, pod))
                         .limit(count)
                         .collect(Collectors.toCollection(ArrayList::new));
         List<PodState> leaving = running.stream().filter(pod -> !pods.contains(pod)).toList();
@@ -146,7 +164,14 @@ public final class WorkloadManifest {
         }
         return Optional.of(
                 new PlannedWorkload(
-                        id.namespace(), id.name(), pods, claims, leaving, surges, isPassing()));
+                        id.namespace(),
+                        id.name(),
+                        pods,
+                        claims,
+                        leaving,
+                        surges,
+                        isPassing(),
+                        Optional.empty()));
     }
 
     private boolean owns(PodState pod, PodState made) {
@@ -163,18 +188,13 @@ public final class WorkloadManifest {
     }
 
     /** Only what placement reads is compared, and the images. */
-    private boolean isCurrent(PodState pod) {
+    private boolean isCurrent(ClusterView view, PodState pod) {
         PodState made = pod(pod.name(), hash(pod));
         List<String> images =
                 pod.software().containers().stream().map(Software.Container::image).toList();
-        boolean asksLess =
-                images.size() == made.software().containers().size()
-                        && !pod.needs()
-                                .requests()
-                                .entrySet()
-                                .containsAll(made.needs().requests().entrySet());
-        return !asksLess
-                && !pod.differsFrom(made)
+        return pod.needs().resources().mayComeFrom(made.needs().resources())
+                && !(pod.differsFrom(made)
+                        && pod.differsFrom(PodAdmission.withNamespaceSelector(view, made)))
                 && pod.claims().containsAll(made.claims())
                 && pod.labels().keySet().containsAll(made.labels().keySet())
                 && !(pod.isPending() && !pod.needs().equals(made.needs()))
@@ -237,7 +257,7 @@ public final class WorkloadManifest {
                             pod.owner = isPod() ? read.owner() : Optional.of(owner);
                             pod.needs =
                                     NeedsReader.read(
-                                            template.at("spec"),
+                                            template,
                                             labels,
                                             read.claims().isEmpty() ? paths : HostPaths.NONE);
                             pod.software = SoftwareReader.read(template);
@@ -253,7 +273,7 @@ public final class WorkloadManifest {
                                 id.namespace(),
                                 pod.name() + "-" + volume.at("name").text(),
                                 Map.of(),
-                                volume.at("ephemeral").at("volumeClaimTemplate").at("spec"),
+                                volume.at("ephemeral").at("volumeClaimTemplate"),
                                 true))
                 .toList();
     }

@@ -1,6 +1,5 @@
 package dev.holdfast.controller.event;
 
-import dev.holdfast.fit.Obstacle;
 import dev.holdfast.guard.Refusal;
 import dev.holdfast.reason.Reason;
 import dev.holdfast.reason.ReasonCode;
@@ -116,8 +115,7 @@ public final class RefusalEvents implements AutoCloseable {
                 "This pod cannot start while %s, because a Required locality or spread refuses that node. To start it, %s."
                         .formatted(
                                 volume.text(),
-                                Obstacle.of(Obstacle.Kind.VolumeInUse, volume.user().name())
-                                        .fix(""));
+                                "allow that node. If it is to replace that pod, use strategy: Recreate");
         thread.execute(() ->
                 pods.warn(
                         name[0], name[1], new PodEvents.Warning("VolumeInUse", "Filtering", note)));

@@ -30,7 +30,7 @@ record WatchedPod(
         Field meta = pod.at("metadata");
         String uid = meta.at("uid").requiredText();
         String version = meta.at("resourceVersion").text();
-        Map<String, Long> requests = PodRequests.of(spec);
+        Map<String, Long> requests = PodRequests.of(pod).requests();
         Optional<String> node = spec.at("nodeName").nonEmptyText();
         if (node.isPresent()) {
             return new WatchedPod(

@@ -141,13 +141,13 @@ public record Advice(
      * @param now as the engine takes it
      * @param budget bounds the changes that are tried
      */
-    public static Advice of(ClusterView view, Instant now, SearchDeadline budget) {
+    public static Advice of(ClusterView view, Instant now, SearchBudget budget) {
         return of(view, policies(view), now, budget);
     }
 
     /** The same for some of the policies. */
     public static Advice of(
-            ClusterView view, List<PolicyMembers> policies, Instant now, SearchDeadline budget) {
+            ClusterView view, List<PolicyMembers> policies, Instant now, SearchBudget budget) {
         List<OfRole> roles = new ArrayList<>();
         List<Supplier<List<Improvement>>> later = new ArrayList<>();
         for (PolicyMembers policy : policies) {
@@ -157,7 +157,7 @@ public record Advice(
                 later.add(() -> Improvement.of(view, policy, index, now, budget));
             }
         }
-        // Goals that hold get the time that is left.
+        // Goals that hold get the steps that are left.
         Map<OfRole, List<Improvement>> improvements = new HashMap<>();
         for (int i = 0; i < roles.size(); i++) {
             improvements.put(roles.get(i), later.get(i).get());
@@ -175,7 +175,7 @@ public record Advice(
 
     /** Advice about one role. */
     public static OfRole of(
-            ClusterView view, PolicyMembers policy, int role, Instant now, SearchDeadline budget) {
+            ClusterView view, PolicyMembers policy, int role, Instant now, SearchBudget budget) {
         return of(view, policy, role, GoalAdvice.of(view, policy, role, now, budget), budget);
     }
 
@@ -185,7 +185,7 @@ public record Advice(
             PolicyMembers policy,
             int role,
             List<GoalAdvice> goals,
-            SearchDeadline budget) {
+            SearchBudget budget) {
         return new OfRole(
                 policy.policy().key(),
                 policy.roles().get(role).role().name(),

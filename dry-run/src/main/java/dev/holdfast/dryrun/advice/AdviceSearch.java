@@ -36,14 +36,14 @@ final class AdviceSearch {
 
     private final AdviceTrial now;
     private final Instant time;
-    private final SearchDeadline budget;
+    private final SearchBudget budget;
     private final MemberChanges members;
     private final NewMembers added;
 
     /** By goal: the needed database that made it fail after a change that was enough otherwise. */
     private final Map<Integer, String> needs = new HashMap<>();
 
-    private AdviceSearch(AdviceTrial now, Instant time, SearchDeadline budget) {
+    private AdviceSearch(AdviceTrial now, Instant time, SearchBudget budget) {
         this.now = now;
         this.time = time;
         this.budget = budget;
@@ -59,7 +59,7 @@ final class AdviceSearch {
      * @param budget shared by all roles of one answer
      */
     static List<GoalAdvice> of(
-            ClusterView view, PolicyMembers policy, int role, Instant time, SearchDeadline budget) {
+            ClusterView view, PolicyMembers policy, int role, Instant time, SearchBudget budget) {
         AdviceSearch advice =
                 new AdviceSearch(AdviceTrial.now(view, policy, role), time, budget.half());
         List<GoalAdvice> goals = new ArrayList<>();
@@ -78,10 +78,22 @@ final class AdviceSearch {
                     .filter(one -> one.holds().contains(goal.index()))
                     .forEach(found::add);
         }
+        if (goal.result() == Result.FAIL
+                && !found.isEmpty()
+                && found.stream()
+                        .filter(one -> one.givesUp().isEmpty())
+                        .allMatch(one -> isCostly(one.steps()))) {
+            // What a larger goal needs may be far too much for this one.
+            Optional<AdviceTrial> cheaper =
+                    search(now, goal.index(), members::of)
+                            .filter(trial -> !isCostly(trial.steps()));
+            cheaper.ifPresent(_ -> found.clear());
+            add(found, goal.index(), cheaper);
+        }
         Optional<Uncertainty> doubt = now.groups().role().doubtOf(Result.HOLD);
         // Where no yes counts, a change can only end a no.
         boolean mayHelp = doubt.isEmpty() || goal.result() == Result.FAIL;
-        if (found.isEmpty() && mayHelp && !budget.isUsedUp()) {
+        if (found.isEmpty() && mayHelp && budget.take()) {
             suggest(now.goals().get(goal.index()), found);
         }
         List<Remark> notes = new ArrayList<>(goal.unknown());
@@ -96,11 +108,11 @@ final class AdviceSearch {
                         ? Optional.ofNullable(needs.get(goal.index()))
                                 .or(() -> NodeConstraints.note(now, goal.goal()))
                         : Optional.empty();
-        if (found.isEmpty() && helpless && budget.isUsedUp()) {
+        if (found.isEmpty() && helpless && !budget.take()) {
             obstacle =
                     obstacle.or(() ->
                             Optional.of(
-                                    "the search for a fix ran out of time; holdfast advise -n NAMESPACE has more time for it"));
+                                    "the search for a fix reached its limit; holdfast advise -n NAMESPACE tries more changes"));
         }
         if (helpless) {
             obstacle = obstacle.or(() -> CatchingUp.note(now, goal.index()));
@@ -110,6 +122,13 @@ final class AdviceSearch {
             notes.add(Remark.of("no simple fix was found"));
         }
         return new GoalAdvice(goal.index(), goal.goal(), goal.result(), found, notes, obstacle);
+    }
+
+    private static boolean isCostly(List<AdviceStep> steps) {
+        return steps.stream()
+                .anyMatch(step ->
+                        step.action() == AdviceStep.Action.Rebuild
+                                || step.action().kind() == Suggestion.Kind.AddNodes);
     }
 
     private void suggest(GoalReport goal, List<Suggestion> found) {
@@ -160,7 +179,7 @@ final class AdviceSearch {
     /** A node helps only if a member then uses it, or can fail over to it. */
     private Optional<AdviceTrial> withNewNode(int goal) {
         Iterator<Option> nodes = NewNode.options(now).iterator();
-        while (!budget.isUsedUp() && nodes.hasNext()) {
+        while (budget.take() && nodes.hasNext()) {
             AdviceTrial larger = now.with(nodes.next());
             if (now.goals().get(goal).goal().afterFailover() && isEnough(larger, goal)) {
                 return Optional.of(larger);
@@ -178,7 +197,7 @@ final class AdviceSearch {
     /** With members that ask less of their nodes, and then move. */
     private Optional<AdviceTrial> unpinned(int goal) {
         return NodeConstraints.options(now)
-                .takeWhile(_ -> !budget.isUsedUp())
+                .takeWhile(_ -> budget.take())
                 .map(now::with)
                 .flatMap(trial ->
                         isEnough(trial, goal)
@@ -209,7 +228,7 @@ final class AdviceSearch {
         for (int i = 0; i < MOST_STEPS; i++) {
             @Nullable AdviceTrial best = null;
             Iterator<Option> options = kind.of(trial, goal).iterator();
-            while (!budget.isUsedUp() && options.hasNext()) {
+            while (budget.take() && options.hasNext()) {
                 Option option = options.next();
                 AdviceTrial next = trial.with(option);
                 if (isEnough(next, goal)) {

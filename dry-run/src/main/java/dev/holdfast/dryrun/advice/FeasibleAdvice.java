@@ -60,7 +60,7 @@ public final class FeasibleAdvice {
             PolicyMembers policy,
             int index,
             List<GoalReport> goals,
-            SearchDeadline budget) {
+            SearchBudget budget) {
         RoleMembers members = policy.roles().get(index);
         if (!isFixed(databases, policy, members)
                 || members.role().replication().factor() != 1

@@ -36,7 +36,7 @@ public record GoalAdvice(
      * @param budget shared by all roles of one answer
      */
     public static List<GoalAdvice> of(
-            ClusterView view, PolicyMembers policy, int role, Instant now, SearchDeadline budget) {
+            ClusterView view, PolicyMembers policy, int role, Instant now, SearchBudget budget) {
         return AdviceSearch.of(view, policy, role, now, budget);
     }
 }

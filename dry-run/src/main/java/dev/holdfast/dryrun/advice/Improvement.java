@@ -25,8 +25,8 @@ public record Improvement(AdviceStep move, List<Raised> raised) {
 
     /** Those that are found in the time; none while a goal of the role does not hold. */
     public static List<Improvement> of(
-            ClusterView view, PolicyMembers policy, int role, Instant time, SearchDeadline budget) {
-        if (budget.isUsedUp()) {
+            ClusterView view, PolicyMembers policy, int role, Instant time, SearchBudget budget) {
+        if (!budget.take()) {
             return List.of();
         }
         AdviceTrial now = AdviceTrial.now(view, policy, role);

@@ -149,12 +149,12 @@ final class MemberChanges {
     }
 
     /** Each member that runs, on a better node with its volumes. */
-    Stream<Option> moves(AdviceTrial trial, SearchDeadline budget) {
+    Stream<Option> moves(AdviceTrial trial, SearchBudget budget) {
         return trial.role().all().values().stream()
                 .filter(pod -> RoleHealth.isHealthy(trial.view(), pod) && WhatIf.moves(pod))
                 .sorted(Comparator.comparing(PodState::name))
                 .limit(MOST)
-                .takeWhile(_ -> !budget.isUsedUp())
+                .takeWhile(_ -> budget.take())
                 .flatMap(pod -> onBest(trial, pod, places.of(trial.view(), pod)).stream());
     }
 

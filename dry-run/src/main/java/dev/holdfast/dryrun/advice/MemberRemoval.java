@@ -84,8 +84,8 @@ public record MemberRemoval(
      * when the time is too short to try all.
      */
     public static List<MemberRemoval> ranking(
-            ClusterView view, PolicyMembers policy, int role, SearchDeadline budget) {
-        if (budget.isUsedUp() || !Unread.about(view, policy.policy().key()).isEmpty()) {
+            ClusterView view, PolicyMembers policy, int role, SearchBudget budget) {
+        if (!budget.take() || !Unread.about(view, policy.policy().key()).isEmpty()) {
             return List.of();
         }
         AdviceTrial now = AdviceTrial.now(view, policy, role);
@@ -93,7 +93,7 @@ public record MemberRemoval(
         now.role()
                 .all()
                 .forEach((_, pod) -> {
-                    if (!budget.isUsedUp()) {
+                    if (budget.take()) {
                         ranking.add(of(now, pod));
                     }
                 });

@@ -34,9 +34,9 @@ final class NewCopies {
      * The role with one copy after the other, until a goal holds. One alone may not bring it
      * closer.
      */
-    static Optional<AdviceTrial> until(AdviceTrial start, int goal, SearchDeadline budget) {
+    static Optional<AdviceTrial> until(AdviceTrial start, int goal, SearchBudget budget) {
         AdviceTrial trial = start;
-        for (int i = 0; i < MOST && !budget.isUsedUp(); i++) {
+        for (int i = 0; i < MOST && budget.take(); i++) {
             Optional<Option> next = next(trial, goal);
             if (next.isEmpty()) {
                 break;

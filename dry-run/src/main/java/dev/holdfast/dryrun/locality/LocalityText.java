@@ -135,8 +135,14 @@ public final class LocalityText {
                                 (needsLabel ? "the label, then a restart to " : "a restart, to ")
                                         + node;
                         case WayHome.Stays why -> addCopy(one) + ". No restart: " + why.text();
-                        case WayHome.NoBetterNode(var causes) ->
-                                addCopy(one) + ". No restart helps: " + RemoteCause.text(causes);
+                        case WayHome.NoBetterNode(var causes, var partner) ->
+                                partner.map(other ->
+                                                "a restart together with %s, if both may be down at once; or %s"
+                                                        .formatted(other, addCopy(one)))
+                                        .orElseGet(() ->
+                                                addCopy(one)
+                                                        + ". No restart helps: "
+                                                        + RemoteCause.text(causes));
                     };
         };
     }

@@ -6,8 +6,8 @@ import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
-import dev.holdfast.whatif.WhatIf;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,13 +20,15 @@ final class AnyNode {
 
     private final String policy;
     private final PlanScope scope;
+    private final PlannedCopies copies;
     private int tried;
 
     /**
      * @param policy {@code namespace/name}
      * @param scope its lost nodes are lost after the members were placed
      */
-    AnyNode(String policy, PlanScope scope) {
+    AnyNode(String policy, PlanScope scope, PlannedCopies copies) {
+        this.copies = copies;
         this.policy = policy;
         this.scope = scope;
     }
@@ -44,7 +46,9 @@ final class AnyNode {
 
     private boolean isSafe(ClusterView view, NodeFit atFirst, List<PodState> members) {
         if (members.isEmpty()) {
-            return GoalChanges.hold(WhatIf.lost(view, scope.lost()), policy, scope);
+            PlannedState state = new PlannedState(view, copies, scope);
+            Predicate<ClusterView> holds = each -> GoalChanges.hold(each, policy, scope);
+            return holds.test(state.atBest()) && state.staysTrue(policy, holds);
         }
         PodState member = members.getFirst();
         NodeFit room = atFirst.in(view, member.namespace());

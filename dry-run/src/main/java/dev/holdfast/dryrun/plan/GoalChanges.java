@@ -44,17 +44,28 @@ final class GoalChanges {
     /**
      * How the goals stand.
      *
-     * @param after the view of {@code databases} with the changes
+     * @param after the cluster of {@code databases} with the changes
      * @param policies {@code namespace/name}
      */
     static List<GoalChange> compare(
             Databases before,
             Databases databases,
-            ClusterView after,
+            PlannedState after,
             Set<String> policies,
             PlanScope scope) {
         Map<Key, GoalState> then = outcomes(before.view(), policies, scope, true);
-        Map<Key, GoalState> now = outcomes(after, policies, scope, true);
+        Map<Key, GoalState> now = outcomes(after.atBest(), policies, scope, true);
+        now.replaceAll((key, best) ->
+                best.result() != Result.HOLD
+                                || after.staysTrue(
+                                        key.policy,
+                                        view ->
+                                                outcomes(view, Set.of(key.policy), scope, false)
+                                                                .getOrDefault(key, best)
+                                                                .result()
+                                                        == Result.HOLD)
+                        ? best
+                        : new GoalState(Result.UNKNOWN, false, PlannedState.BY_CHANCE));
         Set<Key> keys = new TreeSet<>(now.keySet());
         keys.addAll(then.keySet());
         keys.removeIf(key -> databases.reported().repeats(key.policy, key.role));

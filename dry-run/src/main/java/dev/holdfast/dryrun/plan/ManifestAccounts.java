@@ -52,6 +52,7 @@ final class ManifestAccounts {
                     && object.pod()
                             .filter(pod -> mayHaveData(view, pod) || !applied.makePods())
                             .isPresent()) {
+                objections.leavesPodsOut();
                 objections.add(
                         false,
                         "%s %s is not planned".formatted(object.kind(), object.name()),
@@ -82,6 +83,7 @@ final class ManifestAccounts {
             String key, boolean counts, Set<String> aside, PlanObjections objections) {
         aside.add(key);
         if (counts) {
+            objections.leavesPodsOut();
             objections.add(
                     false,
                     key + " is not planned, because the question names another database",
@@ -126,9 +128,6 @@ final class ManifestAccounts {
     private static void leaveOut(
             ManifestObject object, ClusterView view, PlanObjections objections) {
         String name = object.kind() + " " + object.name();
-        if (Set.of("ResourceQuota", "LimitRange").contains(object.kind())) {
-            objections.notModelled("what " + name + " does to new pods");
-        }
         // A DaemonSet wants no pod where no node matches.
         if (!object.kind().equals("DaemonSet")
                 && object.pod()
@@ -136,7 +135,7 @@ final class ManifestAccounts {
                         .filter(affinity ->
                                 !affinity.isEmpty() && view.matching(affinity).length == 0)
                         .isPresent()) {
-            objections.add(
+            objections.addForPods(
                     true,
                     "no node matches the nodeSelector and the node affinity of " + name,
                     Optional.empty());
@@ -147,7 +146,7 @@ final class ManifestAccounts {
                     && view.nodes().stream()
                             .allMatch(node ->
                                     node.allocatable().getOrDefault(resource, request) < request)) {
-                objections.add(
+                objections.addForPods(
                         true,
                         "no node has the %s for a pod of %s".formatted(resource, name),
                         Optional.empty());

@@ -14,19 +14,16 @@ import dev.holdfast.eviction.EvictionResult;
 import dev.holdfast.eviction.StorageDrain;
 import dev.holdfast.policy.document.Problem;
 import dev.holdfast.presets.discovery.Databases;
-import dev.holdfast.presets.discovery.ReportedRoles;
-import dev.holdfast.presets.recognition.EmptyStatefulSets;
 import dev.holdfast.reason.Kubectl;
 import dev.holdfast.reason.PolicyRemedy;
 import dev.holdfast.reason.ToDo;
-import dev.holdfast.status.Wording;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClaimState;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
-import dev.holdfast.view.StatefulSetState;
+import dev.holdfast.whatif.PodAdmission;
 import dev.holdfast.whatif.WhatIf;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -57,12 +54,14 @@ final class PlacementAnswer {
     private final Databases before;
     private final PlannedWorkloads workloads;
     private final PlanObjections objections = new PlanObjections();
+    private final JudgedPolicies judged;
     private final Map<String, Member> members = new LinkedHashMap<>();
 
     PlacementAnswer(Situation situation, Manifests applied, Spec spec) {
         this.situation = applied.resources().map(situation::with).orElse(situation);
         this.applied = applied;
         this.spec = spec;
+        this.judged = new JudgedPolicies(objections, !applied.objects().isEmpty());
         this.workloads = new PlannedWorkloads(this.situation, applied, objections);
         this.before = situation.databases(situation.view());
     }
@@ -84,7 +83,14 @@ final class PlacementAnswer {
             return new Conclusion.Refused(problems);
         }
         PlannedResize resizing = new PlannedResize(situation, objections);
-        ClusterView scaled = workloads.added(resizing.of(changed, named));
+        ClusterView added = workloads.added(admitted(resizing.of(changed, named)));
+        List<PodState> newPods =
+                Stream.concat(newPods(added).stream(), workloads.passingPods().stream()).toList();
+        NewClaimVolumes classes = new NewClaimVolumes(situation.view());
+        ClusterView scaled = classes.boundEarly(added, newPods);
+        PlannedCopies copies =
+                new PlannedCopies(WhatIf.drained(scaled, named.drained()), newPods, classes);
+        copies.doubtHosts(scaled, objections);
         Stream.concat(
                         resizing.gone().stream(),
                         applied.workloads().stream().flatMap(each -> each.leaving().stream()))
@@ -97,20 +103,83 @@ final class PlacementAnswer {
         PlanScope scope = workloads.widened(named, databases, spec.subject().isPresent());
         List<PlacementReview.AppliedObject> objects =
                 ManifestAccounts.of(applied, databases.view(), scope, objections);
-        Set<String> policies = scope.isOnlyPlacement() ? Set.of() : policies(databases, scope);
-        ClusterView placed = place(databases, scope, policies);
-        ClusterView after = WhatIf.lost(placed, scope.lost());
-        if (!applied.workloads().isEmpty()) {
-            workloads
-                    .place(
-                            WhatIf.drained(databases.view(), scope.troubled()),
-                            WhatIf.drained(after, scope.lost()),
-                            scope)
-                    .forEach(member -> members.put(member.name(), member));
-        }
-        replace(databases, after, scope, policies);
+        Set<String> policies =
+                scope.isOnlyPlacement() ? Set.of() : judged.of(databases, scope, workloads.pods());
+        PlannedState state =
+                new PlannedState(place(databases, scope, policies, copies), copies, scope);
+        placeOthers(databases, state);
+        replace(databases, state.atBest(), scope, policies);
         PlacementStatus status = new PlacementStatus(situation, spec, before, objections, members);
-        return new Conclusion.Answered(status.of(databases, after, scope, policies).with(objects));
+        return new Conclusion.Answered(status.of(databases, state, policies).with(objects));
+    }
+
+    /** Returns the pods of a view that the plan creates, and that have no node yet. */
+    private List<PodState> newPods(ClusterView view) {
+        return view.namespacesWithPendingPods().stream()
+                .flatMap(namespace -> view.pendingPods(namespace).stream())
+                .filter(new PlannedAdmission(situation.view())::isNew)
+                .sorted(IN_TURN)
+                .toList();
+    }
+
+    private ClusterView admitted(ClusterView view) {
+        ClusterView after = view;
+        for (PodState pod : newPods(view)) {
+            after = after.apply(new Change.PodPut(PodAdmission.admitted(view, pod)));
+        }
+        return after;
+    }
+
+    /**
+     * Places the workloads that are no databases, and checks that the order of all new pods does
+     * not matter.
+     */
+    private void placeOthers(Databases databases, PlannedState state) {
+        PlanScope scope = state.scope();
+        if (applied.objects().isEmpty()) {
+            return;
+        }
+        ClusterView open = WhatIf.drained(databases.view(), scope.troubled());
+        SchedulingOrders orders = new SchedulingOrders(open, newPods(open));
+        ClusterView after = WhatIf.drained(WhatIf.lost(state.placed(), scope.lost()), scope.lost());
+        List<Member> others = workloads.place(open, after, scope, orders);
+        others.forEach(member -> members.put(member.name(), member));
+        if (!scope.isTrouble()
+                && members.values().stream().noneMatch(member -> member.change() == Move.NONE)) {
+            orders.mayBeLeftOver()
+                    .filter(pod -> !pod.needs().mayPreempt())
+                    .ifPresent(pod ->
+                            objections.addForPods(
+                                    false,
+                                    pod.key()
+                                            + " gets no node if kube-scheduler gives its room to the manifest's other pods first",
+                                    Optional.empty()));
+            judgeAside(databases, state, others);
+        }
+    }
+
+    /**
+     * The data of a plain Deployment answers the question about data, but is no part of the
+     * verdict: nobody has asked it to survive anything.
+     */
+    private void judgeAside(Databases databases, PlannedState state, List<Member> others) {
+        ClusterView view = state.placed();
+        Set<String> policies = new TreeSet<>();
+        for (Member member : others) {
+            String[] key = member.name().split("/", 2);
+            @Nullable PodState pod = view.pod(key[0], key[1]);
+            if (pod != null && !pod.claims().isEmpty()) {
+                view.policiesOf(pod).forEach(policy -> policies.add(policy.policy().key()));
+                view = view.apply(new Change.PodPut(pod.runningOn(member.node().orElseThrow())));
+            }
+        }
+        GoalChanges.compare(
+                        before,
+                        databases,
+                        new PlannedState(view, state.copies(), state.scope()),
+                        policies,
+                        state.scope())
+                .forEach(objections::judgeAside);
     }
 
     private static Member gone(PodState pod) {
@@ -124,85 +193,9 @@ final class PlacementAnswer {
                 List.of());
     }
 
-    /** The policies that speak for the pods that are asked about. */
-    private Set<String> policies(Databases databases, PlanScope scope) {
-        ClusterView view = databases.view();
-        Set<String> policies = new TreeSet<>();
-        Set<String> open = new TreeSet<>();
-        List<PodState> pods = new ArrayList<>();
-        view.forEachPod(pods::add);
-        Set<String> onlyPlaced = workloads.pods();
-        pods.removeIf(pod -> onlyPlaced.contains(pod.key()));
-        for (StatefulSetState statefulSet : EmptyStatefulSets.of(view)) {
-            pods.add(statefulSet.pod(0));
-            if (!scope.lost().isEmpty()) {
-                doubt(databases, scope, statefulSet.pod(0));
-            }
-        }
-        AffectedDatabases loss = new AffectedDatabases(view, scope.lost());
-        for (PodState pod : pods) {
-            if (!scope.lost().isEmpty() && isUnjudged(databases, pod) && loss.touches(pod)) {
-                doubt(databases, scope, pod);
-            }
-            if (scope.has(pod)) {
-                // A policy without a role for the pod has no goal for its data.
-                List<PolicyMembers> covering =
-                        view.policiesOf(pod).stream()
-                                .filter(policy -> !policy.rolesOf(pod).isEmpty())
-                                .toList();
-                covering.forEach(policy -> policies.add(policy.policy().key()));
-                if (covering.isEmpty()
-                        && !pod.finished()
-                        && (!pod.claims().isEmpty() || view.policiesOf(pod).isEmpty())
-                        && !scope.isEverything()) {
-                    open.add(
-                            pod.namespace()
-                                    + "/"
-                                    + pod.owner().map(PodState.Owner::name).orElse(pod.name()));
-                }
-            }
-        }
-        if (!scope.isEverything() && pods.stream().noneMatch(scope::has)) {
-            if (!objections.isStop(scope)) {
-                objections.add(
-                        false,
-                        scope.who() + " has no member to judge with 0 replicas",
-                        Optional.of(ToDo.of("ask with 1 replica or more")));
-            }
-        } else if (policies.isEmpty() || !open.isEmpty()) {
-            objections.add(
-                    false,
-                    "no policy and no preset says what the data of "
-                            + (open.isEmpty() ? scope.who() : String.join(", ", open))
-                            + " needs",
-                    Optional.of(
-                            ToDo.of(
-                                    toCover(
-                                            pods.stream().filter(scope::has).toList(),
-                                            databases))));
-        }
-        return policies;
-    }
-
-    /** A selector can only be wrong where somebody wrote a policy. */
-    private static String toCover(List<PodState> pods, Databases databases) {
-        List<String> written =
-                pods.stream()
-                        .map(PodState::namespace)
-                        .distinct()
-                        .flatMap(namespace -> databases.view().policies(namespace).stream())
-                        .map(policy -> policy.policy().key())
-                        .filter(key -> !databases.known().containsKey(key))
-                        .sorted()
-                        .toList();
-        return "write a DataPlacementPolicy for it, and give it with the question"
-                + (written.isEmpty()
-                        ? ""
-                        : "; or check the selectors of " + Wording.names(written));
-    }
-
     /** With a node for everybody who waits, one after the other. */
-    private ClusterView place(Databases databases, PlanScope scope, Set<String> policies) {
+    private ClusterView place(
+            Databases databases, PlanScope scope, Set<String> policies, PlannedCopies copies) {
         ClusterView view = databases.view();
         List<PodState> evicted = WhatIf.leaving(view, scope.drained());
         List<PodState> ours = new ArrayList<>();
@@ -237,7 +230,7 @@ final class PlacementAnswer {
                 members.put(member.name(), member);
             }
             if (member.change() == Move.NEW && isWaiting(pod)) {
-                objections.add(
+                objections.addForPods(
                         false,
                         "kube-scheduler has not placed " + pod.key() + " yet",
                         Optional.of(
@@ -247,7 +240,7 @@ final class PlacementAnswer {
                                                 pod.namespace(), "describe", "pod", pod.name()))));
             }
         }
-        tryAnyNode(databases, placing, scope);
+        tryAnyNode(databases, placing, scope, copies);
         return placing.view();
     }
 
@@ -262,8 +255,8 @@ final class PlacementAnswer {
             if (isMember(view, policies, pod)) {
                 going.add(pod);
             } else {
-                doubt(databases, scope, pod);
-                doubted |= isUnjudged(databases, pod);
+                judged.doubt(databases, scope, pod);
+                doubted |= JudgedPolicies.isUnjudged(databases, pod);
             }
         }
         DrainAssessor.Assessment found =
@@ -313,11 +306,13 @@ final class PlacementAnswer {
     }
 
     /** Where policies only warn, a yes must hold on whichever nodes the members run. */
-    private void tryAnyNode(Databases databases, PlannedPlacement placing, PlanScope scope) {
+    private void tryAnyNode(
+            Databases databases, PlannedPlacement placing, PlanScope scope, PlannedCopies copies) {
         Map<String, List<PodState>> free = new TreeMap<>();
         ClusterView open = placing.view();
         for (PlannedPlacement.Free one : placing.free()) {
             open = open.apply(new Change.PodPut(WhatIf.waiting(one.pod())));
+
             for (PolicyMembers policy : placing.view().policiesOf(one.pod())) {
                 free.computeIfAbsent(policy.policy().key(), _ -> new ArrayList<>()).add(one.pod());
             }
@@ -325,7 +320,8 @@ final class PlacementAnswer {
         ClusterView anywhere = open;
         free.entrySet()
                 .removeIf(each ->
-                        new AnyNode(each.getKey(), scope).isSafe(anywhere, each.getValue()));
+                        new AnyNode(each.getKey(), scope, copies)
+                                .isSafe(anywhere, each.getValue()));
         if (free.isEmpty()) {
             return;
         }
@@ -345,25 +341,6 @@ final class PlacementAnswer {
                                         .flatMap(key -> databases.view().policy(key).stream())
                                         .map(PolicyMembers::policy),
                                 "set enforcement: Enforce in the policy"));
-    }
-
-    /** A database that nobody knows may suffer. */
-    private void doubt(Databases databases, PlanScope scope, PodState pod) {
-        if (scope.isEverything() && isUnjudged(databases, pod)) {
-            objections.add(
-                    false,
-                    "no policy and no preset says what the data of " + pod.key() + " needs",
-                    Optional.empty());
-        }
-    }
-
-    /** Whether a pod may have data, and no role says of what. */
-    private static boolean isUnjudged(Databases databases, PodState pod) {
-        List<PolicyMembers> own = databases.view().policiesOf(pod);
-        return own.isEmpty()
-                ? databases.mayBeMember(pod)
-                : (!pod.claims().isEmpty() || ReportedRoles.isInGroup(databases.view(), pod))
-                        && own.stream().allMatch(policy -> policy.rolesOf(pod).isEmpty());
     }
 
     /** Whether the pod is there already and waits for a node. */
@@ -400,7 +377,7 @@ final class PlacementAnswer {
                 ours.add(pod);
             } else {
                 others.add(pod);
-                doubt(databases, scope, pod);
+                judged.doubt(databases, scope, pod);
             }
         }
         ours.sort(IN_TURN);

@@ -196,7 +196,12 @@ public record PlacementReview(
                     Optional<String> unasked,
             @Doc("Each object of `apply`, and what became of it. Only with `?fields=all`.")
                     @Schema.Size(max = 100_000)
-                    List<AppliedObject> objects) {
+                    List<AppliedObject> objects,
+            @Doc("With `apply`: whether all pods get a node. Only with `?fields=all`.")
+                    Optional<Verdict> pods,
+            @Doc(
+                            "With `apply`: whether the data survives; nothing where no data is judged. Unlike `verdict`, it also counts the volumes of Deployments without a policy. Only with `?fields=all`.")
+                    Optional<Verdict> data) {
         public Status {
             operated = List.copyOf(operated);
             reports = List.copyOf(reports);
@@ -210,7 +215,10 @@ public record PlacementReview(
             objects = List.copyOf(objects);
         }
 
-        /** The same answer with these objects. */
+        /**
+         * Returns this answer about the objects of a manifest. Without any, it has no separate
+         * answers about pods and data.
+         */
         public Status with(List<AppliedObject> all) {
             return new Status(
                     verdict,
@@ -228,7 +236,9 @@ public record PlacementReview(
                     evidence,
                     reports,
                     unasked,
-                    all);
+                    all,
+                    pods.filter(_ -> !all.isEmpty()),
+                    data.filter(_ -> !all.isEmpty()));
         }
     }
 

@@ -6,7 +6,7 @@ import static dev.holdfast.policy.PolicyStatus.Result.UNKNOWN;
 import dev.holdfast.dryrun.advice.Advice;
 import dev.holdfast.dryrun.advice.AdviceStep;
 import dev.holdfast.dryrun.advice.FeasibleAdvice;
-import dev.holdfast.dryrun.advice.SearchDeadline;
+import dev.holdfast.dryrun.advice.SearchBudget;
 import dev.holdfast.dryrun.advice.Suggestion;
 import dev.holdfast.dryrun.plan.PlacementReview.GoalChange;
 import dev.holdfast.dryrun.plan.PlacementReview.GoalState;
@@ -28,14 +28,14 @@ import dev.holdfast.view.DatabaseNeed;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.Unread;
 import dev.holdfast.whatif.WhatIf;
-import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -54,8 +54,9 @@ record PlacementStatus(
     /** So many changes are tried for advice; each costs a millisecond or more. */
     private static final int MOST_TRIALS = 100;
 
-    PlacementReview.Status of(
-            Databases databases, ClusterView after, PlanScope scope, Set<String> asked) {
+    PlacementReview.Status of(Databases databases, PlannedState state, Set<String> asked) {
+        ClusterView after = state.atBest();
+        PlanScope scope = state.scope();
         Set<String> untouched = untouched(databases, after, scope);
         // Nobody has asked a workload of the general rules to survive anything.
         Set<String> strangers = new TreeSet<>(untouched);
@@ -73,7 +74,7 @@ record PlacementStatus(
                     }
                 });
         all.removeAll(strangers);
-        List<GoalChange> goals = GoalChanges.compare(before, databases, after, all, scope);
+        List<GoalChange> goals = GoalChanges.compare(before, databases, state, all, scope);
         if (spec.lose().isEmpty()) {
             for (GoalChange goal : goals) {
                 Optional<Result> result = goal.after().map(GoalState::result);
@@ -91,7 +92,7 @@ record PlacementStatus(
                         goals.stream()
                                 .filter(goal -> fails(goal) && !goal.before().equals(goal.after()))
                                 .toList();
-                advise(databases, after, broken.isEmpty() ? goals : broken);
+                advise(databases, state, broken.isEmpty() ? goals : broken);
                 if (!scope.drained().isEmpty()) {
                     compareWithLoss(databases, scope, policies, goals);
                 }
@@ -104,6 +105,7 @@ record PlacementStatus(
                         } else {
                             objections.judge(policy, health, spec.lose(), stuck(after, policy));
                             if (health.result() == Result.HOLD) {
+                                doubtCopies(state, policy);
                                 OperatorDelay.ofLoss(databases.view(), policy, scope.lost())
                                         .ifPresent(objections::note);
                             }
@@ -145,24 +147,56 @@ record PlacementStatus(
                                 .flatMap(key ->
                                         Unread.causes(situation.unreadableAbout(key)).stream()))
                 .distinct()
-                .forEach(cause -> objections.add(false, cause, Optional.empty()));
+                .forEach(cause -> {
+                    objections.doubt(cause);
+                    objections.leavesPodsOut();
+                });
         objections.reports(databases, policies);
         return objections.status(
                 scope,
                 spec.lose(),
                 List.copyOf(members.values()),
                 goals,
-                databases.known().entrySet().stream()
-                        .filter(known -> policies.contains(known.getKey()))
-                        .filter(known -> !known.getValue().basis().sentences().isEmpty())
-                        .map(known ->
-                                "No policy covers "
-                                        + known.getKey()
-                                        + ". "
-                                        + known.getValue().database()
-                                        + ": "
-                                        + known.getValue().basis().sentences())
-                        .toList());
+                assumptions(databases, policies, scope));
+    }
+
+    /**
+     * Says what presets assume. The databases that a question names share a sentence where they
+     * can.
+     */
+    private static List<String> assumptions(
+            Databases databases, Set<String> policies, PlanScope scope) {
+        Map<List<String>, List<String>> names = new LinkedHashMap<>();
+        databases
+                .known()
+                .forEach((policy, known) -> {
+                    if (policies.contains(policy) && !known.basis().sentences().isEmpty()) {
+                        names.computeIfAbsent(
+                                        List.of(
+                                                known.database() + ": " + known.basis().sentences(),
+                                                scope.isEverything() ? policy : ""),
+                                        _ -> new ArrayList<>())
+                                .add(policy);
+                    }
+                });
+        return names.entrySet().stream()
+                .map(each ->
+                        "No policy covers "
+                                + String.join(", ", each.getValue())
+                                + ". "
+                                + each.getKey().getFirst())
+                .toList();
+    }
+
+    private void doubtCopies(PlannedState state, String policy) {
+        if (!state.staysTrue(
+                policy,
+                view ->
+                        remaining(spec.lose(), view, Set.of(policy)).values().stream()
+                                .allMatch(left -> left.result() == Result.HOLD))) {
+            objections.doubt(
+                    "whether " + policy + " works after the loss: " + PlannedState.BY_CHANCE);
+        }
     }
 
     /**
@@ -249,11 +283,9 @@ record PlacementStatus(
     }
 
     /** What would help the first role with a goal that fails. */
-    private void advise(Databases databases, ClusterView after, List<GoalChange> goals) {
-        AtomicLong trials = new AtomicLong();
-        // Counts trials instead of time, so that equal questions get equal answers.
-        SearchDeadline budget =
-                SearchDeadline.of(Duration.ofNanos(MOST_TRIALS), trials::getAndIncrement);
+    private void advise(Databases databases, PlannedState state, List<GoalChange> goals) {
+        ClusterView after = state.atBest();
+        SearchBudget budget = SearchBudget.of(MOST_TRIALS);
         for (PolicyMembers policy : Advice.policies(after)) {
             for (int role = 0; role < policy.roles().size(); role++) {
                 String key = policy.policy().key();

@@ -7,14 +7,17 @@ import static java.util.stream.Collectors.toSet;
 import dev.holdfast.dryrun.plan.PlacementReview.GoalChange;
 import dev.holdfast.dryrun.plan.PlacementReview.GoalState;
 import dev.holdfast.dryrun.plan.PlacementReview.Member;
+import dev.holdfast.dryrun.plan.PlacementReview.Move;
 import dev.holdfast.dryrun.plan.PlacementReview.Status;
+import dev.holdfast.dryrun.plan.PlacementReview.Verdict;
 import dev.holdfast.dryrun.text.Lines;
 import dev.holdfast.dryrun.text.Lines.Cell;
 import dev.holdfast.policy.PolicyStatus.Result;
-import dev.holdfast.policy.document.Printable;
 import dev.holdfast.reason.ToDo;
+import dev.holdfast.status.Wording;
 import dev.holdfast.view.ManifestObject;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,11 +27,23 @@ import java.util.Set;
 public final class PlacementText {
     private static final int MOST_REASONS = 3;
 
+    /** In a longer answer about a manifest, similar members and goals share a row. */
+    private static final int MOST_LINES = 25;
+
     private PlacementText() {}
 
     /** The answer first, then where the members run, then which failures are survived. */
     public static Lines of(Status status) {
+        Lines whole = of(status, false);
+        return !status.objects().isEmpty() && whole.text().lines().count() > MOST_LINES
+                ? of(status, true)
+                : whole;
+    }
+
+    private static Lines of(Status status, boolean compact) {
         Lines lines = new Lines();
+
+        questions(status).forEach(line -> lines.add("", line));
         lines.verdict(status.summary(), status.verdict().result());
         List<String> more = status.moreReasons();
         more.stream().limit(MOST_REASONS).forEach(one -> lines.add("", "Also: " + one + "."));
@@ -39,25 +54,97 @@ public final class PlacementText {
         status.notes().forEach(note -> lines.add("", "Note: " + note));
         if (!status.members().isEmpty()) {
             lines.gap()
-                    .table(
+                    .rows(
                             List.of("MEMBER", "NODE", "DOMAIN", ""),
-                            3,
-                            status.members().stream().map(PlacementText::row).toList());
+                            memberRows(status.members(), compact));
         }
         if (!status.goals().isEmpty()) {
             lines.gap()
                     .verdicts(
                             List.of("IF THIS FAILS", "NOW", "THEN", "BECAUSE"),
                             3,
-                            rows(status.goals()));
+                            rows(status.goals(), compact));
         }
         lines.gap();
         objects(status, lines);
         status.assumed().forEach(assumed -> lines.add("", "Assumed: " + assumed));
-        status.unasked().ifPresent(note -> lines.add("", note));
+        // A database that is still to be made cannot be asked.
+        status.unasked()
+                .filter(_ ->
+                        status.objects().isEmpty()
+                                || status.goals().stream()
+                                        .anyMatch(goal -> goal.before().isPresent()))
+                .ifPresent(note -> lines.add("", note));
         status.evidence().ifPresent(evidence -> lines.add("", "Evidence: " + evidence + "."));
         status.reports().forEach(report -> lines.add("", report.text()));
         return lines;
+    }
+
+    /** Answers the two questions about a manifest apart, a line each. Other plans have none. */
+    public static List<String> questions(Status status) {
+        if (status.pods().isEmpty()) {
+            return List.of();
+        }
+        boolean partly =
+                status.pods().get() == Verdict.YES
+                        && status.objects().stream()
+                                .anyMatch(each ->
+                                        each.use().equals(ManifestObject.Use.unplanned.name()));
+        return List.of(
+                "Do all pods get a node? "
+                        + answer(status.pods().get())
+                        + (partly ? ", as far as they are planned." : "."),
+                "Does the data survive?  "
+                        + status.data().map(PlacementText::answer).orElse("No data was judged")
+                        + ".");
+    }
+
+    private static String answer(Verdict verdict) {
+        return switch (verdict) {
+            case YES -> "Yes";
+            case NO -> "No";
+            case UNKNOWN -> "Unknown";
+        };
+    }
+
+    /** The new pods of one workload share a row in a compact answer. */
+    private static List<List<Cell>> memberRows(List<Member> members, boolean compact) {
+        Map<List<Object>, List<Member>> alike = new LinkedHashMap<>();
+        for (Member member : members) {
+            boolean shares = compact && member.from().isEmpty() && member.change() != Move.NONE;
+            alike.computeIfAbsent(
+                            List.of(shares ? stem(member) : member.name(), member.change()),
+                            _ -> new ArrayList<>())
+                    .add(member);
+        }
+        return alike.values().stream()
+                .map(group -> group.size() == 1 ? row(group.getFirst()) : row(group))
+                .map(row -> row.stream().map(Cell::of).toList())
+                .toList();
+    }
+
+    private static String stem(Member member) {
+        return member.name().replaceFirst("[0-9]+$", "");
+    }
+
+    private static List<String> row(List<Member> group) {
+        List<String> nodes =
+                group.stream()
+                        .flatMap(member -> member.node().stream())
+                        .distinct()
+                        .sorted()
+                        .toList();
+        long domains = group.stream().map(Member::domains).distinct().count();
+        List<String> first = row(group.getFirst());
+        String named = String.join(", ", nodes);
+        return List.of(
+                group.getFirst().name()
+                        + ".."
+                        + group.getLast().name().substring(stem(group.getLast()).length()),
+                nodes.size() == 1 || named.length() <= 20 ? named : nodes.size() + " nodes",
+                domains == 1 ? first.get(2) : domains + " domains",
+                group.size()
+                        + (group.getFirst().change() == Move.KEEP ? " stay" : " " + first.get(3)));
     }
 
     private static List<String> row(Member member) {
@@ -79,13 +166,37 @@ public final class PlacementText {
         return List.of(member.name(), member.node().orElse("-"), where, what);
     }
 
-    private static List<List<Cell>> rows(List<GoalChange> goals) {
+    /** The new roles of a manifest share a row for a failure that they all survive. */
+    private static List<List<Cell>> rows(List<GoalChange> goals, boolean compact) {
         Map<String, Set<String>> roles =
                 goals.stream()
                         .collect(
                                 groupingBy(GoalChange::policy, mapping(GoalChange::role, toSet())));
         List<List<Cell>> rows = new ArrayList<>();
         for (GoalChange goal : goals) {
+            List<GoalChange> alike =
+                    compact
+                            ? goals.stream()
+                                    .filter(other -> other.survived().equals(goal.survived()))
+                                    .toList()
+                            : List.of();
+            if (alike.size() > 1
+                    && alike.stream()
+                            .allMatch(other ->
+                                    other.before().isEmpty()
+                                            && other.after()
+                                                    .filter(then -> then.result() == Result.HOLD)
+                                                    .isPresent())) {
+                if (goal.equals(alike.getFirst())) {
+                    rows.add(
+                            List.of(
+                                    Cell.of(goal.survived()),
+                                    word(goal.before()),
+                                    word(goal.after()),
+                                    Cell.of("for each of " + alike.size() + " roles")));
+                }
+                continue;
+            }
             boolean severalRoles = roles.getOrDefault(goal.policy(), Set.of()).size() > 1;
             rows.add(
                     List.of(
@@ -118,23 +229,32 @@ public final class PlacementText {
         return Cell.of(word, result);
     }
 
+    /** Names the objects that make pods, and counts the others. */
     private static void objects(Status status, Lines lines) {
+        List<String> sentences = new ArrayList<>();
         for (ManifestObject.Use use : ManifestObject.Use.values()) {
             List<String> names =
                     status.objects().stream()
                             .filter(each -> each.use().equals(use.name()))
                             .map(each -> each.kind() + " " + each.name())
                             .toList();
-            String title =
-                    switch (use) {
-                        case planned -> "Planned";
-                        case used -> "Used";
-                        case unrelated -> "Of no concern to placement";
-                        case unplanned -> "Not planned";
-                    };
             if (!names.isEmpty()) {
-                lines.add("", title + ": " + Printable.escape(String.join(", ", names)) + ".");
+                sentences.add(
+                        switch (use) {
+                            case planned ->
+                                    "Planned: "
+                                            + (names.size() == 1
+                                                    ? names.getFirst()
+                                                    : Wording.count(names.size(), "workload"))
+                                            + ".";
+                            case used -> "Used: " + Wording.count(names.size(), "object") + ".";
+                            case unrelated -> "Of no concern: " + names.size() + ".";
+                            case unplanned -> "Not planned: " + String.join(", ", names) + ".";
+                        });
             }
+        }
+        if (!sentences.isEmpty()) {
+            lines.add("", String.join(" ", sentences));
         }
     }
 }

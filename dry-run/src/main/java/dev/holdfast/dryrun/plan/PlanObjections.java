@@ -18,10 +18,13 @@ import dev.holdfast.status.DatabaseHealth;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.Rollout;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -31,6 +34,12 @@ final class PlanObjections {
     private final Set<String> against = new LinkedHashSet<>();
     private final Set<String> already = new LinkedHashSet<>();
     private final Set<String> unknown = new LinkedHashSet<>();
+
+    /** The causes that say whether pods start. All others are about data. */
+    private final Set<String> aboutPods = new HashSet<>();
+
+    private final Map<String, PolicyStatus.Result> dataAside = new TreeMap<>();
+    private boolean podsLeftOut;
     private final List<String> outages = new ArrayList<>();
     private final List<ToDo> next = new ArrayList<>();
     private final List<ToDo> nextIfUnknown = new ArrayList<>();
@@ -58,6 +67,67 @@ final class PlanObjections {
         help.ifPresent((certain ? next : nextIfUnknown)::add);
     }
 
+    /** Adds a cause by which a pod does not start, or may not. */
+    void addForPods(boolean certain, String cause, Optional<ToDo> help) {
+        aboutPods.add(cause);
+        add(certain, cause, help);
+    }
+
+    /** Whether the answer has its advice for a no, or for an unknown. Only the first is given. */
+    boolean hasToDo(boolean certain) {
+        return !(certain ? next : nextIfUnknown).isEmpty();
+    }
+
+    /** Notes that the manifest makes pods that were not planned. */
+    void leavesPodsOut() {
+        podsLeftOut = true;
+    }
+
+    /** Counts a goal for the question about data, but not for the verdict. */
+    void judgeAside(GoalChange goal) {
+        goal.after()
+                .ifPresent(after -> {
+                    if (after.result() != PolicyStatus.Result.HOLD
+                            && dataAside.getOrDefault(goal.policy(), PolicyStatus.Result.HOLD)
+                                    == PolicyStatus.Result.HOLD) {
+                        note(
+                                "No policy covers %s, so this is no part of the verdict: %s."
+                                        .formatted(goal.policy(), after.because()));
+                    }
+                    dataAside.merge(goal.policy(), after.result(), PolicyStatus.Result::worse);
+                });
+    }
+
+    private Verdict ofPods(List<Member> members) {
+        if (against.stream().anyMatch(aboutPods::contains)) {
+            return Verdict.NO;
+        }
+        return podsLeftOut
+                        || !notModelled.isEmpty()
+                        || unknown.stream().anyMatch(aboutPods::contains)
+                        || members.stream().anyMatch(member -> member.change() == Move.NONE)
+                ? Verdict.UNKNOWN
+                : Verdict.YES;
+    }
+
+    private Optional<Verdict> ofData(List<GoalChange> goals) {
+        if (!aboutPods.containsAll(against) || dataAside.containsValue(PolicyStatus.Result.FAIL)) {
+            return Optional.of(Verdict.NO);
+        }
+        if (!aboutPods.containsAll(unknown)
+                || enforce.isPresent()
+                || dataAside.containsValue(PolicyStatus.Result.UNKNOWN)) {
+            return Optional.of(Verdict.UNKNOWN);
+        }
+        // The goals were judged with every pod on its planned node.
+        return goals.isEmpty() && dataAside.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        against.isEmpty() && unknown.isEmpty() && notModelled.isEmpty()
+                                ? Verdict.YES
+                                : Verdict.UNKNOWN);
+    }
+
     /** Makes unknown of a no that another order of the pods may avoid. */
     void weaken() {
         unknown.addAll(against);
@@ -75,6 +145,9 @@ final class PlanObjections {
         against.addAll(other.against);
         next.addAll(other.next);
         assumed.addAll(other.assumed);
+        aboutPods.addAll(other.aboutPods);
+        other.notes.forEach(this::note);
+        podsLeftOut |= !other.unknown.isEmpty() || !other.notModelled.isEmpty();
         if (doubts) {
             unknown.addAll(other.unknown);
             nextIfUnknown.addAll(other.nextIfUnknown);
@@ -268,6 +341,7 @@ final class PlanObjections {
         }
         // What the change would break comes first.
         against.addAll(already);
+        Optional<Verdict> data = ofData(goals);
         if (!notModelled.isEmpty()) {
             unknown.add("not checked: " + String.join(", ", notModelled));
         }
@@ -305,7 +379,9 @@ final class PlanObjections {
                 evidence.map(Evidence::toString),
                 reports,
                 unasked,
-                List.of());
+                List.of(),
+                Optional.of(ofPods(members)),
+                data);
     }
 
     /** {@link Status#moreReasons} has the rest. */
@@ -346,11 +422,13 @@ final class PlanObjections {
                 .filter(goal -> goal.after().isPresent() && !untouched.contains(goal.policy()))
                 .forEach(goal -> survived.add(goal.survived()));
         if (survived.isEmpty()) {
-            return "no database is affected";
+            return (placed == 0 || scope.isTrouble() ? "" : "every pod has a node, and ")
+                    + "no database is affected";
         }
         return (placed == 0 ? "" : "every member has a node, and ")
                 + who
-                + " survives the loss of "
+                + (scope.names().size() > 1 ? " survive" : " survives")
+                + " the loss of "
                 + failures(survived);
     }
 

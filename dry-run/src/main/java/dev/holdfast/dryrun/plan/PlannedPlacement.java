@@ -21,8 +21,10 @@ import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.Topology;
+import dev.holdfast.whatif.PodAdmission;
 import dev.holdfast.whatif.PodPlaces;
 import dev.holdfast.whatif.Successors;
+import dev.holdfast.whatif.WhatIf;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -48,6 +50,7 @@ final class PlannedPlacement {
 
     private final PlanObjections objections;
     private final NodeFit room;
+    private final PlannedAdmission admission;
     private final Set<String> leaving = new HashSet<>();
 
     private final List<Free> free = new ArrayList<>();
@@ -77,6 +80,13 @@ final class PlannedPlacement {
         this.view = view;
         this.objections = objections;
         this.room = new NodeFit(view);
+        this.admission = new PlannedAdmission(situation.view());
+        // The pods that were planned earlier have taken free volumes and capacity.
+        view.forEachPod(pod -> {
+            if (pod.supposed() && !pod.claims().isEmpty()) {
+                pod.node().map(view::node).ifPresent(node -> room.take(pod, node));
+            }
+        });
     }
 
     /** The cluster with everybody who was placed. */
@@ -109,11 +119,33 @@ final class PlannedPlacement {
         }
         PodState pod = member.reservedOn(Optional.empty());
         view = view.apply(new Change.PodPut(pod));
+        if (admission.isNew(pod)) {
+            objections.assume(admission.assumption());
+            Optional<String> refusal = admission.refusal(view, pod);
+            if (refusal.isPresent()) {
+                objections.addForPods(
+                        true,
+                        "the API server would refuse %s: %s".formatted(pod.key(), refusal.get()),
+                        Optional.empty());
+                return new Member(
+                        pod.key(),
+                        Move.NONE,
+                        Optional.empty(),
+                        before(pod),
+                        Map.of(),
+                        refusal,
+                        List.of());
+            }
+        }
+        return scheduled(pod);
+    }
+
+    private Member scheduled(PodState pod) {
         PodPlaces places = PodPlaces.of(view, room, pod, situation.now());
         List<Refusal> refused = NodeRefusals.of(places);
         Optional<NodeState> likely = places.likely();
         if (likely.isEmpty()) {
-            return none(pod, places, refused);
+            return preemptFor(pod, places) ? scheduled(pod) : none(pod, places, refused);
         }
         Optional<StartTrouble> trouble =
                 failure
@@ -121,11 +153,12 @@ final class PlannedPlacement {
                         : StartTrouble.of(
                                         situation.view(),
                                         Objects.requireNonNullElse(
-                                                situation.view().pod(namespace, name), pod),
+                                                situation.view().pod(pod.namespace(), pod.name()),
+                                                pod),
                                         situation.now())
                                 .filter(its -> its.obstacle().isPresent());
         if (trouble.isPresent()) {
-            objections.add(true, trouble.get().text(), Optional.of(trouble.get().toDo()));
+            objections.addForPods(true, trouble.get().text(), Optional.of(trouble.get().toDo()));
             return new Member(
                     pod.key(),
                     Move.NONE,
@@ -146,6 +179,62 @@ final class PlannedPlacement {
         Optional<String> before = before(pod);
         Move change = before.isEmpty() ? Move.NEW : before.equals(node) ? Move.KEEP : Move.MOVED;
         return placed(running, change, node.get(), refused);
+    }
+
+    /**
+     * Removes the pods that kube-scheduler would preempt for a new pod, and returns whether there
+     * are any. Members and the plan's own pods are never chosen.
+     */
+    private boolean preemptFor(PodState pod, PodPlaces places) {
+        List<PodState> victims =
+                places.nodes().stream()
+                        .filter(node -> admission.isNew(pod) && isOnlyFull(node))
+                        .map(node ->
+                                room.victims(
+                                        pod,
+                                        node.node(),
+                                        some -> some.stream().noneMatch(PodState::supposed)))
+                        .filter(some -> !some.isEmpty())
+                        .findFirst()
+                        .orElse(List.of());
+        for (PodState victim : victims) {
+            room.remove(victim);
+            view = view.apply(new Change.PodGone(victim.namespace(), victim.name()));
+        }
+        if (!victims.isEmpty()) {
+            objections.note(
+                    pod.key() + " gets a node only by preempting pods of a lower priority.");
+        }
+        return !victims.isEmpty();
+    }
+
+    private static boolean isOnlyFull(PodPlaces.OfNode node) {
+        return node.obstacle().filter(one -> one.kind() == Obstacle.Kind.Full).isPresent()
+                && node.allowedByPolicy();
+    }
+
+    private boolean mayPreemptOn(PodState pod, NodeState node) {
+        return pod.needs().mayPreempt()
+                && (PodAdmission.priorityClass(view, pod).isEmpty()
+                        || view.podsOn(node.name()).stream()
+                                .anyMatch(other ->
+                                        pod.needs().priority().displaces(other.needs().priority())
+                                                && other.needs().requests().size() > 1));
+    }
+
+    /**
+     * Some clusters run the admission plugin ExtendedResourceToleration, which lets a pod that
+     * requests a GPU tolerate the GPU's taint.
+     */
+    private boolean mayGetToleration(PodState pod, NodeState node) {
+        List<NodeState.Taint> others =
+                node.taints().stream()
+                        .filter(taint -> !pod.needs().requests().containsKey(taint.key()))
+                        .toList();
+        return admission.isNew(pod)
+                && node.schedulable()
+                && !pod.constraints().toleratesTaintsOf(node)
+                && room.fits(pod, WhatIf.uncordoned(node, others));
     }
 
     private Optional<String> before(PodState pod) {
@@ -219,7 +308,7 @@ final class PlannedPlacement {
                         .filter(leaving::contains)
                         .filter(node -> !requireNonNull(view.node(node)).isSupposedLost());
         if (home.isPresent() && !open && !objections.isRefused() && fitsAgain(pod)) {
-            objections.add(
+            objections.addForPods(
                     true,
                     "after the drain, %s stays down until %s is back%s; %s"
                             .formatted(
@@ -229,10 +318,10 @@ final class PlannedPlacement {
                                     because),
                     Optional.of(afterDrain(pod, home.get())));
         } else {
-            objections.add(
+            objections.addForPods(
                     !open,
                     pod.key() + (open ? " may have no node; " : " has no node; ") + because,
-                    places.toDo(leaving));
+                    objections.hasToDo(!open) ? Optional.empty() : places.toDo(leaving));
         }
         return new Member(
                 pod.key(),
@@ -250,11 +339,10 @@ final class PlannedPlacement {
     }
 
     /** Whether something is unknown, or the pod may preempt others on an allowed node. */
-    private static boolean isOpen(PodState pod, PodPlaces places) {
+    private boolean isOpen(PodState pod, PodPlaces places) {
         for (PodPlaces.OfNode node : places.nodes()) {
-            boolean full =
-                    node.obstacle().filter(one -> one.kind() == Obstacle.Kind.Full).isPresent();
-            if ((full && node.allowedByPolicy() && pod.needs().mayPreempt())
+            if ((isOnlyFull(node) && mayPreemptOn(pod, node.node()))
+                    || mayGetToleration(pod, node.node())
                     || places.reasons(node).stream().map(Reason::code).anyMatch(OPEN::contains)) {
                 return true;
             }
@@ -269,6 +357,12 @@ final class PlannedPlacement {
         if (!situation.everyPod() || !NodeFit.isKnown(chosen)) {
             objections.notModelled("how much room the nodes have");
         }
+        room.overbooked(pod, chosen)
+                .ifPresent(name ->
+                        objections.notModelled(
+                                "whether StorageClass "
+                                        + name
+                                        + " is thin: it has room for each new volume, but not for their sum"));
         PlannedVolumes volumes = new PlannedVolumes(view, objections);
         volumes.doubt(pod);
         volumes.doubtSharing(pod, room);

@@ -4,6 +4,7 @@ import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.eviction.EvictionAnswer;
 import dev.holdfast.eviction.ScaleDown;
 import dev.holdfast.policy.PolicySpec.Enforcement;
+import dev.holdfast.policy.WellKnown;
 import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.presets.discovery.ReportedRoles;
 import dev.holdfast.presets.generate.Generation;
@@ -11,6 +12,7 @@ import dev.holdfast.status.RemainingService;
 import dev.holdfast.status.Wording;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.ListedFact;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.Rollout;
@@ -21,7 +23,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -92,6 +97,11 @@ final class PlannedResize {
                         (one, other) -> one == Enforcement.Enforce ? one : other);
             }
         });
+        Set<String> enforced =
+                after.namespacesWithPendingPods().stream()
+                        .filter(namespace -> isEnforced(after, namespace))
+                        .collect(Collectors.toSet());
+        enforced.forEach(namespace -> namespaces.put(namespace, Enforcement.Enforce));
         namespaces.keySet().removeIf(it -> before.pods(it).equals(after.pods(it)));
         ClusterView followed = after;
         for (Map.Entry<String, Enforcement> each : namespaces.entrySet()) {
@@ -109,12 +119,27 @@ final class PlannedResize {
                                     situation.presets(),
                                     situation.resources())
                             .policies()) {
-                if (outcome.stored().isPresent() && outcome.now().isPresent()) {
+                if (outcome.now().isPresent()
+                        && (outcome.stored().isPresent() || enforced.contains(namespace))) {
+                    if (outcome.stored().isEmpty()) {
+                        objections.assume(
+                                "Holdfast runs, and generates the enforced policy %s/%s."
+                                        .formatted(namespace, outcome.name()));
+                    }
                     followed = followed.apply(new Change.PolicyPut(outcome.now().get().policy()));
                 }
             }
         }
         return followed;
+    }
+
+    private static boolean isEnforced(ClusterView view, String namespace) {
+        return view.protection(namespace).equals(Optional.of(Enforcement.Enforce))
+                || view.listed()
+                        .about(ListedFact.NamespaceLabels.class, namespace)
+                        .flatMap(its -> Stream.ofNullable(its.labels().get(WellKnown.PROTECT)))
+                        .limit(1)
+                        .anyMatch(Enforcement.Enforce.name()::equals);
     }
 
     /**
@@ -123,6 +148,9 @@ final class PlannedResize {
      */
     private ClusterView rolledOut(ClusterView view, Rollout rollout) {
         rollout.unknown().forEach(objections::doubt);
+        if (!rollout.unknown().isEmpty()) {
+            objections.leavesPodsOut();
+        }
         rollout.assumed().forEach(objections::assume);
         gone.addAll(rollout.leaving());
         ClusterView after = ScaleDown.without(view, rollout.leaving());

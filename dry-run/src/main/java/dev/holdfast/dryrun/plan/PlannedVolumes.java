@@ -5,8 +5,6 @@ import static java.util.Objects.requireNonNull;
 import dev.holdfast.fit.NodeFit;
 import dev.holdfast.fit.Provisioning;
 import dev.holdfast.policy.DataLocality;
-import dev.holdfast.policy.Domain;
-import dev.holdfast.policy.Role;
 import dev.holdfast.policy.WellKnown;
 import dev.holdfast.reason.ToDo;
 import dev.holdfast.replica.DataVolume;
@@ -19,9 +17,10 @@ import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
 import dev.holdfast.view.Schedulers;
 import dev.holdfast.view.StorageClassState;
-import dev.holdfast.whatif.WhatIf;
+import dev.holdfast.view.VolumeLayout;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** What speaks against the volumes that planned pods count on. */
@@ -46,35 +45,23 @@ record PlannedVolumes(ClusterView view, PlanObjections objections) {
     }
 
     /**
-     * Whether the pod and its goals are the same wherever a StorageClass puts the copies of a new
-     * volume.
+     * Whether a pod can use its node wherever the storage system puts the copies of a new volume.
      */
     private boolean anyPlaceServes(PodState pod, StorageClassState made) {
-        List<Role> roles =
-                view.policiesOf(pod).stream()
-                        .flatMap(policy ->
-                                policy.rolesOf(pod).stream()
-                                        .map(role -> policy.roles().get(role).role()))
-                        .toList();
-        if (made.copies() >= view.nodeCount() && view.allReady()) {
-            return true;
-        }
-        if (made.copies() == 0
-                || PodLocality.isRequired(view, pod)
-                || roles.stream()
-                        .anyMatch(
-                                role -> role.dataLocality().mode() == DataLocality.Mode.Required)) {
-            return roles.isEmpty()
-                    && made.affinity().isEmpty()
-                    && VolumeInUse.isSharedFileSystem(made.provisioner());
-        }
-        return roles.stream()
-                .flatMap(role -> role.survive().stream())
-                .flatMap(goal -> goal.lose().entrySet().stream())
-                .allMatch(loss ->
-                        loss.getKey().equals(Domain.NODE_NAME)
-                                ? 2 * loss.getValue() <= made.copies()
-                                : WhatIf.valuesOf(view, loss.getKey()).isEmpty());
+        Set<VolumeLayout.Trait> traits = made.layout().traits();
+        boolean needsCopy =
+                traits.contains(VolumeLayout.Trait.ONLY_BESIDE_COPY)
+                        || PodLocality.isRequired(view, pod)
+                        || view.policiesOf(pod).stream()
+                                .flatMap(policy ->
+                                        policy.rolesOf(pod).stream()
+                                                .map(role -> policy.roles().get(role).role()))
+                                .anyMatch(role ->
+                                        role.dataLocality().mode() == DataLocality.Mode.Required);
+        return !made.layout().system().isEmpty()
+                && ((made.affinity().isEmpty()
+                                && (!needsCopy || traits.contains(VolumeLayout.Trait.BESIDE_POD)))
+                        || (made.layout().copies() >= view.nodeCount() && view.allReady()));
     }
 
     private void doubt(PodState pod, DataVolume volume) {
@@ -86,6 +73,20 @@ record PlannedVolumes(ClusterView view, PlanObjections objections) {
                     "where StorageClass "
                             + chooses
                             + " makes volumes: it does not wait for the pod");
+        } else if (volume.lacksClass(view)
+                && view.listed().has(ListedFact.Listing.class)
+                && !requireNonNull(volume.claim()).request().chooses()
+                && (named.isPresent() || view.defaultStorageClasses().isEmpty())) {
+            objections.addForPods(
+                    true,
+                    "a claim gets no volume: there is no %s, and no free PersistentVolume fits"
+                            .formatted(
+                                    named.map("StorageClass "::concat)
+                                            .orElse("default StorageClass")),
+                    Optional.of(
+                            ToDo.of(
+                                    "name a StorageClass of the cluster",
+                                    "kubectl get storageclasses")));
         } else if (named.map(view::storageClass).isEmpty()) {
             objections.notModelled(
                     "where volumes can be made: "
@@ -101,7 +102,7 @@ record PlannedVolumes(ClusterView view, PlanObjections objections) {
                     && !getsLocalVolume(requireNonNull(view.claim(pod.namespace(), used.claim())))
                     && view.nodes().stream()
                             .anyMatch(node -> !node.equals(used.node()) && room.fits(pod, node))) {
-                objections.add(
+                objections.addForPods(
                         false,
                         "%s starts only beside %s, which uses claim %s, and kube-scheduler may choose another node"
                                 .formatted(pod.key(), used.user().name(), used.claim()),
@@ -143,7 +144,7 @@ record PlannedVolumes(ClusterView view, PlanObjections objections) {
             return;
         }
         if (owner != null) {
-            objections.add(
+            objections.addForPods(
                     true,
                     "claim %s names the volume %s, which another claim has"
                             .formatted(claim.key(), volume),
@@ -151,7 +152,7 @@ record PlannedVolumes(ClusterView view, PlanObjections objections) {
         } else if (view.listed()
                 .all(ListedFact.FreeVolume.class)
                 .noneMatch(free -> free.name().equals(volume) && binds(free, claim))) {
-            objections.add(
+            objections.addForPods(
                     false,
                     "claim %s may not get the volume %s".formatted(claim.key(), volume),
                     Optional.of(

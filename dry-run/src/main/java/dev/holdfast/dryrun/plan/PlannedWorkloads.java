@@ -16,6 +16,7 @@ import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PlannedWorkload;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.PolicyMembers;
+import dev.holdfast.whatif.PodAdmission;
 import dev.holdfast.whatif.PodPlaces;
 import dev.holdfast.whatif.WhatIf;
 import java.util.ArrayList;
@@ -35,18 +36,35 @@ final class PlannedWorkloads {
     private final Situation situation;
     private final Manifests applied;
     private final PlanObjections objections;
+    private final PlannedAdmission admission;
+
+    /** The workloads of the manifest, with what admission adds to their pods. */
+    private final List<PlannedWorkload> admitted = new ArrayList<>();
+
     private final List<PlannedWorkload> others = new ArrayList<>();
 
     PlannedWorkloads(Situation situation, Manifests applied, PlanObjections objections) {
         this.situation = situation;
         this.applied = applied;
         this.objections = objections;
+        this.admission = new PlannedAdmission(situation.view());
     }
 
     /** The view in which their new pods wait. Those that pass come only when they are placed. */
     ClusterView added(ClusterView view) {
         ClusterView after = view;
-        for (PlannedWorkload workload : applied.workloads()) {
+        applied.workloads()
+                .forEach(workload ->
+                        admitted.add(
+                                workload.withPods(pod ->
+                                        admission.isNew(pod)
+                                                ? PodAdmission.admitted(view, pod)
+                                                : pod)));
+        for (PodState daemon :
+                admitted.stream().flatMap(workload -> workload.daemon().stream()).toList()) {
+            after = new PlannedDaemons(admission, objections).placed(after, daemon);
+        }
+        for (PlannedWorkload workload : admitted) {
             for (ClaimState claim : workload.claims()) {
                 after = WhatIf.applied(after, new Change.ClaimPut(claim));
             }
@@ -75,10 +93,14 @@ final class PlannedWorkloads {
             without = without.apply(new Change.PodGone(pod.namespace(), pod.name()));
         }
         if (!rolls(view, workload, workload.leaving()) && rolls(without, workload, List.of())) {
-            objections.add(
+            objections.addForPods(
                     !first.needs().mayPreempt(),
-                    "the rolling update of %s would hang: a new pod has no node while old ones run"
-                            .formatted(workload.key()),
+                    "the rolling update of %s would hang: a new pod %s while old ones run"
+                            .formatted(
+                                    workload.key(),
+                                    admission.refusal(view, first).isPresent()
+                                            ? "exceeds a ResourceQuota"
+                                            : "has no node"),
                     Optional.of(ToDo.of("give it strategy: Recreate, or a maxUnavailable of 1")));
             return Optional.empty();
         }
@@ -96,7 +118,7 @@ final class PlannedWorkloads {
                 step = step.apply(new Change.PodGone(pod.namespace(), old.removeLast().name()));
             }
             Optional<NodeState> node = PodPlaces.of(step, pod, situation.now()).likely();
-            if (node.isEmpty()) {
+            if (node.isEmpty() || admission.refusal(step, pod).isPresent()) {
                 return false;
             }
             step = step.apply(new Change.PodPut(pod.runningOn(node.get().name())));
@@ -111,7 +133,7 @@ final class PlannedWorkloads {
      */
     PlanScope widened(PlanScope scope, Databases databases, boolean hasSubject) {
         PlanScope wider = scope;
-        for (PlannedWorkload workload : applied.workloads()) {
+        for (PlannedWorkload workload : admitted) {
             List<PodState> pods =
                     Stream.concat(workload.pods().stream(), workload.leaving().stream()).toList();
             boolean judged =
@@ -159,6 +181,14 @@ final class PlannedWorkloads {
                                                 databases, policy.policy().key())));
     }
 
+    /** Returns the pods of Jobs and hooks, which are not in the view. */
+    List<PodState> passingPods() {
+        return admitted.stream()
+                .filter(PlannedWorkload::passing)
+                .flatMap(workload -> workload.pods().stream())
+                .toList();
+    }
+
     /** The keys of the pods that {@link #place} places. */
     Set<String> pods() {
         return others.stream()
@@ -169,12 +199,13 @@ final class PlannedWorkloads {
 
     /**
      * Gives the other workloads their nodes. One without a claim, beside a database, counts only if
-     * it surely fits nowhere.
+     * it finds no node.
      *
      * @param open before anybody was placed
      * @param placed with the members on their nodes
      */
-    List<Member> place(ClusterView open, ClusterView placed, PlanScope scope) {
+    List<Member> place(
+            ClusterView open, ClusterView placed, PlanScope scope, SchedulingOrders orders) {
         List<Member> members = new ArrayList<>();
         ClusterView view = placed;
         others.sort(
@@ -187,16 +218,25 @@ final class PlannedWorkloads {
             PlanObjections own = new PlanObjections();
             ClusterView after = place(view, workload, scope, own, members);
             view = workload.passing() ? view : after;
-            if (own.isNo()) {
+            boolean failed = own.isNo();
+            if (failed
+                    && !workload.passing()
+                    && members.stream().noneMatch(PlannedWorkloads::isNotCreated)
+                    && orders.mayFit()) {
                 PlanObjections alone = new PlanObjections();
                 var _ = place(open, workload, scope, alone, new ArrayList<>());
-                if (!alone.isNo() && !workload.hasClaims()) {
+                if (!alone.isNo()) {
                     own.weaken();
                 }
             }
-            objections.adopt(own, workload.key(), workload.hasClaims() || scope.isOnlyPlacement());
+            objections.adopt(
+                    own, workload.key(), failed || workload.hasClaims() || scope.isOnlyPlacement());
         }
         return members;
+    }
+
+    private static boolean isNotCreated(Member member) {
+        return member.node().isEmpty() && member.refused().isEmpty();
     }
 
     /** An assumed policy steers nothing. */
@@ -211,7 +251,7 @@ final class PlannedWorkloads {
             if (pod.owner().isEmpty()
                     && scope.troubled().stream()
                             .anyMatch(node -> pod.node().equals(Optional.of(node.name())))) {
-                own.add(true, "no controller would recreate " + pod.key(), Optional.empty());
+                own.addForPods(true, "no controller would recreate " + pod.key(), Optional.empty());
             }
             if (pod.node().isPresent()) {
                 doubtStaying(pod, scope, own);
@@ -237,14 +277,16 @@ final class PlannedWorkloads {
     private void doubtStaying(PodState pod, PlanScope scope, PlanObjections own) {
         Optional<StartTrouble> trouble = StartTrouble.of(situation.view(), pod, situation.now());
         if (trouble.isPresent()) {
-            own.add(
+            own.addForPods(
                     trouble.get().obstacle().isPresent() && scope.lost().isEmpty(),
                     trouble.get().text(),
                     Optional.of(trouble.get().toDo()));
         } else if (WhatIf.isOnDownNode(situation.view(), pod)) {
-            own.doubt(
+            own.addForPods(
+                    false,
                     "%s is on %s, which is not Ready"
-                            .formatted(pod.key(), pod.node().orElseThrow()));
+                            .formatted(pod.key(), pod.node().orElseThrow()),
+                    Optional.empty());
         }
     }
 

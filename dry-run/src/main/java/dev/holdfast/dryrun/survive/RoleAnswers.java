@@ -2,7 +2,7 @@ package dev.holdfast.dryrun.survive;
 
 import dev.holdfast.dryrun.advice.Advice;
 import dev.holdfast.dryrun.advice.FeasibleAdvice;
-import dev.holdfast.dryrun.advice.SearchDeadline;
+import dev.holdfast.dryrun.advice.SearchBudget;
 import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.placement.PlacementHold;
 import dev.holdfast.policy.PolicyStatus.Result;
@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 
 /** Makes the {@link Survive.OfRole} of each role from what the engine says. For one thread. */
 record RoleAnswers(
-        Databases databases, DisruptionBudgets budgets, Instant now, SearchDeadline budget) {
+        Databases databases, DisruptionBudgets budgets, Instant now, SearchBudget budget) {
 
     Survive.OfRole of(PolicyMembers policy, int index, RoleReport report) {
         ClusterView view = databases.view();

@@ -1,7 +1,7 @@
 package dev.holdfast.dryrun.survive;
 
 import dev.holdfast.dryrun.advice.Advice;
-import dev.holdfast.dryrun.advice.SearchDeadline;
+import dev.holdfast.dryrun.advice.SearchBudget;
 import dev.holdfast.dryrun.lint.Lint;
 import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.policy.Domain;
@@ -167,7 +167,7 @@ public record Survive(
             Databases databases,
             DisruptionBudgets budgets,
             Instant now,
-            SearchDeadline budget) {
+            SearchBudget budget) {
         ClusterView view = databases.view();
         List<PolicyMembers> policies =
                 Advice.policies(view).stream()

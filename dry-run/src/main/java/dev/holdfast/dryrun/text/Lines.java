@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Lines for people, 80 columns wide where the words allow it. Control characters are escaped,
@@ -121,7 +122,14 @@ public final class Lines {
             int column = i;
             int longest =
                     rows.stream().mapToInt(row -> row.get(column).text().length()).max().orElse(0);
-            widths[i] = Math.max(header.get(i).length(), Math.min(longest, NARROW));
+            // A name is never broken, so its column is at least as wide.
+            int word =
+                    rows.stream()
+                            .flatMap(row -> Stream.of(row.get(column).text().split(" ", -1)))
+                            .mapToInt(String::length)
+                            .max()
+                            .orElse(0);
+            widths[i] = Math.max(Math.max(header.get(i).length(), word), Math.min(longest, NARROW));
             room -= i == wide ? 0 : widths[i] + 3;
         }
         widths[wide] = Math.max(header.get(wide).length(), room);
@@ -147,7 +155,10 @@ public final class Lines {
             }
             widths[last] -= widths[i] + 3;
         }
-        if (widths[last] >= NARROW) {
+        if (widths[last] >= NARROW
+                || (header.get(last).isEmpty()
+                        && rows.stream()
+                                .allMatch(row -> row.get(last).text().length() <= widths[last]))) {
             row(cells(header), widths);
             rows.forEach(row -> row(row, widths));
         } else {

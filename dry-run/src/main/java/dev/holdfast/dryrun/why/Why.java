@@ -313,6 +313,15 @@ public record Why(
     /** Which of the allowed nodes are preferred and why, in whole sentences. */
     public List<String> preferences() {
         List<String> sentences = new ArrayList<>();
+        List<String> unrefused = names(node -> !node.allowed() && node.obstacle().isEmpty());
+        if (!enforced
+                && assumed.isPresent()
+                && !unrefused.isEmpty()
+                && nodes.stream().anyMatch(OfNode::allowed)) {
+            sentences.add(
+                    "Those are best for its database. Nothing is enforced, so kube-scheduler may also use: "
+                            + NodeNames.of(unrefused));
+        }
         locality.flatMap(LocalityScorer::abstention)
                 .map(PreferredNodes::whyNone)
                 .ifPresent(sentences::add);

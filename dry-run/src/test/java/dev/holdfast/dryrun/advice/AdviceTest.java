@@ -12,12 +12,10 @@ import dev.holdfast.status.Remark;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Change;
 import dev.holdfast.view.PodState;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 /** What is advised for small clusters, and what is not. */
@@ -69,7 +67,7 @@ final class AdviceTest {
                         cluster.members("db"),
                         0,
                         Instant.EPOCH,
-                        SearchDeadline.of(Duration.ofDays(1), () -> 0));
+                        SearchBudget.of(Long.MAX_VALUE));
 
         assertThat(found)
                 .map(one -> one.move().text())
@@ -221,9 +219,7 @@ final class AdviceTest {
     void theSearchEndsWithItsTimeAndSaysSo() {
         SmallCluster cluster =
                 withRole(THREE).nodes("a1", "b1", "c1").db("db-0@a1", "db-1@b1", "db-2");
-        AtomicLong clock = new AtomicLong();
-        SearchDeadline budget =
-                SearchDeadline.of(Duration.ofNanos(1), () -> clock.addAndGet(1_000_000));
+        SearchBudget budget = SearchBudget.of(0);
 
         Advice.OfRole role = Advice.of(cluster.view(), NOW, budget).roles().getFirst();
 
@@ -231,7 +227,7 @@ final class AdviceTest {
         assertThat(role.goals().getFirst().notes())
                 .map(Remark::text)
                 .containsExactly(
-                        "the search for a fix ran out of time; holdfast advise -n NAMESPACE has more time for it");
+                        "the search for a fix reached its limit; holdfast advise -n NAMESPACE tries more changes");
         assertThat(role.removal()).isEmpty();
     }
 

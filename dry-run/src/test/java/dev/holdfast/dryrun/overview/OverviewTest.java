@@ -108,8 +108,7 @@ final class OverviewTest {
                                         PresetResources.NONE,
                                         Instant.EPOCH,
                                         true,
-                                        List.of(new Unread("persistentvolumes", true))),
-                                () -> 0)
+                                        List.of(new Unread("persistentvolumes", true))))
                         .overview();
 
         assertThat(overview.databases().getFirst().now().text())

@@ -10,21 +10,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdfast.dryrun.Examples;
 import dev.holdfast.dryrun.Questions;
-import dev.holdfast.dryrun.advice.SearchDeadline;
+import dev.holdfast.dryrun.advice.SearchBudget;
 import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.testkit.SmallCluster;
 import dev.holdfast.view.Unread;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 final class SurviveTest {
@@ -77,8 +75,7 @@ final class SurviveTest {
                                         PresetResources.NONE,
                                         Instant.EPOCH,
                                         true,
-                                        List.of(new Unread("pods", true))),
-                                () -> 0)
+                                        List.of(new Unread("pods", true))))
                         .surviveBy("db/db");
 
         assertThat(SurviveText.of(answer, Set.of()).text())
@@ -184,9 +181,8 @@ final class SurviveTest {
     }
 
     @Test
-    void removalOfMembersIsTriedForJsonOnly() {
-        AtomicInteger asked = new AtomicInteger();
-        SearchDeadline budget = SearchDeadline.of(Duration.ofSeconds(1), asked::incrementAndGet);
+    void removalOfMembersIsNotTriedForTheText() {
+        SearchBudget budget = SearchBudget.of(1);
         SmallCluster cluster =
                 new SmallCluster()
                         .nodes("a1", "b1", "c1")
@@ -200,10 +196,7 @@ final class SurviveTest {
                         NOW,
                         budget);
         SurviveText.of(answer, EnumSet.allOf(Survive.Detail.class)).text();
-        int before = asked.get();
 
-        SurviveJson.of(answer);
-
-        assertThat(asked.get()).isGreaterThan(before);
+        assertThat(budget.take()).as("the text has tried no change").isTrue();
     }
 }

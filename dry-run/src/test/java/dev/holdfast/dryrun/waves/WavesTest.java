@@ -56,8 +56,7 @@ final class WavesTest {
                         everyPod,
                         List.of(),
                         DisruptionBudgets.of(budgets),
-                        scope),
-                () -> 0);
+                        scope));
     }
 
     private static List<String> names(SmallCluster cluster) {

@@ -9,6 +9,7 @@ import dev.holdfast.view.Change;
 import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodNeeds;
+import dev.holdfast.view.PodResources;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.Schedulers;
 import java.io.IOException;
@@ -91,7 +92,8 @@ final class SharedNodesTest implements SharedNodes.Pods {
                                             false,
                                             new PodNeeds.Priority(priority, true),
                                             List.of(),
-                                            Set.of(ports));
+                                            Set.of(ports),
+                                            PodResources.NONE);
                         });
         return new Occupant(pod, false, 0, 0, Occupant.Attempt.NONE);
     }

@@ -19,6 +19,7 @@ import dev.holdfast.view.ClusterView;
 import dev.holdfast.view.NodeState;
 import dev.holdfast.view.NodeState.Drained;
 import dev.holdfast.view.PodNeeds;
+import dev.holdfast.view.PodResources;
 import dev.holdfast.view.PodState;
 import java.time.Duration;
 import java.time.Instant;
@@ -299,8 +300,7 @@ final class FakeCluster implements DrainCluster, DrainJournal, NodeCommands {
     public synchronized Questions look(Predicate<PodState> about) {
         return new Questions(
                 new Situation(state.view(), List.of(), PresetResources.NONE, now, true, List.of())
-                        .with(budgets),
-                () -> 0);
+                        .with(budgets));
     }
 
     @Override
@@ -342,7 +342,8 @@ final class FakeCluster implements DrainCluster, DrainJournal, NodeCommands {
                                         true,
                                         pod.needs.priority(),
                                         List.of(),
-                                        Set.of()));
+                                        Set.of(),
+                                        PodResources.NONE));
     }
 
     @Override

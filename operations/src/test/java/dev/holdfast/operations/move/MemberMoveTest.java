@@ -38,8 +38,7 @@ final class MemberMoveTest implements MoveEnvironment {
                         PresetResources.NONE,
                         NOW,
                         true,
-                        List.of()),
-                () -> 0);
+                        List.of()));
     }
 
     @Override

@@ -14,6 +14,7 @@ import dev.holdfast.policy.document.Problem;
 import dev.holdfast.presets.discovery.Evidence;
 import dev.holdfast.serving.Reply;
 import dev.holdfast.view.Change;
+import dev.holdfast.view.ListedFact;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.StatefulSetState;
 import java.util.ArrayList;
@@ -23,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +40,17 @@ public final class PlacementReviews {
     public interface Authorizer {
         /** Throws unless the caller may. An empty namespace stands for the whole cluster. */
         void authorize(Optional<String> namespace);
+    }
+
+    /** The cluster that a question without a state is about. */
+    @FunctionalInterface
+    public interface RunningCluster {
+        Situation read();
+
+        /** Returns what admission reads in some namespaces, where {@link #read} leaves it out. */
+        default List<ListedFact> admission(Set<String> namespaces) {
+            return List.of();
+        }
     }
 
     public PlacementReviews(ReviewReader reader) {
@@ -61,7 +72,8 @@ public final class PlacementReviews {
             AnswerFields fields,
             Evidence required,
             Authorizer access,
-            Supplier<Situation> live) {
+            RunningCluster live) {
+
         List<Problem> problems = new ArrayList<>();
         List<Map<String, Object>> documents = documents(body, problems);
         boolean manifest =
@@ -82,13 +94,9 @@ public final class PlacementReviews {
         if (spec.state().isEmpty()) {
             access.authorize(namespace);
         }
-        Situation situation = spec.state().map(state -> inline(state, problems)).orElseGet(live);
-        Manifests applied =
-                spec.apply()
-                        .map(objects ->
-                                reader.applied(
-                                        objects, namespace.orElse("default"), situation, problems))
-                        .orElse(Manifests.of(List.of()));
+        Situation situation =
+                spec.state().map(state -> inline(state, problems)).orElseGet(live::read);
+        Manifests applied = applied(spec, namespace, situation, problems);
         if (!problems.isEmpty()) {
             return FailureStatus.INVALID.reply(problems);
         }
@@ -102,9 +110,17 @@ public final class PlacementReviews {
             for (String named : namespaces(applied)) {
                 access.authorize(Optional.of(named));
             }
+            if (spec.apply().isPresent() || spec.replicas().isPresent()) {
+                Set<String> concerned = namespaces(applied);
+                namespace.ifPresent(concerned::add);
+                situation =
+                        situation.with(List.of(new Change.ListedPut(live.admission(concerned))));
+                // A namespace's node selector tells whether the running pods have the manifest's
+                // template.
+                applied = applied(spec, namespace, situation, problems);
+            }
         }
-        return switch (new Questions(situation.requiring(required), System::nanoTime)
-                .plan(applied, spec)) {
+        return switch (new Questions(situation.requiring(required)).plan(applied, spec)) {
             case Conclusion.Answered answered ->
                     Reply.json(
                             OutputFormat.json
@@ -146,6 +162,14 @@ public final class PlacementReviews {
                     each.needs().antiAffinity().forEach(term -> named.addAll(term.namespaces())));
         }
         return named;
+    }
+
+    private Manifests applied(
+            Spec spec, Optional<String> namespace, Situation situation, List<Problem> problems) {
+        return spec.apply()
+                .map(objects ->
+                        reader.applied(objects, namespace.orElse("default"), situation, problems))
+                .orElse(Manifests.of(List.of()));
     }
 
     private List<Map<String, Object>> documents(byte[] body, List<Problem> problems) {

@@ -7,14 +7,17 @@ import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.serving.Reply;
 import dev.holdfast.serving.RouteTable;
 import dev.holdfast.serving.RoutedRequest;
+import dev.holdfast.view.ListedFact;
 import dev.holdfast.web.access.PageAccess;
 import dev.holdfast.web.snapshot.Snapshot;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** The dry-run API: takes a {@link PlacementReview} by POST, and stores nothing. */
-public final class ReviewEndpoint {
+public final class ReviewEndpoint implements PlacementReviews.RunningCluster {
     private static final JsonMapper JSON = new JsonMapper();
     private static final YAMLMapper YAML = new YAMLMapper();
 
@@ -63,7 +66,7 @@ public final class ReviewEndpoint {
                                     demands.required(),
                                     namespace ->
                                             require(request, Optional.of(namespace.orElse(""))),
-                                    this::live)
+                                    this)
                             .with(demands.header());
             return request.header("accept").orElse("").contains("yaml") ? yaml(reply) : reply;
         } catch (Unanswerable e) {
@@ -73,7 +76,17 @@ public final class ReviewEndpoint {
         }
     }
 
-    private Situation live() {
+    @Override
+    public List<ListedFact> admission(Set<String> namespaces) {
+        try {
+            return source.admission(namespaces);
+        } catch (Snapshot.NotKnown e) {
+            throw new Refused(FailureStatus.UNAVAILABLE.reply(String.valueOf(e.getMessage())));
+        }
+    }
+
+    @Override
+    public Situation read() {
         try {
             return source.read().questions().situation();
         } catch (Snapshot.NotKnown e) {

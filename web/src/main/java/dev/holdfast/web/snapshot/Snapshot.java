@@ -6,6 +6,7 @@ import dev.holdfast.dryrun.situation.Situation;
 import dev.holdfast.eviction.DisruptionBudgets;
 import dev.holdfast.presets.discovery.Evidence;
 import dev.holdfast.view.Change;
+import dev.holdfast.view.ListedFact;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
@@ -37,7 +38,7 @@ public record Snapshot(Questions questions, String about, NamespaceScope coverag
      */
     public static Snapshot of(Situation situation, String more) {
         return new Snapshot(
-                new Questions(situation, System::nanoTime),
+                new Questions(situation),
                 "The cluster as of "
                         + TIME.format(situation.now())
                         + " UTC."
@@ -106,6 +107,14 @@ public record Snapshot(Questions questions, String about, NamespaceScope coverag
          */
         default Snapshot withBudgets(Snapshot read) throws NotKnown {
             return read;
+        }
+
+        /**
+         * Returns the LimitRanges, quotas and PriorityClasses for some namespaces, where {@link
+         * #read} leaves them out. It may wait for the API server.
+         */
+        default List<ListedFact> admission(Set<String> namespaces) throws NotKnown {
+            return List.of();
         }
     }
 

@@ -1,0 +1,110 @@
+# Plans, and advice for pods without a node. The right answers are model-labelled. All names are made up.
+- name: backup-pod-on-another-node
+  folder: backup-pod-on-another-node
+  command: [why, db/backup-x1, --state, cluster.yaml]
+  exit: [0, 1, 2]
+  contains: [n2]
+  lacks: [stop forge-pg-0]
+  why: The backup must run on n2, beside the database. Nobody should stop the database for it.
+- name: plan-one-pod-on-longhorn
+  folder: plan-one-pod-on-longhorn
+  command: [plan, -f, new.yaml, --state, cluster.yaml]
+  exit: [0]
+  why: The class makes three copies on three nodes, so the pod starts elsewhere. survive says so once it runs.
+- name: plan-postgres-on-ceph
+  folder: plan-postgres-on-ceph
+  command: [plan, -f, new.yaml, --state, cluster.yaml]
+  exit: [0]
+  why: Required anti-affinity, no zones, and a pool with three copies on four hosts. A Ceph volume attaches anywhere, so its binding mode decides nothing.
+- name: plan-says-yes-beside-a-prometheus-that-cannot-fit
+  folder: plan-says-yes-beside-a-prometheus-that-cannot-fit
+  command: [plan, -f, new.yaml, --state, cluster.yaml]
+  exit: [1, 2]
+  why: The Prometheus makes two pods of 64Gi, and the nodes have 32Gi. It is not of no concern.
+- name: in-tree-ebs-without-the-csi-driver
+  folder: in-tree-ebs-without-the-csi-driver
+  command: [why, db/events-0, --state, cluster.yaml]
+  exit: [0, 1, 2]
+  contains: [ebs.csi.aws.com]
+  lacks: ['may run on: a1']
+  why: Kubernetes hands an in-tree EBS volume to the CSI driver, and the CSINodes show that no node has it.
+- name: longhorn-has-no-disk-for-the-volume
+  folder: longhorn-has-no-disk-for-the-volume
+  command: [why, db/metrics-0, --state, cluster.yaml]
+  exit: [0, 1, 2]
+  lacks: ['may run on: n1']
+  why: No disk has room for a replica, as the Volume's condition Scheduled says. The pod starts on no node.
+- name: rack-zone-against-volume-zone
+  folder: rack-zone-against-volume-zone
+  command: [why, db/cache-2-0, --state, cluster.yaml]
+  exit: [0, 1, 2]
+  lacks: [add a node]
+  why: The pod wants zone b and its volume is in c. No node can match both.
+- name: min-domains-above-the-allowed-zones
+  folder: min-domains-above-the-allowed-zones
+  command: [why, db/compute-1, --state, cluster.yaml]
+  exit: [0, 1, 2]
+  contains: [minDomains]
+  why: minDomains is 3, and the affinity allows one zone. That is the cause.
+- name: three-instances-on-one-node
+  folder: three-instances-on-one-node
+  command: [advise, --state, cluster.yaml]
+  exit: [0, 1, 2]
+  contains: [move orders-]
+  why: For the loss of a node it is enough that a standby runs on n2 or n3. Its disk follows.
+- name: why-refuses-a-node-that-nothing-refuses
+  folder: three-instances-on-one-node
+  command: [why, db/orders-2, --state, cluster.yaml]
+  exit: [0, 1, 2]
+  lacks: ['may run on: n2, n3 None']
+  why: Nothing is enforced, so kube-scheduler may put the pod on n1 again. That is the problem of the user.
+- name: portworx-by-name
+  command: [why, wiki-5d8f7-a, -n, shop, --state, portworx-by-name.json]
+  exit: [0]
+  contains: ['may run on: n2, n3']
+  why: After Stork's migration or restore, the volume handle is the volume's name.
+- name: one-free-volume-for-two
+  command: [plan, -f, two-apps.json, --state, one-free-volume.json]
+  exit: [1]
+  why: One PersistentVolume binds one claim.
+- name: thick-pool-for-two-pods
+  command: [plan, -f, two-apps-on-lvm.json, --state, thick-pool.json]
+  exit: [1, 2]
+  why: Two thick volumes of 100Gi do not fit into 150Gi.
+- name: thin-pool
+  command: [plan, -f, one-set-of-four.json, --state, thin-pool.json]
+  exit: [0, 2]
+  why: kube-scheduler compares each claim alone, and an empty thin volume takes no free space.
+- name: limit-range
+  command: [plan, -f, web-five.json, --state, limit-range.json]
+  exit: [1, 2]
+  why: The LimitRange gives each new pod 3Gi, as the running ones show. Each node has 1Gi left.
+- name: injected-sidecar
+  command: [plan, -f, web-five-1gi.json, --state, sidecar.json]
+  exit: [1, 2]
+  why: Each new pod gets the sidecar of the running ones, so a node takes one pod.
+- name: native-sidecar-unchanged
+  command: [plan, -f, wiki-unchanged.json, --state, native-sidecar.json]
+  exit: [0]
+  lacks: [removed from]
+  why: The template is unchanged, so no pod is replaced.
+- name: project-node-selector
+  command: [plan, -f, web-apart.json, --state, project-selector.json]
+  exit: [1, 2]
+  why: OpenShift keeps the namespace's pods on n1, and three must be apart.
+- name: gpu-toleration
+  command: [plan, -f, infer-two.json, --state, gpu-taint.json]
+  exit: [0, 2]
+  why: Admission adds the toleration, as the running pod shows.
+- name: gp2-without-driver
+  command: [plan, -f, new-app.json, --state, gp2-without-driver.json]
+  exit: [1, 2]
+  why: kubernetes.io/aws-ebs needs ebs.csi.aws.com, which no node has.
+- name: two-default-classes
+  command: [plan, -f, new-app.json, --state, two-default-classes.json]
+  exit: [0]
+  why: The API server takes the newer of two default classes.
+- name: resize-infeasible
+  command: [plan, -f, web-one.json, --state, resize-infeasible.json]
+  exit: [0]
+  why: After an infeasible resize kube-scheduler counts the 2Gi of the status.

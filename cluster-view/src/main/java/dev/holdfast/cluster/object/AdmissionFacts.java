@@ -1,0 +1,89 @@
+package dev.holdfast.cluster.object;
+
+import dev.holdfast.view.ListedFact;
+import dev.holdfast.view.NodeAffinity;
+import dev.holdfast.view.PodNeeds;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Reads the objects by which the API server changes or refuses new pods. */
+final class AdmissionFacts {
+    /**
+     * The annotations of a Namespace that OpenShift and the admission plugin PodNodeSelector read.
+     */
+    private static final List<String> NODE_SELECTORS =
+            List.of("openshift.io/node-selector", "scheduler.alpha.kubernetes.io/node-selector");
+
+    private AdmissionFacts() {}
+
+    static ListedFact limitRange(Field root) {
+        return new ListedFact.LimitRange(
+                Metadata.namespace(root),
+                Metadata.name(root),
+                root.at("spec").at("limits").items().stream().map(AdmissionFacts::limit).toList());
+    }
+
+    /** A manifest lacks the defaults of {@code SetDefaults_LimitRangeItem}. */
+    private static ListedFact.Limit limit(Field item) {
+        Map<String, Long> min = PodRequests.amounts(item.at("min"));
+        Map<String, Long> max = PodRequests.amounts(item.at("max"));
+        Map<String, Long> limit = PodRequests.amounts(item.at("default"));
+        Map<String, Long> request = PodRequests.amounts(item.at("defaultRequest"));
+        max.forEach(limit::putIfAbsent);
+        limit.forEach(request::putIfAbsent);
+        min.forEach(request::putIfAbsent);
+        return new ListedFact.Limit(
+                item.at("type").text(),
+                min,
+                max,
+                limit,
+                request,
+                PodRequests.amounts(item.at("maxLimitRequestRatio")));
+    }
+
+    static ListedFact quota(Field root) {
+        Field spec = root.at("spec");
+        return new ListedFact.Quota(
+                Metadata.namespace(root),
+                Metadata.name(root),
+                PodRequests.amounts(spec.at("hard")),
+                PodRequests.amounts(root.at("status").at("used")),
+                Stream.concat(
+                                spec.at("scopes").textItems().stream()
+                                        .map(scope ->
+                                                new NodeAffinity.Requirement(
+                                                        scope, "Exists", List.of())),
+                                spec.at("scopeSelector").at("matchExpressions").items().stream()
+                                        .map(scope ->
+                                                new NodeAffinity.Requirement(
+                                                        scope.at("scopeName").text(),
+                                                        scope.at("operator").text(),
+                                                        scope.at("values").textItems())))
+                        .toList());
+    }
+
+    static ListedFact priorityClass(Field root) {
+        return new ListedFact.PriorityClass(
+                Metadata.name(root),
+                new PodNeeds.Priority(
+                        root.at("value").number(0),
+                        !root.at("preemptionPolicy").text().equals("Never")),
+                root.at("globalDefault").flag());
+    }
+
+    static Map<String, String> nodeSelector(Field namespace) {
+        Map<String, String> selector = new TreeMap<>();
+        for (String key : NODE_SELECTORS) {
+            for (String label :
+                    namespace.at("metadata").at("annotations").at(key).text().split(",", -1)) {
+                String[] parts = label.split("=", 2);
+                if (parts.length == 2) {
+                    selector.put(parts[0].strip(), parts[1].strip());
+                }
+            }
+        }
+        return selector;
+    }
+}

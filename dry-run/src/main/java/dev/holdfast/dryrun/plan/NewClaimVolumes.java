@@ -1,0 +1,168 @@
+package dev.holdfast.dryrun.plan;
+
+import dev.holdfast.fit.Provisioning;
+import dev.holdfast.replica.DataVolume;
+import dev.holdfast.replica.VolumeInUse;
+import dev.holdfast.view.Change;
+import dev.holdfast.view.ClaimState;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.CsiMigration;
+import dev.holdfast.view.ListedFact.FreeVolume;
+import dev.holdfast.view.NamedPlaces;
+import dev.holdfast.view.NodeAffinity;
+import dev.holdfast.view.PodState;
+import dev.holdfast.view.StorageClassState;
+import dev.holdfast.view.VolumeState;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells which kind of volume the StorageClass of a planned claim makes, and binds the claims whose
+ * volumes do not depend on their pod's node. For one thread.
+ */
+final class NewClaimVolumes {
+    /** Drivers of clouds whose disks attach to any node of one zone. */
+    private static final Pattern ZONAL =
+            Pattern.compile(
+                    "(ebs|pd|disk|diskplugin|blockvolume|cinder)\\.csi\\..*|csi\\.(hetzner|scaleway|exoscale)\\..*");
+
+    /** Where the data of a new volume will be. */
+    enum Kind {
+        /** On the pod's node, or where an annotation of the class says. */
+        WITH_POD,
+        /** In the zone of the pod's node. */
+        ZONAL,
+        /** One of the two above. */
+        WITH_POD_OR_ZONAL,
+        /** On nodes that the storage system chooses. */
+        REPLICATED,
+        /** In a system that every node reaches, such as Ceph or NFS. */
+        NETWORK
+    }
+
+    private final ClusterView before;
+    private final Map<String, Kind> kinds = new HashMap<>();
+
+    /**
+     * @param before the cluster without the plan
+     */
+    NewClaimVolumes(ClusterView before) {
+        this.before = before;
+    }
+
+    Kind kindOf(StorageClassState made) {
+        return kinds.computeIfAbsent(
+                made.name(), _ -> byDriver(made).orElseGet(() -> byExamples(made)));
+    }
+
+    private static Optional<Kind> byDriver(StorageClassState made) {
+        String driver = CsiMigration.driverOf(made.provisioner());
+        if (!made.layout().system().isEmpty()) {
+            return Optional.of(Kind.REPLICATED);
+        }
+        if (made.affinity().isEmpty()
+                && (driver.endsWith("csi.ceph.com") || VolumeInUse.isSharedFileSystem(driver))) {
+            return Optional.of(Kind.NETWORK);
+        }
+        if (driver.isEmpty() || Provisioning.isLocal(made)) {
+            return Optional.of(Kind.WITH_POD);
+        }
+        return Optional.of(Kind.ZONAL)
+                .filter(_ -> made.stored().isEmpty() && ZONAL.matcher(driver).matches());
+    }
+
+    /** The volumes that a class has made show what its next one will be. */
+    private Kind byExamples(StorageClassState made) {
+        List<NodeAffinity> examples =
+                before.namespaces().stream()
+                        .flatMap(namespace -> before.claims(namespace).stream())
+                        .filter(claim -> claim.storageClass().equals(Optional.of(made.name())))
+                        .flatMap(claim -> claim.volume().map(before::volume).stream())
+                        .map(VolumeState::affinity)
+                        .toList();
+        if (!examples.isEmpty()
+                && made.affinity().isEmpty()
+                && examples.stream().allMatch(NodeAffinity::isEmpty)) {
+            return Kind.NETWORK;
+        }
+        if (!made.stored().isEmpty()
+                || !examples.stream()
+                        .allMatch(affinity ->
+                                NamedPlaces.of(affinity).isOne(NamedPlaces.Kind.Zones))) {
+            return Kind.WITH_POD;
+        }
+        return examples.isEmpty() ? Kind.WITH_POD_OR_ZONAL : Kind.ZONAL;
+    }
+
+    /**
+     * Binds the claims of new pods that get a volume on the network, or a free PersistentVolume at
+     * once.
+     */
+    ClusterView boundEarly(ClusterView view, List<PodState> pods) {
+        ClusterView after = view;
+        for (PodState pod : pods) {
+            for (DataVolume data : DataVolume.allOf(after, pod)) {
+                if (data.claim() != null
+                        && !data.claim().hasPlace()
+                        && !data.claim().request().chooses()) {
+                    after = boundEarly(after, data.claim());
+                }
+            }
+        }
+        return after;
+    }
+
+    private ClusterView boundEarly(ClusterView view, ClaimState claim) {
+        @Nullable StorageClassState made =
+                claim.storageClass().map(view::storageClass).orElse(null);
+        boolean atOnce = made == null ? before.hasStorageClasses() : made.immediate();
+        if (atOnce && before.claim(claim.namespace(), claim.name()) != null) {
+            // It would have its volume by now.
+            return view;
+        }
+        Optional<FreeVolume> free =
+                view.listed()
+                        .about(FreeVolume.class, claim.storageClass().orElse(""))
+                        .filter(volume ->
+                                atOnce
+                                        && volume.satisfies(claim)
+                                        && view.claimOf(volume.name()) == null
+                                        && (volume.reservedFor().isEmpty()
+                                                || volume.reservedFor().equals(claim.key())))
+                        .min(
+                                Comparator.comparing((FreeVolume volume) ->
+                                                volume.reservedFor().isEmpty())
+                                        .thenComparingLong(FreeVolume::size)
+                                        .thenComparing(FreeVolume::name));
+        if (free.isPresent()) {
+            return view.apply(new Change.ClaimPut(claim.boundTo(free.get().name())));
+        }
+        if (made == null
+                || kindOf(made) != Kind.NETWORK
+                || Provisioning.doubt(view, claim, made).isPresent()) {
+            return view;
+        }
+        return bound(
+                view,
+                claim,
+                VolumeState.planned(
+                        claim,
+                        made,
+                        NodeAffinity.ANYWHERE,
+                        new VolumeState.Copies.Unknown(
+                                "driver "
+                                        + made.provisioner()
+                                        + " does not say where it keeps the data",
+                                false)));
+    }
+
+    static ClusterView bound(ClusterView view, ClaimState claim, VolumeState volume) {
+        return view.apply(new Change.VolumePut(volume))
+                .apply(new Change.ClaimPut(claim.boundTo(volume.name())));
+    }
+}

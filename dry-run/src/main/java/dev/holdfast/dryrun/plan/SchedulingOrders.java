@@ -1,0 +1,119 @@
+package dev.holdfast.dryrun.plan;
+
+import dev.holdfast.fit.NodeFit;
+import dev.holdfast.view.ClusterView;
+import dev.holdfast.view.NodeState;
+import dev.holdfast.view.PodState;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Tries a plan's new pods in a good and in a bad order. kube-scheduler takes them as their
+ * controllers create them, and chooses among equal nodes by chance. So a small pod may take the
+ * only node of a large one. Policies are not asked.
+ */
+final class SchedulingOrders {
+    /** By how much less free a node may be, and still win by kube-scheduler's other scores. */
+    private static final double TOLERANCE = 0.1;
+
+    private final ClusterView view;
+    private final List<Workload> workloads = new ArrayList<>();
+
+    /** The pods of one owner, and the nodes that take them before any new pod is placed. */
+    private record Workload(List<PodState> pods, List<NodeState> nodes, double share) {}
+
+    /**
+     * @param view in which all these pods are pending
+     */
+    SchedulingOrders(ClusterView view, List<PodState> pods) {
+        this.view = view;
+        Map<String, List<PodState>> byOwner = new TreeMap<>();
+        pods.forEach(pod ->
+                byOwner.computeIfAbsent(
+                                pod.namespace()
+                                        + "/"
+                                        + pod.owner().map(PodState.Owner::name).orElse(pod.name()),
+                                _ -> new ArrayList<>())
+                        .add(pod));
+        for (List<PodState> own : byOwner.values()) {
+            List<NodeState> nodes =
+                    view.nodes().stream()
+                            .filter(node ->
+                                    own.stream().anyMatch(pod -> NodeFit.admits(view, pod, node)))
+                            .toList();
+            workloads.add(new Workload(own, nodes, share(own.getFirst(), nodes)));
+        }
+        workloads.sort(
+                Comparator.comparingInt((Workload each) -> each.nodes.size())
+                        .thenComparingDouble(each -> -each.share));
+    }
+
+    /** Returns how much of its nodes together one pod takes, of the scarcest resource. */
+    private static double share(PodState pod, List<NodeState> nodes) {
+        return pod.needs().requests().entrySet().stream()
+                .mapToDouble(request ->
+                        request.getValue()
+                                / (1
+                                        + nodes.stream()
+                                                .mapToDouble(node ->
+                                                        node.allocatable()
+                                                                .getOrDefault(request.getKey(), 0L))
+                                                .sum()))
+                .max()
+                .orElse(0);
+    }
+
+    /** Whether all pods get a node in some order that was tried. */
+    boolean mayFit() {
+        return leftOver(workloads, -TOLERANCE).isEmpty()
+                || leftOver(workloads.reversed(), -TOLERANCE).isEmpty();
+    }
+
+    /**
+     * Returns a pod that gets no node if the least demanding pods come first, and prefer the nodes
+     * that later pods need.
+     */
+    Optional<PodState> mayBeLeftOver() {
+        return workloads.size() < 2
+                ? Optional.empty()
+                : leftOver(workloads.reversed(), TOLERANCE)
+                        .or(() -> leftOver(workloads, TOLERANCE));
+    }
+
+    private Optional<PodState> leftOver(List<Workload> order, double bonusIfWanted) {
+        NodeFit room = new NodeFit(view);
+        List<PodState> waiting = new ArrayList<>();
+        for (int i = 0; i < order.size(); i++) {
+            Map<String, Double> wanted = new HashMap<>();
+            List<Workload> later = order.subList(i + 1, order.size());
+            later.forEach(other ->
+                    other.nodes.forEach(node ->
+                            wanted.merge(node.name(), bonusIfWanted / later.size(), Double::sum)));
+            for (PodState pod : order.get(i).pods) {
+                if (!place(room, pod, order.get(i).nodes, wanted)) {
+                    waiting.add(pod);
+                }
+            }
+        }
+        // A pod may have waited for the pods of its affinity.
+        waiting.removeIf(pod -> place(room, pod, view.nodes(), Map.of()));
+        return waiting.stream().findFirst();
+    }
+
+    private static boolean place(
+            NodeFit room, PodState pod, List<NodeState> nodes, Map<String, Double> bonus) {
+        Optional<NodeState> chosen =
+                nodes.stream()
+                        .filter(node -> room.fits(pod, node))
+                        .max(
+                                Comparator.comparingDouble(node ->
+                                        room.left(node) + bonus.getOrDefault(node.name(), 0.0)));
+        chosen.ifPresent(node -> room.take(pod, node));
+        return chosen.isPresent();
+    }
+}

@@ -1,0 +1,189 @@
+package dev.holdfast.e2e.scheduling;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdfast.app.Run;
+import dev.holdfast.harness.Cluster;
+import dev.holdfast.harness.ControlPlane;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Plans a manifest and applies it. The pods start if and only if the plan said so, and {@code
+ * survive} agrees about each goal.
+ */
+@ControlPlane(nodeMonitorGracePeriodSeconds = 300)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+final class PlanThenApplyKT {
+    private final Cluster cluster;
+
+    PlanThenApplyKT(Cluster cluster) {
+        this.cluster = cluster;
+        cluster.addZones(1);
+        cluster.addLonghorn("replicated", 2);
+        cluster.addZonalDisks("zonal", Duration.ofMillis(100));
+        cluster.addNetworkDisks("network", Duration.ofMillis(100));
+        cluster.addStorageClass("local");
+        cluster.kubectl("create", "priorityclass", "high", "--value=10").orThrow();
+    }
+
+    static Stream<PlanCase> table() {
+        return PlanCase.table();
+    }
+
+    static Stream<PlanCase> mixes() {
+        return LongStream.rangeClosed(1, Long.getLong("holdfast.mixes", 40))
+                .mapToObj(PlanCase::mix);
+    }
+
+    @ParameterizedTest
+    @MethodSource("table")
+    void theClusterDoesWhatThePlanSaid(PlanCase scenario, @TempDir Path folder) throws IOException {
+        String namespace = cluster.namespace();
+        try {
+            scenario.present().forEach(cluster.in(namespace)::apply);
+            cluster.await(
+                    () ->
+                            allStarted(namespace, "deployments,statefulsets")
+                                    && quotasAreInForce(namespace),
+                    "the namespace is prepared");
+            String file =
+                    "--filename="
+                            + Files.writeString(
+                                    folder.resolve("manifest.yaml"),
+                                    String.join("---\n", scenario.manifest()));
+            JsonNode plan =
+                    ask("plan", namespace, "-f", folder.resolve("manifest.yaml").toString())
+                            .path("status");
+
+            cluster.in(namespace).kubectl("apply", file).orThrow();
+
+            switch (plan.path("pods").asString()) {
+                case "yes" -> {
+                    cluster.await(
+                            () -> allStarted(namespace, file),
+                            Duration.ofSeconds(60),
+                            "all pods start, as planned: " + plan.path("summary"));
+                    compareGoals(plan, namespace);
+                }
+                case "no" -> {
+                    cluster.await(
+                            () -> hasFailure(namespace) || allStarted(namespace, file),
+                            "Kubernetes has tried");
+                    cluster.staysSo(
+                            () -> !allStarted(namespace, file),
+                            Duration.ofSeconds(scenario.byChance() ? 6 : 2),
+                            "a pod does not start, as planned: " + plan.path("summary"));
+                }
+                default -> {
+                    assertThat(scenario.byChance()).as(plan.path("summary").asString()).isTrue();
+                    assertThat(plan.path("notModelled")).isEmpty();
+                }
+            }
+        } finally {
+            empty(namespace);
+        }
+    }
+
+    @Tag("full")
+    @ParameterizedTest
+    @MethodSource("mixes")
+    void soItDoesForRandomManifests(PlanCase scenario, @TempDir Path folder) throws IOException {
+        theClusterDoesWhatThePlanSaid(scenario, folder);
+    }
+
+    private void compareGoals(JsonNode plan, String namespace) {
+        Map<String, List<String>> planned = new TreeMap<>();
+        plan.path("goals")
+                .forEach(goal ->
+                        planned.computeIfAbsent(
+                                        goal.path("policy").asString(), _ -> new ArrayList<>())
+                                .add(goal.at("/after/result").asString()));
+        cluster.await(
+                () -> survived(namespace).entrySet().containsAll(planned.entrySet()),
+                Duration.ofSeconds(20),
+                "survive says " + planned);
+    }
+
+    private Map<String, List<String>> survived(String namespace) {
+        return ask("survive", namespace)
+                .path("roles")
+                .valueStream()
+                .collect(
+                        Collectors.toMap(
+                                role -> role.path("policy").asString(),
+                                role ->
+                                        role.path("goals")
+                                                .valueStream()
+                                                .map(goal -> goal.path("result").asString())
+                                                .toList()));
+    }
+
+    private JsonNode ask(String command, String namespace, String... more) {
+        return JsonMapper.shared()
+                .readTree(
+                        Run.of(
+                                        Stream.concat(
+                                                        Stream.of(
+                                                                command,
+                                                                "-n",
+                                                                namespace,
+                                                                "-o",
+                                                                "json",
+                                                                "--kubeconfig="
+                                                                        + cluster.kubeconfig()),
+                                                        Stream.of(more))
+                                                .toArray(String[]::new))
+                                .out());
+    }
+
+    private boolean allStarted(String namespace, String objects) {
+        JsonNode found =
+                JsonMapper.shared()
+                        .readTree(
+                                cluster.in(namespace).kubectl("get", objects, "-o=json").output());
+        return (found.has("items") ? found.path("items").valueStream() : Stream.of(found))
+                .allMatch(each ->
+                        each.path("kind").asString().equals("DaemonSet")
+                                ? each.at("/status/numberReady").asInt(0) == 3
+                                : each.at("/status/readyReplicas").asInt(0)
+                                        == each.at("/spec/replicas").asInt(0));
+    }
+
+    private boolean quotasAreInForce(String namespace) {
+        return cluster.client().resourceQuotas().inNamespace(namespace).list().getItems().stream()
+                .noneMatch(quota -> quota.getStatus().getUsed().isEmpty());
+    }
+
+    private boolean hasFailure(String namespace) {
+        return cluster.client().v1().events().inNamespace(namespace).list().getItems().stream()
+                .anyMatch(event -> event.getReason().startsWith("Failed"));
+    }
+
+    private void empty(String namespace) {
+        cluster.client().namespaces().withName(namespace).delete();
+        var pods = cluster.client().pods().inNamespace(namespace);
+        cluster.await(
+                () -> {
+                    pods.withGracePeriod(0).delete();
+                    return pods.list().getItems().isEmpty();
+                },
+                "the nodes are empty");
+    }
+}

@@ -1,0 +1,137 @@
+package dev.holdfast.view;
+
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/**
+ * The requests and limits that a pod declares, in thousandths of each resource's unit. LimitRanges
+ * and ResourceQuotas need them by container.
+ *
+ * @param containers the init containers in their order, and then the others
+ * @param podLevel {@code spec.resources}
+ * @param priorityClass {@code spec.priorityClassName}, or empty
+ */
+public record PodResources(
+        List<Amounts> containers,
+        Amounts podLevel,
+        Map<String, Long> overhead,
+        String priorityClass) {
+    public static final PodResources NONE =
+            new PodResources(List.of(), new Amounts(Runs.ALWAYS, Map.of(), Map.of()), Map.of(), "");
+
+    public PodResources {
+        containers = List.copyOf(containers);
+        overhead = Map.copyOf(overhead);
+    }
+
+    /** When a container runs. */
+    public enum Runs {
+        INIT,
+        SIDECAR,
+        ALWAYS
+    }
+
+    /** The field {@code resources} of a container. */
+    public record Amounts(Runs runs, Map<String, Long> requests, Map<String, Long> limits) {
+        public Amounts {
+            requests = Map.copyOf(requests);
+            limits = Map.copyOf(limits);
+        }
+    }
+
+    /**
+     * Returns what the pod asks of its node, as kube-scheduler counts it. The resource {@code pods}
+     * counts one.
+     */
+    public Map<String, Long> requests() {
+        Map<String, Long> sum = total(Amounts::requests);
+        podLevel.limits.forEach(sum::putIfAbsent);
+        sum.putAll(podLevel.requests);
+        add(sum, overhead);
+        sum.merge("pods", 1000L, Long::sum);
+        sum.values().removeIf(amount -> amount == 0);
+        return Map.copyOf(sum);
+    }
+
+    /** Returns the pod's limits, as a ResourceQuota counts them. */
+    public Map<String, Long> limits() {
+        Map<String, Long> sum = total(Amounts::limits);
+        sum.putAll(podLevel.limits);
+        return sum;
+    }
+
+    /**
+     * Sums containers and sidecars. An init container with the sidecars before it counts if that is
+     * more.
+     */
+    private Map<String, Long> total(Function<Amounts, Map<String, Long>> amounts) {
+        Map<String, Long> running = new HashMap<>();
+        Map<String, Long> peak = new HashMap<>();
+        for (Amounts container : containers) {
+            if (container.runs == Runs.INIT) {
+                amounts.apply(container)
+                        .forEach((resource, amount) ->
+                                peak.merge(
+                                        resource,
+                                        sum(amount, running.getOrDefault(resource, 0L)),
+                                        Math::max));
+            } else {
+                add(running, amounts.apply(container));
+            }
+        }
+        peak.forEach((resource, amount) -> running.merge(resource, amount, Math::max));
+        return running;
+    }
+
+    /**
+     * Whether a pod with these resources may come from a template. Admission adds containers and
+     * missing amounts.
+     */
+    public boolean mayComeFrom(PodResources template) {
+        return includes(podLevel, template.podLevel)
+                && template.containers.stream()
+                        .allMatch(wanted ->
+                                wanted.requests.isEmpty()
+                                        || containers.stream()
+                                                .anyMatch(has -> includes(has, wanted)));
+    }
+
+    private static boolean includes(Amounts has, Amounts wanted) {
+        return has.runs == wanted.runs
+                && includes(has.requests, wanted.requests)
+                && includes(has.limits, wanted.limits);
+    }
+
+    private static boolean includes(Map<String, Long> has, Map<String, Long> wanted) {
+        return wanted.entrySet().stream()
+                .allMatch(
+                        amount -> amount.getValue().equals(has.getOrDefault(amount.getKey(), 0L)));
+    }
+
+    /** Adds amounts by resource. What is too large for a long stays the largest long. */
+    public static void add(Map<String, Long> sum, Map<String, Long> more) {
+        more.forEach((resource, amount) -> sum.merge(resource, amount, PodResources::sum));
+    }
+
+    private static long sum(long one, long other) {
+        return other > 0 && one > Long.MAX_VALUE - other ? Long.MAX_VALUE : one + other;
+    }
+
+    /** Formats an amount of a resource for people. Bytes are shown in Gi or Mi. */
+    public static String text(String resource, long thousandths) {
+        BigDecimal amount = BigDecimal.valueOf(thousandths).movePointLeft(3);
+        if (!resource.matches(
+                "(.*(requests|limits)\\.)?(memory|(ephemeral-)?storage|hugepages-.*)")) {
+            return amount.stripTrailingZeros().toPlainString();
+        }
+        boolean large = thousandths >= 1000L << 30;
+        return amount.divide(BigDecimal.valueOf(1L << (large ? 30 : 20)), 1, RoundingMode.HALF_UP)
+                        .stripTrailingZeros()
+                        .toPlainString()
+                + (large ? "Gi" : "Mi");
+    }
+}
