@@ -115,13 +115,15 @@ public sealed interface ListedFact {
      * @param size without its reserved part
      * @param scheduled the sizes of its replicas together
      */
-    record ReplicaDisk(List<String> tags, long size, long scheduled) {}
+    record ReplicaDisk(List<String> tags, boolean block, long size, long scheduled) {}
 
     /** A setting of Longhorn that decides about the replicas of a new volume. */
     record ReplicaSetting(String name, String value) implements ListedFact {
         public static final String COUNT = "default-replica-count";
         public static final String OVER_PROVISIONING = "storage-over-provisioning-percentage";
         public static final String SHARES_ZONES = "replica-zone-soft-anti-affinity";
+        public static final String ANY_NODE = "allow-empty-node-selector-volume";
+        public static final String ANY_DISK = "allow-empty-disk-selector-volume";
         public static final String DEGRADED = "allow-volume-creation-with-degraded-availability";
     }
 

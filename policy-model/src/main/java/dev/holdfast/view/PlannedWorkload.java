@@ -33,7 +33,7 @@ public record PlannedWorkload(
                 leaving,
                 surges,
                 passing,
-                daemon.map(change));
+                daemon);
     }
 
     /** {@code namespace/name}. */

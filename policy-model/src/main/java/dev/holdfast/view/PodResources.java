@@ -92,7 +92,8 @@ public record PodResources(
      * missing amounts.
      */
     public boolean mayComeFrom(PodResources template) {
-        return includes(podLevel, template.podLevel)
+        return (template.priorityClass.isEmpty() || template.priorityClass.equals(priorityClass))
+                && includes(podLevel, template.podLevel)
                 && template.containers.stream()
                         .allMatch(wanted ->
                                 wanted.requests.isEmpty()

@@ -43,6 +43,8 @@ public record VolumeLayout(
         ONLY_BESIDE_COPY,
         /** A copy is left out rather than made against {@code apartBy}. */
         STRICTLY_APART,
+        /** The copies need Longhorn's disks of the type {@code block}. */
+        BLOCK_DISK,
         /** The volume needs a majority. An even number of copies gets a tie-breaker. */
         MAJORITY
     }

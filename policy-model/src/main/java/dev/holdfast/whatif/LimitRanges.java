@@ -146,4 +146,13 @@ public final class LimitRanges {
     private static String amount(String resource, long thousandths) {
         return PodResources.text(resource, thousandths) + " " + resource;
     }
+
+    /** Whether a pod requests only the minimum of a resource. */
+    static boolean allowsNoLess(ClusterView view, PodState pod, String resource) {
+        return in(view, pod.namespace()).stream()
+                .flatMap(range -> range.limits().stream())
+                .anyMatch(limit ->
+                        limit.min().getOrDefault(resource, -1L)
+                                >= pod.needs().requests().getOrDefault(resource, 0L));
+    }
 }

@@ -115,12 +115,14 @@ record PodFixes(ClusterView view, NodeFit room, PodState pod, Instant now) {
                             new Step(
                                     usual,
                                     with(
-                                            pod.with(next ->
-                                                    next.constraints =
-                                                            new SchedulingConstraints(
-                                                                    NodeAffinity.ANYWHERE,
-                                                                    pod.constraints()
-                                                                            .tolerations())))));
+                                            PodAdmission.withNamespaceSelector(
+                                                    view,
+                                                    pod.with(next ->
+                                                            next.constraints =
+                                                                    new SchedulingConstraints(
+                                                                            NodeAffinity.ANYWHERE,
+                                                                            pod.constraints()
+                                                                                    .tolerations()))))));
             case TopologySpread ->
                     Stream.concat(
                             withoutMinDomains(node),
@@ -186,6 +188,9 @@ record PodFixes(ClusterView view, NodeFit room, PodState pod, Instant now) {
                                                         && other.owner().equals(pod.owner())))
                         .mapToLong(each -> each.needs().requests().getOrDefault(resource, 0L))
                         .sum();
+        if (needed > all && LimitRanges.allowsNoLess(view, pod, resource)) {
+            return Stream.empty();
+        }
         String text =
                 all == 0
                         ? "install what provides %s on %s, or do not request it"

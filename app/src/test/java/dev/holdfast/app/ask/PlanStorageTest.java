@@ -174,4 +174,26 @@ final class PlanStorageTest {
         assertThat(said(cluster.applyToDump(gpu)))
                 .startsWith("2 Unknown: not checked: which nodes have a free device");
     }
+
+    @ParameterizedTest
+    @CsvSource({"dataEngine: v2, No", "dataLocality: strict-local, Unknown", "dataEngine: v1, Yes"})
+    void aPodStartsOnlyIfLonghornHasADiskOfItsKind(String parameter, String answer) {
+        addDisks(Map.of("a1", 50, "b1", 50));
+
+        assertThat(withClass("driver.longhorn.io", parameter).apply(NOTES).out())
+                .startsWith("Do all pods get a node? " + answer);
+    }
+
+    @Test
+    void aTolerationThatTheManifestLacksIsNotTakenForGranted() {
+        cluster.node("t1", "pool: t", "taints: [{key: team, effect: NoSchedule}]")
+                .add(
+                        "{apiVersion: v1, kind: Pod, metadata: {name: web-h-x, namespace: db, labels: {pod-template-hash: h}, ownerReferences: [{kind: ReplicaSet, name: web-h, controller: true}]}, spec: {nodeName: t1, tolerations: [{key: team, operator: Exists}], containers: [{name: web, image: web}]}}");
+
+        assertThat(
+                        said(
+                                cluster.apply(
+                                        "{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {replicas: 2, template: {spec: {containers: [{name: web, image: web}]}}}}")))
+                .startsWith("2 Unknown: not checked: whether admission adds a toleration for team");
+    }
 }

@@ -42,6 +42,9 @@ record LayoutReader(Field storageClass) {
         if (pinned || parameter("dataLocality").equals("best-effort")) {
             traits.add(Trait.BESIDE_POD);
         }
+        if (parameter("dataEngine").equals("v2")) {
+            traits.add(Trait.BLOCK_DISK);
+        }
         if (pinned) {
             traits.add(Trait.ONLY_BESIDE_COPY);
         }

@@ -20,7 +20,9 @@ final class LonghornFacts {
                     ReplicaSetting.COUNT,
                     ReplicaSetting.OVER_PROVISIONING,
                     ReplicaSetting.SHARES_ZONES,
-                    ReplicaSetting.DEGRADED);
+                    ReplicaSetting.DEGRADED,
+                    ReplicaSetting.ANY_NODE,
+                    ReplicaSetting.ANY_DISK);
 
     /** A setting may have a value for each data engine, as JSON. */
     private static final Pattern OF_ENGINE_V1 = Pattern.compile("\"v1\" *: *\"?(\\w+)");
@@ -46,6 +48,7 @@ final class LonghornFacts {
                 disks.add(
                         new ListedFact.ReplicaDisk(
                                 spec.at("tags").textItems(),
+                                spec.at("diskType").text().equals("block"),
                                 PodRequests.amount(status.at("storageMaximum"))
                                         - PodRequests.amount(spec.at("storageReserved")),
                                 PodRequests.amount(status.at("storageScheduled"))));

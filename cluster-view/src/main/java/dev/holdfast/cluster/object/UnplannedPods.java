@@ -25,7 +25,16 @@ public final class UnplannedPods {
 
     /** Fields at the top of a custom resource's spec that describe pods. */
     private static final Set<String> OF_PODS =
-            Set.of("image", "imageName", "instances", "podTemplate", "replicas", "tolerations");
+            Set.of(
+                    "chart",
+                    "chartRef",
+                    "count",
+                    "image",
+                    "imageName",
+                    "instances",
+                    "podTemplate",
+                    "replicas",
+                    "tolerations");
 
     /** Kinds whose replicas are no pods, or which only change the pods of others. */
     private static final Pattern WITHOUT_PODS =
@@ -34,7 +43,7 @@ public final class UnplannedPods {
 
     /** Kinds that make pods even with an empty spec. A RabbitmqCluster also makes claims. */
     private static final Set<String> BY_DEFAULT =
-            Set.of("Prometheus", "Alertmanager", "RabbitmqCluster");
+            Set.of("Prometheus", "Alertmanager", "Grafana", "Keycloak", "RabbitmqCluster");
 
     private static final Pattern BACKUP =
             Pattern.compile(".*Backup.*|.*Schedule|ReplicationSource|RecurringJob");
@@ -63,6 +72,7 @@ public final class UnplannedPods {
         boolean ofOperator =
                 custom
                         && (BY_DEFAULT.contains(id.kind())
+                                || mentions(spec, Set.of("replicaCount", "podTemplate"))
                                 || !requests(new Field(spec, null, "spec")).isEmpty()
                                 || (spec instanceof Map<?, ?> fields
                                         && OF_PODS.stream().anyMatch(fields::containsKey)));

@@ -65,6 +65,7 @@ final class NewCopies {
             for (DataVolume data : DataVolume.of(view, role, pod)) {
                 @Nullable VolumeState volume = data.volume();
                 if (volume != null
+                        && !volume.isPlanned()
                         && !data.isDeclared()
                         && volume.copies() instanceof Listed listed
                         && listed.living(view) > 0
@@ -119,6 +120,7 @@ final class NewCopies {
         for (DataVolume data : DataVolume.allOf(view, pod)) {
             @Nullable VolumeState volume = data.volume();
             if (volume != null
+                    && !volume.isPlanned()
                     && !data.isDeclared()
                     && !data.isPinned()
                     && volume.copies() instanceof Listed listed

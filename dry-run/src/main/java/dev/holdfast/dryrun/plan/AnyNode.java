@@ -8,7 +8,6 @@ import dev.holdfast.view.NodeState;
 import dev.holdfast.view.PodState;
 import java.util.List;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Tries every node for members of a policy that only warns, because kube-scheduler may use any. For
@@ -52,22 +51,28 @@ final class AnyNode {
         }
         PodState member = members.getFirst();
         NodeFit room = atFirst.in(view, member.namespace());
-        boolean fits = false;
-        for (int id = 0; id < view.nodeBound(); id++) {
-            @Nullable NodeState node = view.node(id);
-            // Room that others have now may be free by then.
-            if (node != null
-                    && room.obstacle(member, node)
-                            .filter(one -> one.kind() != Obstacle.Kind.Full)
-                            .isEmpty()) {
-                fits = true;
-                Change runs = new Change.PodPut(member.runningOn(node.name()));
-                if (++tried > MOST
-                        || !isSafe(view.apply(runs), atFirst, members.subList(1, members.size()))) {
-                    return false;
-                }
+        // Room that others have now may be free by then.
+        List<NodeState> nodes =
+                view.nodes().stream()
+                        .filter(node ->
+                                room.obstacle(member, node)
+                                        .filter(one -> one.kind() != Obstacle.Kind.Full)
+                                        .isEmpty())
+                        .toList();
+        if (copies.hasChoices() && members.size() == 1 && scope.lost().isEmpty()) {
+            nodes = copies.distinctNodes(view, view.policy(policy).orElseThrow(), nodes, 1);
+        }
+        for (NodeState node : nodes) {
+            // To try the places of copies takes a look at every node.
+            tried += copies.hasChoices() ? 1 + view.nodeCount() / 100 : 1;
+            if (tried > MOST
+                    || !isSafe(
+                            view.apply(new Change.PodPut(member.runningOn(node.name()))),
+                            atFirst,
+                            members.subList(1, members.size()))) {
+                return false;
             }
         }
-        return fits;
+        return !nodes.isEmpty();
     }
 }

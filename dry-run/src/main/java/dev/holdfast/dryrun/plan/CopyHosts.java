@@ -40,6 +40,7 @@ record CopyHosts(
      */
     static CopyHosts of(ClusterView view, StorageClassState made, long size, long total) {
         VolumeLayout layout = made.layout();
+        boolean longhorn = layout.system().equals(VolumeLayout.LONGHORN);
         Optional<StorageSystemState.Hosts> hosts =
                 view.storageSystems().stream()
                         .filter(system -> system.name().equals(layout.system()))
@@ -52,7 +53,7 @@ record CopyHosts(
                 view.nodes().stream()
                         .filter(node ->
                                 node.ready()
-                                        && node.schedulable()
+                                        && (node.schedulable() || !longhorn)
                                         && made.affinity().matches(node)
                                         && !node.missing().names().contains(driver)
                                         && !node.storageDown().contains(driver)
@@ -62,7 +63,7 @@ record CopyHosts(
                                                 .isEmpty())
                         .toList();
         boolean strict = layout.traits().contains(Trait.STRICTLY_APART);
-        if (!layout.system().equals(VolumeLayout.LONGHORN)) {
+        if (!longhorn) {
             return new CopyHosts(layout, layout.copies(), strict, open, open);
         }
         boolean untagged = layout.nodeTags().isEmpty() && layout.diskTags().isEmpty();
@@ -89,12 +90,26 @@ record CopyHosts(
                 .about(ListedFact.ReplicaDisks.class, node.name())
                 .findFirst()
                 .map(host ->
-                        host.tags().containsAll(layout.nodeTags())
+                        selects(view, layout.nodeTags(), host.tags(), ReplicaSetting.ANY_NODE)
                                 && host.disks().stream()
                                         .anyMatch(disk ->
-                                                disk.tags().containsAll(layout.diskTags())
+                                                selects(
+                                                                view,
+                                                                layout.diskTags(),
+                                                                disk.tags(),
+                                                                ReplicaSetting.ANY_DISK)
+                                                        && disk.block()
+                                                                == layout.traits()
+                                                                        .contains(Trait.BLOCK_DISK)
                                                         && disk.size() * factor - disk.scheduled()
                                                                 >= size));
+    }
+
+    private static boolean selects(
+            ClusterView view, List<String> selector, List<String> tags, String emptySelectsAll) {
+        return selector.isEmpty()
+                ? tags.isEmpty() || !isOff(view, emptySelectsAll)
+                : tags.containsAll(selector);
     }
 
     private static int number(ClusterView view, String setting, int otherwise) {

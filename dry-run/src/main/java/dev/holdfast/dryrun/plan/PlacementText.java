@@ -46,8 +46,9 @@ public final class PlacementText {
         questions(status).forEach(line -> lines.add("", line));
         lines.verdict(status.summary(), status.verdict().result());
         List<String> more = status.moreReasons();
-        more.stream().limit(MOST_REASONS).forEach(one -> lines.add("", "Also: " + one + "."));
-        if (more.size() > MOST_REASONS) {
+        int shown = compact ? 1 : MOST_REASONS;
+        more.stream().limit(shown).forEach(one -> lines.add("", "Also: " + one + "."));
+        if (more.size() > shown) {
             lines.add("", "-o json lists all reasons.");
         }
         status.next().ifPresent(next -> lines.toDo(new ToDo(next, status.commands())));
@@ -111,9 +112,12 @@ public final class PlacementText {
     private static List<List<Cell>> memberRows(List<Member> members, boolean compact) {
         Map<List<Object>, List<Member>> alike = new LinkedHashMap<>();
         for (Member member : members) {
-            boolean shares = compact && member.from().isEmpty() && member.change() != Move.NONE;
+            boolean shares = compact && member.from().isEmpty();
             alike.computeIfAbsent(
-                            List.of(shares ? stem(member) : member.name(), member.change()),
+                            List.of(
+                                    shares ? stem(member) : member.name(),
+                                    member.change(),
+                                    member.because()),
                             _ -> new ArrayList<>())
                     .add(member);
         }
@@ -136,7 +140,7 @@ public final class PlacementText {
                         .toList();
         long domains = group.stream().map(Member::domains).distinct().count();
         List<String> first = row(group.getFirst());
-        String named = String.join(", ", nodes);
+        String named = nodes.isEmpty() ? "-" : String.join(", ", nodes);
         return List.of(
                 group.getFirst().name()
                         + ".."
@@ -144,7 +148,9 @@ public final class PlacementText {
                 nodes.size() == 1 || named.length() <= 20 ? named : nodes.size() + " nodes",
                 domains == 1 ? first.get(2) : domains + " domains",
                 group.size()
-                        + (group.getFirst().change() == Move.KEEP ? " stay" : " " + first.get(3)));
+                        + (group.getFirst().change() == Move.KEEP
+                                ? " stay"
+                                : (nodes.isEmpty() ? " with " : " ") + first.get(3)));
     }
 
     private static List<String> row(Member member) {

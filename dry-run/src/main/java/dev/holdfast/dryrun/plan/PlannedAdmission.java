@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -27,6 +28,9 @@ import org.jspecify.annotations.Nullable;
 record PlannedAdmission(ClusterView before) {
     /** One object, since amounts are in thousandths. */
     private static final long ONE = 1000;
+
+    private static final Set<String> BUILT_IN =
+            Set.of("system-cluster-critical", "system-node-critical");
 
     /** A quota with such a key makes every container state that amount. */
     private static final Pattern MANDATORY =
@@ -58,7 +62,7 @@ record PlannedAdmission(ClusterView before) {
     Optional<String> refusal(ClusterView view, PodState pod) {
         String priorityClass = pod.needs().resources().priorityClass();
         if (!priorityClass.isEmpty()
-                && !priorityClass.startsWith("system-")
+                && !BUILT_IN.contains(priorityClass)
                 && before.listed().has(ListedFact.PriorityClass.class)
                 && PodAdmission.priorityClass(view, pod).isEmpty()) {
             return Optional.of("there is no PriorityClass " + priorityClass);
@@ -109,8 +113,18 @@ record PlannedAdmission(ClusterView before) {
                         quota,
                         pods,
                         Stream.concat(
-                                        before.claims(namespace).stream(),
-                                        pods.stream().flatMap(each -> newClaims(view, each)))
+                                        view.claims(namespace).stream()
+                                                .filter(claim ->
+                                                        before.claim(namespace, claim.name())
+                                                                        == null
+                                                                && view.podsOf(
+                                                                                namespace,
+                                                                                claim.name())
+                                                                        .isEmpty()),
+                                        Stream.concat(
+                                                before.claims(namespace).stream(),
+                                                pods.stream()
+                                                        .flatMap(each -> newClaims(view, each))))
                                 .distinct()
                                 .toList());
         for (Map.Entry<String, Long> hard : new TreeMap<>(quota.hard()).entrySet()) {

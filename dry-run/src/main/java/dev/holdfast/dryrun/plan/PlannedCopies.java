@@ -2,6 +2,7 @@ package dev.holdfast.dryrun.plan;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.holdfast.fit.NodeFit;
 import dev.holdfast.policy.Domain;
 import dev.holdfast.replica.DataVolume;
 import dev.holdfast.view.ClaimState;
@@ -138,6 +139,17 @@ final class PlannedCopies {
                     objections.notModelled(
                             "whether the disks of " + made + " take all new volumes together");
                 }
+                if (enough
+                        && hosts.layout().traits().contains(VolumeLayout.Trait.ONLY_BESIDE_COPY)
+                        && !Set.copyOf(hosts.certain())
+                                .containsAll(
+                                        view.nodes().stream()
+                                                .filter(node ->
+                                                        NodeFit.admits(view, volume.pod, node))
+                                                .toList())) {
+                    objections.notModelled(
+                            "whether the pod gets a node that takes a copy, as " + made + " needs");
+                }
                 if (hosts.layout().copies() == 0
                         && view.listed()
                                 .about(
@@ -200,25 +212,14 @@ final class PlannedCopies {
     Optional<Stream<ClusterView>> worst(
             ClusterView placed, PolicyMembers policy, List<NodeState> lost) {
         List<PodState> members = ManifestAccounts.members(placed, policy.policy());
-        Set<String> keys =
-                members.stream()
-                        .flatMap(pod ->
-                                pod.claims().stream()
-                                        .map(mount -> pod.namespace() + "/" + mount.claim()))
-                        .collect(Collectors.toSet());
-        List<NewVolume> own =
-                volumes.stream().filter(volume -> keys.contains(volume.claim.key())).toList();
+        List<NewVolume> own = volumesOf(members);
         if (own.stream()
                 .noneMatch(volume ->
                         volume.hosts.isPresent()
                                 || volume.kind == NewClaimVolumes.Kind.WITH_POD_OR_ZONAL)) {
             return Optional.of(Stream.empty());
         }
-        List<String> domains =
-                policy.policy().spec().domains().stream()
-                        .map(Domain::key)
-                        .filter(key -> !key.equals(Domain.NODE.key()))
-                        .toList();
+        List<String> domains = domainKeys(policy);
         int losses =
                 own.stream().allMatch(volume -> volume.hosts.isEmpty())
                         ? 0
@@ -230,7 +231,7 @@ final class PlannedCopies {
                                                 .sum())
                                 .max()
                                 .orElse(1);
-        List<NodeState> candidates = distinctNodes(placed, members, own, domains, losses);
+        List<NodeState> candidates = distinctNodes(placed, policy, placed.nodes(), losses);
         if (Math.pow(candidates.size(), losses) > MAX_CHOICES) {
             return Optional.empty();
         }
@@ -254,13 +255,37 @@ final class PlannedCopies {
                                         .thenComparing(nearestTo(failure, domains)))));
     }
 
-    /** Returns a few of each set of nodes whose loss is the same to these members. */
-    private static List<NodeState> distinctNodes(
-            ClusterView view,
-            List<PodState> members,
-            List<NewVolume> own,
-            List<String> domains,
-            int each) {
+    private List<NewVolume> volumesOf(List<PodState> pods) {
+        Set<String> keys =
+                pods.stream()
+                        .flatMap(pod ->
+                                pod.claims().stream()
+                                        .map(mount -> pod.namespace() + "/" + mount.claim()))
+                        .collect(Collectors.toSet());
+        return volumes.stream().filter(volume -> keys.contains(volume.claim.key())).toList();
+    }
+
+    private static List<String> domainKeys(PolicyMembers policy) {
+        return policy.policy().spec().domains().stream()
+                .map(Domain::key)
+                .filter(key -> !key.equals(Domain.NODE.key()))
+                .toList();
+    }
+
+    /** Whether the plan has a new volume whose copies a storage system places. */
+    boolean hasChoices() {
+        return volumes.stream().anyMatch(volume -> volume.hosts.isPresent());
+    }
+
+    /**
+     * Returns at most {@code each} of the nodes that are alike for a policy: in their domains,
+     * their members and the copies that they have or can take.
+     */
+    List<NodeState> distinctNodes(
+            ClusterView view, PolicyMembers policy, List<NodeState> nodes, int each) {
+        List<PodState> members = ManifestAccounts.members(view, policy.policy());
+        List<NewVolume> own = volumesOf(members);
+        List<String> domains = domainKeys(policy);
         Map<String, List<String>> contents = new HashMap<>();
         for (PodState pod : members) {
             pod.node()
@@ -287,7 +312,7 @@ final class PlannedCopies {
                                                                 node.name(), _ -> new ArrayList<>())
                                                         .add(volume.claim.key()))));
         Map<List<Object>, Integer> seen = new HashMap<>();
-        return view.nodes().stream()
+        return nodes.stream()
                 .filter(node ->
                         seen.merge(
                                         List.of(
@@ -356,12 +381,14 @@ final class PlannedCopies {
                                                     NodeAffinity.only(node).terms().stream())
                                             .toList())
                             : volume.made.affinity();
-            return copies.withData().count() < hosts.needed(view)
-                    ? view
-                    : NewClaimVolumes.bound(
-                            view,
-                            volume.claim,
-                            VolumeState.planned(volume.claim, volume.made, affinity, copies));
+            Copies expected =
+                    copies.withData().count() < hosts.needed(view)
+                            ? new Copies.Unknown("too few nodes take a copy")
+                            : copies;
+            return NewClaimVolumes.bound(
+                    view,
+                    volume.claim,
+                    VolumeState.planned(volume.claim, volume.made, affinity, expected));
         }
         @Nullable String zone = home.labels().get(Domain.ZONE.key());
         boolean zonal =

@@ -218,7 +218,10 @@ final class PlannedPlacement {
                 && (PodAdmission.priorityClass(view, pod).isEmpty()
                         || view.podsOn(node.name()).stream()
                                 .anyMatch(other ->
-                                        pod.needs().priority().displaces(other.needs().priority())
+                                        !other.supposed()
+                                                && pod.needs()
+                                                        .priority()
+                                                        .displaces(other.needs().priority())
                                                 && other.needs().requests().size() > 1));
     }
 

@@ -60,6 +60,7 @@ final class PlannedWorkloads {
                                         admission.isNew(pod)
                                                 ? PodAdmission.admitted(view, pod)
                                                 : pod)));
+        applied.workloads().forEach(workload -> doubtTolerations(view, workload));
         for (PodState daemon :
                 admitted.stream().flatMap(workload -> workload.daemon().stream()).toList()) {
             after = new PlannedDaemons(admission, objections).placed(after, daemon);
@@ -83,6 +84,29 @@ final class PlannedWorkloads {
             }
         }
         return after;
+    }
+
+    /**
+     * A Deployment's stored template is not read. So a toleration that only its running pods have
+     * may come from admission, or the manifest may remove it.
+     */
+    private void doubtTolerations(ClusterView view, PlannedWorkload workload) {
+        for (PodState next : workload.pods().stream().filter(admission::isNew).limit(1).toList()) {
+            workload.pods().stream()
+                    .flatMap(pod ->
+                            pod.node().map(view::node).stream()
+                                    .flatMap(node -> node.taints().stream())
+                                    .filter(taint -> pod.constraints().tolerates(List.of(taint))))
+                    .filter(taint ->
+                            taint.lasts()
+                                    && !next.constraints().tolerates(List.of(taint))
+                                    && !next.needs().requests().containsKey(taint.key()))
+                    .findFirst()
+                    .ifPresent(taint ->
+                            objections.notModelled(
+                                    "whether admission adds a toleration for %s, which the running pods of %s have and the manifest lacks"
+                                            .formatted(taint.key(), workload.key())));
+        }
     }
 
     /** Tries a rolling update, and returns the node where an old pod keeps its volume. */
