@@ -70,7 +70,9 @@ final class CallRouter {
                 .handler(context ->
                         calls.run(context.request(), endpoint.apply(context.request()), meters));
         // Unlike the router's own 405, this one is counted for its route.
+        // It comes after all routes, because a path may have a second method.
         router.route(path)
+                .order(Integer.MAX_VALUE - router.getRoutes().size())
                 .handler(context -> calls.wrongMethod(context.request(), path, method, meters));
     }
 

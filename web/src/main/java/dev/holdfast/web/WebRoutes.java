@@ -23,14 +23,24 @@ public final class WebRoutes {
      *
      * @param fresh how long the page shows an answer before it reads the cluster again
      */
-    public static RouteTable page(PageAccess access, Snapshot.Source source, Duration fresh) {
-        return page(access, source, fresh, new LongAnswers());
+    public static RouteTable page(
+            PageAccess access, Snapshot.Source source, Duration fresh, ReviewReader reader) {
+        return page(
+                access,
+                source,
+                fresh,
+                new LongAnswers(),
+                new ReviewEndpoint(access, source, new PlacementReviews(reader)));
     }
 
     private static RouteTable page(
-            PageAccess access, Snapshot.Source source, Duration fresh, LongAnswers longAnswers) {
+            PageAccess access,
+            Snapshot.Source source,
+            Duration fresh,
+            LongAnswers longAnswers,
+            ReviewEndpoint dryRun) {
         RouteTable routes = new RouteTable(SERVICE);
-        Pages.addTo(routes, access, source, fresh, longAnswers);
+        Pages.addTo(routes, access, source, fresh, longAnswers, dryRun);
         return routes;
     }
 
@@ -38,9 +48,10 @@ public final class WebRoutes {
     public static RouteTable pageAndApi(
             PageAccess access, Snapshot.Source source, Duration fresh, ReviewReader reader) {
         LongAnswers longAnswers = new LongAnswers();
-        RouteTable routes = page(access, source, fresh, longAnswers);
+        ReviewEndpoint dryRun = new ReviewEndpoint(access, source, new PlacementReviews(reader));
+        RouteTable routes = page(access, source, fresh, longAnswers, dryRun);
         AnswerEndpoints.addTo(routes, access, source, longAnswers);
-        ReviewEndpoint.addTo(routes, access, source, new PlacementReviews(reader));
+        dryRun.addTo(routes);
         return routes;
     }
 }

@@ -1,8 +1,11 @@
 package dev.holdfast.web;
 
 import dev.holdfast.cluster.Dump;
+import dev.holdfast.cluster.InlineObjects;
 import dev.holdfast.cluster.document.UnreadableDocumentException;
+import dev.holdfast.dryrun.plan.Manifests;
 import dev.holdfast.dryrun.situation.Situation;
+import dev.holdfast.policy.document.Problem;
 import dev.holdfast.presets.Presets;
 import dev.holdfast.presets.format.PresetResources;
 import dev.holdfast.serving.ListenAt;
@@ -10,8 +13,7 @@ import dev.holdfast.serving.ListenerLimits;
 import dev.holdfast.serving.RouteTable;
 import dev.holdfast.serving.ServerShell;
 import dev.holdfast.web.access.PageAccess;
-import dev.holdfast.web.api.AnswerEndpoints;
-import dev.holdfast.web.snapshot.LongAnswers;
+import dev.holdfast.web.api.ReviewReader;
 import dev.holdfast.web.snapshot.Snapshot;
 import java.io.IOException;
 import java.net.URI;
@@ -22,6 +24,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -51,8 +54,8 @@ public final class ServedPage implements AutoCloseable {
                                 read.newest().orElseGet(Instant::now),
                                 read.view().hasEveryPod(),
                                 List.of()));
-        RouteTable routes = WebRoutes.page(access, () -> snapshot, Duration.ZERO);
-        AnswerEndpoints.addTo(routes, access, () -> snapshot, new LongAnswers());
+        RouteTable routes =
+                WebRoutes.pageAndApi(access, () -> snapshot, Duration.ZERO, new StatefulSetsOnly());
         ListenAt anywhere = new ListenAt("127.0.0.1", 0, Optional.empty());
         this.port = shell.openRoutes(anywhere, ListenerLimits.DEFAULT, routes);
     }
@@ -93,5 +96,37 @@ public final class ServedPage implements AutoCloseable {
     public void close() {
         client.close();
         shell.close();
+    }
+
+    /** The reader of the program is in a module that depends on this one. */
+    private static final class StatefulSetsOnly implements ReviewReader {
+        @Override
+        public List<Map<String, Object>> documents(byte[] body, List<Problem> problems) {
+            return InlineObjects.documents(body, problems);
+        }
+
+        @Override
+        public Situation state(Map<String, Object> objects, List<Problem> problems) {
+            throw new UnsupportedOperationException("no test sends a state");
+        }
+
+        @Override
+        public Manifests applied(
+                Map<String, Object> objects,
+                String namespace,
+                Situation situation,
+                List<Problem> problems) {
+            return new InlineObjects("spec.apply", objects)
+                    .asApplied(
+                            namespace,
+                            read ->
+                                    new Manifests(
+                                            read.changes(),
+                                            List.of(),
+                                            Optional.empty(),
+                                            List.of(),
+                                            List.copyOf(read.accounts().values())),
+                            problems);
+        }
     }
 }

@@ -1,9 +1,11 @@
 package dev.holdfast.app.ask;
 
 import dev.holdfast.app.config.DryRunConfig;
+import dev.holdfast.cluster.storage.StorageProfiles;
 import dev.holdfast.dryrun.Questions;
 import dev.holdfast.exit.CommandFailed;
 import dev.holdfast.exit.ExitCode;
+import dev.holdfast.presets.Presets;
 import dev.holdfast.serving.ListenAt;
 import dev.holdfast.serving.ServerShell;
 import dev.holdfast.web.WebRoutes;
@@ -66,7 +68,12 @@ public final class PageCommand implements Callable<Integer> {
                     shell.openRoutes(
                             new ListenAt("127.0.0.1", port, Optional.empty()),
                             DryRunConfig.DEFAULT_LIMITS,
-                            WebRoutes.page(new LocalAccess(), clusters, WatchOption.PAUSE));
+                            WebRoutes.page(
+                                    new LocalAccess(),
+                                    clusters,
+                                    WatchOption.PAUSE,
+                                    new ReviewObjects(
+                                            StorageProfiles.builtIn(), Presets.builtIn())));
             out.println("Open http://127.0.0.1:" + open + " in your browser. Ctrl-C ends it.");
             out.flush();
             new CountDownLatch(1).await();

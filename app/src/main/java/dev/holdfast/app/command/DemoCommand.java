@@ -7,6 +7,7 @@ import dev.holdfast.exit.CommandFailed;
 import dev.holdfast.exit.ExitCode;
 import dev.holdfast.reason.ShellCommand;
 import dev.holdfast.serving.ServerShell;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -83,7 +84,9 @@ public final class DemoCommand implements Callable<Integer> {
                         .with("probes.port", probesPort)
                         .with("dryRun.listen.port", pagePort),
                 configuration -> {
-                    Service service = Service.startDemo(configuration);
+                    Service service =
+                            Service.startDemo(
+                                    configuration, read(demo.resolveSibling("store.yaml")));
                     PrintWriter out = spec.commandLine().getOut();
                     out.print(whatToTry(service, demo));
                     out.flush();
@@ -145,5 +148,15 @@ public final class DemoCommand implements Callable<Integer> {
     private static String launcher() {
         Path ofClone = home().resolve("holdfast");
         return (Files.exists(ofClone) ? ofClone : home().resolve("bin/holdfast")).toString();
+    }
+
+    private static String read(Path example) throws CommandFailed {
+        try {
+            return Files.readString(example);
+        } catch (IOException _) {
+            throw new CommandFailed(
+                    ExitCode.DATA,
+                    "the example " + example + " cannot be read; run ./holdfast from its clone");
+        }
     }
 }

@@ -29,13 +29,20 @@ import org.jspecify.annotations.Nullable;
 /** The cluster of the service for people's questions, databases without a policy among it. */
 final class ServedClusters implements Snapshot.Source {
     private final ClusterSource source;
+    private final String exampleManifest;
     private final List<Preset> presets = Presets.builtIn();
     private @Nullable Judged last;
 
     private record Judged(ClusterView view, Snapshot snapshot) {}
 
-    ServedClusters(ClusterSource source) {
+    ServedClusters(ClusterSource source, String exampleManifest) {
         this.source = source;
+        this.exampleManifest = exampleManifest;
+    }
+
+    @Override
+    public String exampleManifest() {
+        return exampleManifest;
     }
 
     @Override

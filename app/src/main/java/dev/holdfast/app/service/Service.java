@@ -66,11 +66,10 @@ public final class Service implements AutoCloseable {
      * @throws CommandFailed when an address is taken, or a file cannot be read
      */
     public static Service start(Configuration configuration) throws CommandFailed {
-        return start(configuration, _ -> List.of());
+        return start(configuration, Optional.empty());
     }
 
-    private static Service start(
-            Configuration configuration, Function<ClusterSource, List<Endpoint>> besideExtender)
+    private static Service start(Configuration configuration, Optional<String> demoManifest)
             throws CommandFailed {
         configuration.extender().deadlineWarning().ifPresent(LOG::warn);
         ServerShell shell = new ServerShell();
@@ -78,7 +77,7 @@ public final class Service implements AutoCloseable {
         OpenResources chores = new OpenResources();
         OpenResources watches = new OpenResources();
         try {
-            return start(configuration, besideExtender, shell, chores, watches);
+            return start(configuration, demoManifest, shell, chores, watches);
         } catch (ServerShell.OpenFailed e) {
             close(chores, shell, watches);
             throw CommandFailed.because(ExitCode.UNAVAILABLE, e);
@@ -90,7 +89,7 @@ public final class Service implements AutoCloseable {
 
     private static Service start(
             Configuration configuration,
-            Function<ClusterSource, List<Endpoint>> besideExtender,
+            Optional<String> demoManifest,
             ServerShell shell,
             OpenResources chores,
             OpenResources watches)
@@ -121,7 +120,7 @@ public final class Service implements AutoCloseable {
                 source.client()
                         .map(client -> new PodEvents(client, InstanceName.NAME, Clock.systemUTC()));
         SamplingWatch sampling = chores.add(SamplingWatch.start(events, registry));
-        Snapshot.Source clusters = new ServedClusters(source);
+        Snapshot.Source clusters = new ServedClusters(source, demoManifest.orElse(""));
 
         Listeners listeners = new Listeners(configuration, shell, source);
         Backpressure backpressure =
@@ -139,7 +138,7 @@ public final class Service implements AutoCloseable {
                                                 guard -> guard.refusedPreemption(answer)),
                                 backpressure,
                                 registry));
-        endpoints.addAll(besideExtender.apply(source));
+        demoManifest.ifPresent(_ -> endpoints.addAll(AdmissionEndpoints.podsOnly(source::state)));
         Ports ports =
                 new Ports(
                         probesPort,
@@ -169,9 +168,12 @@ public final class Service implements AutoCloseable {
     /**
      * Starts a service that also has the webhooks for pods on the extender's port, where curl needs
      * no certificate.
+     *
+     * @param manifest fills the form of the dry run
      */
-    public static Service startDemo(Configuration configuration) throws CommandFailed {
-        return start(configuration, source -> AdmissionEndpoints.podsOnly(source::state));
+    public static Service startDemo(Configuration configuration, String manifest)
+            throws CommandFailed {
+        return start(configuration, Optional.of(manifest));
     }
 
     /** Asks about the cluster's own members, as soon as there is a view. */

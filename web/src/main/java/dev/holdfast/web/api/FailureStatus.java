@@ -51,12 +51,7 @@ public enum FailureStatus {
 
     /** Why a program gets no answer; empty when it gets one. */
     static Optional<Reply> refusal(Decision decision) {
-        return switch (decision) {
-            case Decision.Granted() -> Optional.empty();
-            case Decision.Unknown(String message) -> Optional.of(UNAUTHORIZED.reply(message));
-            case Decision.Denied(String message) -> Optional.of(FORBIDDEN.reply(message));
-            case Decision.Unavailable(String message) -> Optional.of(UNAVAILABLE.reply(message));
-        };
+        return RefusedReview.of(decision).map(RefusedReview::reply);
     }
 
     /** The answer to a program. */

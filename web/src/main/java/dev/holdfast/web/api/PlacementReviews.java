@@ -18,6 +18,7 @@ import dev.holdfast.view.ListedFact;
 import dev.holdfast.view.PodState;
 import dev.holdfast.view.StatefulSetState;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -73,17 +74,44 @@ public final class PlacementReviews {
             Evidence required,
             Authorizer access,
             RunningCluster live) {
+        try {
+            return Reply.json(
+                    OutputFormat.json
+                            .write(
+                                    fields.write(
+                                            review(body, Map.of(), required, access, live).status))
+                            .getBytes(UTF_8),
+                    "ok");
+        } catch (RefusedReview e) {
+            return e.reply();
+        }
+    }
 
+    /** An answer, and the cluster before the change. */
+    public record Reviewed(PlacementReview.Status status, Situation situation) {}
+
+    /**
+     * @param trouble the fields {@code drain} or {@code lose} for a manifest, which may then be
+     *     empty
+     */
+    Reviewed review(
+            byte[] body,
+            Map<String, List<String>> trouble,
+            Evidence required,
+            Authorizer access,
+            RunningCluster live) {
         List<Problem> problems = new ArrayList<>();
         List<Map<String, Object>> documents = documents(body, problems);
         boolean manifest =
-                !documents.isEmpty() && documents.stream().allMatch(PlacementReviews::isOfManifest);
+                !trouble.isEmpty()
+                        || (!documents.isEmpty()
+                                && documents.stream().allMatch(PlacementReviews::isOfManifest));
         @Nullable PlacementReview review =
                 problems.isEmpty()
-                        ? read(manifest ? List.of(asking(documents)) : documents, problems)
+                        ? read(manifest ? List.of(asking(documents, trouble)) : documents, problems)
                         : null;
         if (review == null) {
-            return FailureStatus.BAD_REQUEST.reply(problems);
+            throw new RefusedReview(FailureStatus.BAD_REQUEST, problems);
         }
         Spec spec = review.spec();
         Optional<String> namespace =
@@ -98,10 +126,10 @@ public final class PlacementReviews {
                 spec.state().map(state -> inline(state, problems)).orElseGet(live::read);
         Manifests applied = applied(spec, namespace, situation, problems);
         if (!problems.isEmpty()) {
-            return FailureStatus.INVALID.reply(problems);
+            throw new RefusedReview(FailureStatus.INVALID, problems);
         }
         if (spec.state().isEmpty()) {
-            if (manifest && applied.mayBeAboutAll()) {
+            if (manifest && (applied.mayBeAboutAll() || !trouble.isEmpty())) {
 
                 access.authorize(Optional.empty());
             }
@@ -121,13 +149,9 @@ public final class PlacementReviews {
             }
         }
         return switch (new Questions(situation.requiring(required)).plan(applied, spec)) {
-            case Conclusion.Answered answered ->
-                    Reply.json(
-                            OutputFormat.json
-                                    .write(fields.write(answered.status()))
-                                    .getBytes(UTF_8),
-                            "ok");
-            case Conclusion.Refused refused -> FailureStatus.INVALID.reply(refused.problems());
+            case Conclusion.Answered answered -> new Reviewed(answered.status(), situation);
+            case Conclusion.Refused refused ->
+                    throw new RefusedReview(FailureStatus.INVALID, refused.problems());
         };
     }
 
@@ -142,8 +166,7 @@ public final class PlacementReviews {
         applied.workloads()
                 .forEach(workload -> {
                     named.add(workload.namespace());
-                    workload.pods().stream()
-                            .limit(1)
+                    Stream.concat(workload.daemon().stream(), workload.pods().stream())
                             .forEach(pod -> changes.add(new Change.PodPut(pod)));
                 });
         for (Change change : changes) {
@@ -159,7 +182,10 @@ public final class PlacementReviews {
                     };
             pod.ifPresent(each -> named.add(each.namespace()));
             pod.ifPresent(each ->
-                    each.needs().antiAffinity().forEach(term -> named.addAll(term.namespaces())));
+                    Stream.concat(
+                                    each.needs().antiAffinity().stream(),
+                                    each.needs().affinity().stream())
+                            .forEach(term -> named.addAll(term.namespaces())));
         }
         return named;
     }
@@ -195,14 +221,19 @@ public final class PlacementReviews {
                 && document.containsKey("metadata");
     }
 
-    private static Map<String, Object> asking(List<Map<String, Object>> objects) {
+    private static Map<String, Object> asking(
+            List<Map<String, Object>> objects, Map<String, List<String>> trouble) {
+        Map<String, Object> spec = new HashMap<>(trouble);
+        if (!objects.isEmpty()) {
+            spec.put("apply", objects);
+        }
         return Map.of(
                 "apiVersion",
                 PlacementReview.API_VERSION,
                 "kind",
                 PlacementReview.KIND,
                 "spec",
-                Map.of("apply", objects));
+                spec);
     }
 
     /** Objects without a namespace go to the one that the others name, if that is only one. */

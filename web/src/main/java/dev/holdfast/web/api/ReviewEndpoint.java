@@ -4,6 +4,7 @@ import dev.holdfast.dryrun.Unanswerable;
 import dev.holdfast.dryrun.plan.AnswerFields;
 import dev.holdfast.dryrun.plan.PlacementReview;
 import dev.holdfast.dryrun.situation.Situation;
+import dev.holdfast.presets.discovery.Evidence;
 import dev.holdfast.serving.Reply;
 import dev.holdfast.serving.RouteTable;
 import dev.holdfast.serving.RoutedRequest;
@@ -11,6 +12,7 @@ import dev.holdfast.view.ListedFact;
 import dev.holdfast.web.access.PageAccess;
 import dev.holdfast.web.snapshot.Snapshot;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import tools.jackson.databind.json.JsonMapper;
@@ -25,22 +27,18 @@ public final class ReviewEndpoint implements PlacementReviews.RunningCluster {
     private final Snapshot.Source source;
     private final PlacementReviews reviews;
 
-    private ReviewEndpoint(PageAccess access, Snapshot.Source source, PlacementReviews reviews) {
+    public ReviewEndpoint(PageAccess access, Snapshot.Source source, PlacementReviews reviews) {
         this.access = access;
         this.source = source;
         this.reviews = reviews;
     }
 
     /** Adds its route. */
-    public static void addTo(
-            RouteTable routes,
-            PageAccess access,
-            Snapshot.Source source,
-            PlacementReviews reviews) {
+    public void addTo(RouteTable routes) {
         routes.post(
                 PlacementReview.PATH,
                 "review",
-                new ReviewEndpoint(access, source, reviews)::review,
+                this::review,
                 FailureStatus.TOO_LARGE.reply(
                         "the question is longer than dryRun.limits.bodyBytes allows; leave out"
                                 + " objects that it does not need, or ask holdfast plan without"
@@ -71,9 +69,35 @@ public final class ReviewEndpoint implements PlacementReviews.RunningCluster {
             return request.header("accept").orElse("").contains("yaml") ? yaml(reply) : reply;
         } catch (Unanswerable e) {
             return FailureStatus.BAD_REQUEST.reply(String.valueOf(e.getMessage()));
-        } catch (Refused e) {
-            return e.reply;
+        } catch (RefusedReview e) {
+            return e.reply();
         }
+    }
+
+    /**
+     * Answers the form of the page.
+     *
+     * @param trouble the fields {@code drain} or {@code lose} of the question
+     * @throws RefusedReview where the endpoint answers with an error
+     */
+    public PlacementReviews.Reviewed review(
+            RoutedRequest request, byte[] manifest, Map<String, List<String>> trouble) {
+        require(request, Optional.empty());
+        return reviews.review(
+                manifest,
+                trouble,
+                Evidence.NONE,
+                namespace -> require(request, Optional.of(namespace.orElse(""))),
+                this);
+    }
+
+    /**
+     * Returns the running cluster, or throws {@link RefusedReview} unless the caller may see all
+     * namespaces.
+     */
+    public Situation wholeCluster(RoutedRequest request) {
+        require(request, Optional.of(""));
+        return read();
     }
 
     @Override
@@ -81,7 +105,7 @@ public final class ReviewEndpoint implements PlacementReviews.RunningCluster {
         try {
             return source.admission(namespaces);
         } catch (Snapshot.NotKnown e) {
-            throw new Refused(FailureStatus.UNAVAILABLE.reply(String.valueOf(e.getMessage())));
+            throw new RefusedReview(FailureStatus.UNAVAILABLE, String.valueOf(e.getMessage()));
         }
     }
 
@@ -90,14 +114,14 @@ public final class ReviewEndpoint implements PlacementReviews.RunningCluster {
         try {
             return source.read().questions().situation();
         } catch (Snapshot.NotKnown e) {
-            throw new Refused(FailureStatus.UNAVAILABLE.reply(String.valueOf(e.getMessage())));
+            throw new RefusedReview(FailureStatus.UNAVAILABLE, String.valueOf(e.getMessage()));
         }
     }
 
     private void require(RoutedRequest request, Optional<String> namespace) {
-        Optional<Reply> refusal = FailureStatus.refusal(access.decide(request, namespace));
+        Optional<RefusedReview> refusal = RefusedReview.of(access.decide(request, namespace));
         if (refusal.isPresent()) {
-            throw new Refused(refusal.get());
+            throw refusal.get();
         }
     }
 
@@ -109,17 +133,5 @@ public final class ReviewEndpoint implements PlacementReviews.RunningCluster {
                 reply.outcome(),
                 reply.problem(),
                 reply.headers());
-    }
-
-    /** Ends a question whose answer the caller may not have, or not now. */
-    private static final class Refused extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-
-        private final transient Reply reply;
-
-        Refused(Reply reply) {
-            super(null, null, false, false);
-            this.reply = reply;
-        }
     }
 }

@@ -11,7 +11,6 @@ import dev.holdfast.dryrun.survive.StorageNote;
 import dev.holdfast.dryrun.survive.Survive;
 import dev.holdfast.dryrun.why.Why;
 import dev.holdfast.policy.PolicyStatus.Result;
-import dev.holdfast.reason.ToDo;
 import dev.holdfast.status.DataDistance;
 import dev.holdfast.status.DatabaseHealth;
 import dev.holdfast.status.HeldMembers;
@@ -20,10 +19,7 @@ import dev.holdfast.status.RoleCondition;
 import dev.holdfast.view.ClusterView;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * One database: its members on their nodes, what it survives, why, and what to do.
@@ -48,6 +44,7 @@ record DatabaseView(OverviewCache.Known known, Database database, Optional<Simul
                         name().namespace(),
                         name().name(),
                         now()),
+                map(),
                 Html.all(survive.roles().stream().map(role -> role(role, survive.roles().size()))),
                 notes(survive.unasked().stream().toList()),
                 storage(survive.storage()),
@@ -83,13 +80,13 @@ record DatabaseView(OverviewCache.Known known, Database database, Optional<Simul
                 notes(List.of(held.effect())));
     }
 
-    private static Html commands(List<String> commands) {
+    static Html commands(List<String> commands) {
         return commands.isEmpty()
                 ? Html.NONE
                 : Html.of("<pre tabindex=\"0\">{}</pre>\n", String.join("\n", commands));
     }
 
-    private static Html notes(List<String> notes) {
+    static Html notes(List<String> notes) {
         return Html.all(notes.stream().map(note -> Html.of("<p class=\"note\">{}</p>\n", note)));
     }
 
@@ -120,29 +117,57 @@ record DatabaseView(OverviewCache.Known known, Database database, Optional<Simul
 
     // --- members, before and after
 
-    private Html members() {
-        Map<String, List<Member>> zones = new TreeMap<>();
-        known.overview().zones().forEach(zone -> zones.put(zone, new ArrayList<>()));
-        List<Member> nowhere = new ArrayList<>();
-        for (Member member : database.members()) {
-            if (member.node().isEmpty()) {
-                nowhere.add(member);
-            } else {
-                zones.computeIfAbsent(member.zone(), _ -> new ArrayList<>()).add(member);
-            }
-        }
-        List<Html> columns = new ArrayList<>();
-        zones.forEach((zone, members) -> columns.add(zone(zone, members)));
-        if (!nowhere.isEmpty()) {
-            columns.add(
-                    Html.of(
-                            "<section class=\"zone\"><h3>On no node</h3><ul>{}</ul></section>\n",
-                            Html.all(nowhere.stream().map(this::member))));
-        }
+    private ClusterView view() {
+        return known.snapshot().questions().databases().view();
+    }
+
+    private String key(Member member) {
+        return name().namespace() + "/" + member.pod();
+    }
+
+    private Html map() {
+        PlacementMap map =
+                new PlacementMap(
+                                view(),
+                                database.members().stream()
+                                        .map(member -> MapPod.of(view(), key(member))),
+                                PlacementMap.LARGE)
+                        .without(
+                                node ->
+                                        lost.filter(loss ->
+                                                        loss.takes(
+                                                                node.name(),
+                                                                PlacementMap.zoneOf(node)))
+                                                .isPresent(),
+                                "lost")
+                        .withZoneLinks(this::zoneLink);
         return Html.of(
-                "<h2 id=\"members\">Members</h2>\n{}<div class=\"zones\">\n{}</div>\n",
+                "<div id=\"members\">\n{}{}</div>\n",
                 lost.map(this::comparison).orElse(Html.NONE),
-                Html.all(columns.stream()));
+                map.html());
+    }
+
+    private PlacementMap.Link zoneLink(String zone) {
+        SimulatedLoss loss = SimulatedLoss.ofZone(zone);
+        return lost.equals(Optional.of(loss))
+                ? new PlacementMap.Link("Bring it back", name().url() + "#members")
+                : new PlacementMap.Link("Lose this zone", name().url(loss));
+    }
+
+    private Html members() {
+        return Html.of(
+                """
+                <h2>Members</h2>
+                <div class="scroll" tabindex="0" role="region" aria-label="Members">
+                <table>
+                <thead><tr><th scope="col">Member</th><th scope="col">State</th><th scope="col">Zone</th>\
+                <th scope="col">Where</th></tr></thead>
+                <tbody>
+                {}</tbody>
+                </table>
+                </div>
+                """,
+                Html.all(database.members().stream().map(this::member)));
     }
 
     private Html comparison(SimulatedLoss loss) {
@@ -175,39 +200,18 @@ record DatabaseView(OverviewCache.Known known, Database database, Optional<Simul
                 .map(node -> node.leaves(database));
     }
 
-    private Html zone(String zone, List<Member> members) {
-        boolean isLost = lost.equals(Optional.of(SimulatedLoss.ofZone(zone)));
-        Html lose =
-                zone.isEmpty()
-                        ? Html.NONE
-                        : Html.of(
-                                "<a class=\"switch\" href=\"{}\">{}</a>",
-                                isLost
-                                        ? name().url() + "#members"
-                                        : name().url(SimulatedLoss.ofZone(zone)),
-                                isLost ? "Bring it back" : "Lose this zone");
-        return Html.of(
-                "<section class=\"zone{}\"><h3>{}</h3>{}<ul>{}</ul></section>\n",
-                isLost ? " lost" : "",
-                zone.isEmpty() ? "Zone unknown" : "Zone " + zone,
-                lose,
-                members.isEmpty()
-                        ? new Html("<li class=\"quiet\">no member</li>")
-                        : Html.all(members.stream().map(this::member)));
-    }
-
     private Html member(Member member) {
-        boolean isLost = lost.filter(loss -> loss.takes(member)).isPresent();
         return Html.of(
-                "<li><span class=\"pod\">{}</span> {}{}</li>",
+                "<tr><th scope=\"row\"><a href=\"{}\">{}</a></th><td>{}</td><td>{}</td><td>{}</td></tr>\n",
+                MapPod.url(key(member)),
                 member.pod(),
-                Cells.running(member.running(), isLost),
+                Cells.running(
+                        member.running(),
+                        lost.filter(loss -> loss.takes(member.node(), member.zone())).isPresent()),
+                member.zone(),
                 member.node().isEmpty()
-                        ? Html.NONE
-                        : Html.of(
-                                "<span class=\"quiet\">node {}{}</span>",
-                                member.node(),
-                                distance(member)));
+                        ? "on no node"
+                        : "node " + member.node() + distance(member));
     }
 
     private String distance(Member member) {
@@ -310,51 +314,6 @@ record DatabaseView(OverviewCache.Known known, Database database, Optional<Simul
                 }
             }
         }
-        return Html.all(waiting.stream().map(DatabaseView::why));
-    }
-
-    private static Html why(Why why) {
-        return Html.all(
-                Html.of("<h2>Where may {} run?</h2>\n<p>{}</p>\n", why.pod(), why.allowed()),
-                Html.all(
-                        Stream.concat(why.ofScheduler().stream(), why.preferences().stream())
-                                .map(text -> Html.of("<p>{}</p>\n", text))),
-                why.toDo().map(DatabaseView::toDo).orElse(Html.NONE),
-                refusals(why),
-                notes(why.remarks()));
-    }
-
-    private static Html toDo(ToDo toDo) {
-        return Html.all(
-                Html.of("<p class=\"todo\">To do: {}.</p>\n", toDo.text()),
-                commands(toDo.commands()));
-    }
-
-    private static Html refusals(Why why) {
-        List<Why.Refusal> refusals = why.refusals();
-        if (refusals.isEmpty()) {
-            return Html.NONE;
-        }
-        return Html.of(
-                """
-                <div class="scroll" tabindex="0" role="region" aria-label="Nodes for {}">
-                <table>
-                <thead><tr><th scope="col">Not on</th><th scope="col">Because</th>\
-                <th scope="col">Code</th></tr></thead>
-                <tbody>
-                {}</tbody>
-                </table>
-                </div>
-                """,
-                why.pod(),
-                Html.all(refusals.stream().map(DatabaseView::refusal)));
-    }
-
-    private static Html refusal(Why.Refusal refusal) {
-        return Html.of(
-                "<tr><td>{}</td><td>{}</td><td>{}</td></tr>\n",
-                refusal.nodes(),
-                refusal.because(),
-                refusal.code());
+        return Html.all(waiting.stream().map(why -> PodView.why(view(), why)));
     }
 }

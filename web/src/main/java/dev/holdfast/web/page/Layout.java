@@ -35,12 +35,24 @@ record Layout(boolean signsIn) {
     enum Tab {
         ZONES,
         NODES,
+        TRY,
         NONE
     }
 
     /** A page that is there. */
     Reply page(Tab tab, String title, Html content, String about) {
         return reply(200, "ok", tab, title, content, Optional.of(about));
+    }
+
+    /** Returns the page of the dry run. It is never reloaded, which would lose the user's text. */
+    Reply form(Optional<FailureStatus> failure, Html content) {
+        return reply(
+                failure.map(FailureStatus::code).orElse(200),
+                failure.map(FailureStatus::outcome).orElse("ok"),
+                Tab.TRY,
+                "Try a change",
+                content,
+                Optional.empty());
     }
 
     /** A page that says why there is none. */
@@ -73,7 +85,7 @@ record Layout(boolean signsIn) {
                         <a class="skip" href="#main">Skip to the answer</a>
                         <header class="bar">
                         <a class="brand" href="/"><img src="/icon.svg" alt="" width="22" height="22">Holdfast</a>
-                        <nav aria-label="Failures">{}{}</nav>
+                        <nav aria-label="Pages">{}{}{}</nav>
                         {}</header>
                         <main id="main" tabindex="-1">
                         {}</main>
@@ -89,7 +101,8 @@ record Layout(boolean signsIn) {
                                 : Html.NONE,
                         link("/", "Zones", tab == Tab.ZONES),
                         link("/nodes", "Nodes", tab == Tab.NODES),
-                        signsIn && about.isPresent()
+                        link("/try", "Try", tab == Tab.TRY),
+                        signsIn && (about.isPresent() || tab == Tab.TRY)
                                 ? new Html(
                                         "<form method=\"post\" action=\"/sign-out\">"
                                                 + "<button>Sign out</button></form>\n")
@@ -97,6 +110,10 @@ record Layout(boolean signsIn) {
                         content,
                         about.orElse(""));
         Map<String, String> headers = new LinkedHashMap<>(SAFE);
+        if (tab == Tab.TRY) {
+            // Under no-referrer, a browser sends a form with the Origin "null".
+            headers.put("Referrer-Policy", "same-origin");
+        }
         return new Reply(
                 status,
                 "text/html; charset=utf-8",

@@ -7,6 +7,7 @@ import dev.holdfast.dryrun.locality.LocalityText;
 import dev.holdfast.reason.ToDo;
 import dev.holdfast.view.ClusterView;
 import java.util.List;
+import java.util.Optional;
 
 /** The list of {@code holdfast locality}. */
 final class LocalityView {
@@ -14,31 +15,36 @@ final class LocalityView {
 
     private LocalityView() {}
 
+    /** Wraps an answer, because the view keeps values by their class. */
+    private record Kept(Optional<Locality> answer) {}
+
     /**
-     * @param namespace only this one; empty for all
+     * Returns the list for one namespace, or for all if the name is empty. It is empty without such
+     * pods.
      */
-    static Html of(Questions cluster, String namespace) {
+    static Optional<Locality> answer(Questions cluster, String namespace) {
         ClusterView view = cluster.situation().view();
         // Only a namespace that exists may take room among the view's answers.
         return namespace.isEmpty() || view.hasPods(namespace)
                 ? view.shared(
-                        Html.class,
-                        List.of(LocalityView.class, namespace),
-                        () -> section(cluster, namespace))
-                : Html.NONE;
+                                Kept.class,
+                                List.of(LocalityView.class, namespace),
+                                () -> new Kept(ask(cluster, namespace)))
+                        .answer
+                : Optional.empty();
     }
 
-    private static Html section(Questions cluster, String namespace) {
+    private static Optional<Locality> ask(Questions cluster, String namespace) {
         try {
-            Locality answer = cluster.locality(namespace);
-            return answer.pods().isEmpty() ? Html.NONE : table(answer);
+            return Optional.of(cluster.locality(namespace))
+                    .filter(answer -> !answer.pods().isEmpty());
         } catch (Unanswerable _) {
             // The page begins with what could not be read.
-            return Html.NONE;
+            return Optional.empty();
         }
     }
 
-    private static Html table(Locality answer) {
+    static Html table(Locality answer) {
         return Html.of(
                 """
                 <h2>Pods beside their volumes</h2>
@@ -80,7 +86,8 @@ final class LocalityView {
 
     private static Html row(List<String> cells) {
         return Html.of(
-                "<tr><th scope=\"row\">{}</th>{}</tr>\n",
+                "<tr><th scope=\"row\"><a href=\"{}\">{}</a></th>{}</tr>\n",
+                MapPod.url(cells.getFirst()),
                 cells.getFirst(),
                 Html.all(cells.stream().skip(1).map(cell -> Html.of("<td>{}</td>", cell))));
     }

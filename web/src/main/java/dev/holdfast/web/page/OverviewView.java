@@ -1,10 +1,12 @@
 package dev.holdfast.web.page;
 
+import dev.holdfast.dryrun.locality.Locality;
 import dev.holdfast.dryrun.overview.Overview;
 import dev.holdfast.dryrun.overview.Overview.Database;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.presets.discovery.Evidence;
 import dev.holdfast.status.DatabaseHealth;
+import dev.holdfast.view.ClusterView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -99,7 +101,35 @@ record OverviewView(Overview overview, String namespace, List<String> leftOut) {
         return count + " of " + all.size() + (all.size() == 1 ? " database" : " databases");
     }
 
-    Html content() {
+    /** Remote pods come first, and then the members of the databases that are worst off. */
+    private Html map(ClusterView view, List<Locality.OfPod> replicated) {
+        Stream<String> remote =
+                replicated.stream()
+                        .filter(each -> each.place().isAway())
+                        .limit(PlacementMap.SMALL / 3)
+                        .map(each -> each.pod().key());
+        Stream<String> members =
+                databases().stream()
+                        .flatMap(database ->
+                                database.members().stream()
+                                        .map(member ->
+                                                DatabaseName.of(database.policy()).namespace()
+                                                        + "/"
+                                                        + member.pod()));
+        return new PlacementMap(
+                        view,
+                        Stream.of(
+                                        remote,
+                                        members,
+                                        replicated.stream().map(each -> each.pod().key()))
+                                .flatMap(keys -> keys)
+                                .distinct()
+                                .map(key -> MapPod.of(view, key)),
+                        PlacementMap.SMALL)
+                .html();
+    }
+
+    Html content(ClusterView view, Optional<Locality> locality) {
         List<String> answer = answer();
         return Html.all(
                 Html.of("<h1>{}</h1>\n", answer.getFirst()),
@@ -108,9 +138,11 @@ record OverviewView(Overview overview, String namespace, List<String> leftOut) {
                         : Html.of(
                                 "<p class=\"lead\">{}</p>\n",
                                 String.join(" ", answer.subList(1, answer.size()))),
+                map(view, locality.map(Locality::pods).orElse(List.of())),
                 databases().size() > 1 ? FILTER : Html.NONE,
                 databases().isEmpty() ? howToBegin() : grid(),
-                notes());
+                notes(),
+                locality.map(LocalityView::table).orElse(Html.NONE));
     }
 
     private static Html howToBegin() {

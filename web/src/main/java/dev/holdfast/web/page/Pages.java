@@ -1,5 +1,8 @@
 package dev.holdfast.web.page;
 
+import dev.holdfast.dryrun.PodName;
+import dev.holdfast.dryrun.Questions;
+import dev.holdfast.dryrun.Unanswerable;
 import dev.holdfast.presets.discovery.Databases;
 import dev.holdfast.serving.Reply;
 import dev.holdfast.serving.RouteTable;
@@ -8,6 +11,7 @@ import dev.holdfast.web.access.PageAccess;
 import dev.holdfast.web.access.PageAccess.Decision;
 import dev.holdfast.web.access.SignIn;
 import dev.holdfast.web.api.FailureStatus;
+import dev.holdfast.web.api.ReviewEndpoint;
 import dev.holdfast.web.snapshot.LongAnswers;
 import dev.holdfast.web.snapshot.Snapshot;
 import io.vertx.core.Future;
@@ -52,11 +56,21 @@ public final class Pages {
             PageAccess access,
             Snapshot.Source source,
             Duration fresh,
-            LongAnswers longAnswers) {
+            LongAnswers longAnswers,
+            ReviewEndpoint dryRun) {
         Pages pages = new Pages(access, source, fresh, longAnswers);
         routes.get("/", "overview", pages::overview);
         routes.getLater("/nodes", "nodes", pages::nodes);
         routes.get("/database", "database", pages::database);
+        routes.get("/pod", "pod", pages::pod);
+        TryPage trying = new TryPage(pages.layout, dryRun);
+        routes.get(
+                "/try",
+                "try",
+                request ->
+                        pages.refusal(access.decide(request, Optional.empty()), "/try")
+                                .orElseGet(() -> trying.blank(source.exampleManifest())));
+        routes.post("/try", "try-answer", trying::answer, trying.tooLarge());
         routes.get("/runbook", "runbook", Runbooks::of);
         addFile(routes, "page.css", "text/css; charset=utf-8");
         addFile(routes, "page.js", "text/javascript; charset=utf-8");
@@ -97,9 +111,9 @@ public final class Pages {
                     return layout.page(
                             Layout.Tab.ZONES,
                             view.answer().getFirst(),
-                            Html.all(
-                                    view.content(),
-                                    LocalityView.of(known.snapshot().questions(), namespace)),
+                            view.content(
+                                    known.snapshot().questions().databases().view(),
+                                    LocalityView.answer(known.snapshot().questions(), namespace)),
                             about(known));
                 });
     }
@@ -160,6 +174,37 @@ public final class Pages {
                                 new DatabaseView(known, database, loss).content(),
                                 about(known)))
                 .orElseGet(() -> noDatabase(name));
+    }
+
+    private Reply pod(RoutedRequest request) {
+        String[] name = request.parameter("name").split("/", 2);
+        return name.length < 2 || name[0].isEmpty()
+                ? noPod("a pod is named NAMESPACE/POD")
+                : answered(
+                        "/pod",
+                        request,
+                        name[0],
+                        known -> pod(known, new PodName(name[0], name[1])));
+    }
+
+    private Reply pod(OverviewCache.Known known, PodName name) {
+        Questions cluster = known.snapshot().questions();
+        try {
+            return layout.page(
+                    Layout.Tab.NONE,
+                    name.toString(),
+                    PodView.page(cluster.databases().view(), cluster.why(name)),
+                    about(known));
+        } catch (Unanswerable e) {
+            return noPod(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private Reply noPod(String why) {
+        return layout.failure(
+                FailureStatus.NOT_FOUND,
+                "No map of this pod",
+                Html.of("<h1>There is no map of this pod.</h1>\n<p class=\"lead\">{}.</p>\n", why));
     }
 
     private Reply noDatabase(String name) {

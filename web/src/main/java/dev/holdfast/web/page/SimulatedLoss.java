@@ -1,6 +1,5 @@
 package dev.holdfast.web.page;
 
-import dev.holdfast.dryrun.overview.Overview.Member;
 import java.util.Optional;
 
 /** A zone or a node that the page takes away. */
@@ -46,8 +45,8 @@ record SimulatedLoss(Domain domain, String name) {
         return domain.word + " " + name;
     }
 
-    /** Whether a member is lost with it. */
-    boolean takes(Member member) {
-        return name.equals(domain == Domain.ZONE ? member.zone() : member.node());
+    /** Whether a node of a zone is lost with it. */
+    boolean takes(String node, String zone) {
+        return name.equals(domain == Domain.ZONE ? zone : node);
     }
 }

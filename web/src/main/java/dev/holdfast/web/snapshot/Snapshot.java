@@ -110,6 +110,13 @@ public record Snapshot(Questions questions, String about, NamespaceScope coverag
         }
 
         /**
+         * Returns the manifest with which the form of the dry run starts. Only the demo has one.
+         */
+        default String exampleManifest() {
+            return "";
+        }
+
+        /**
          * Returns the LimitRanges, quotas and PriorityClasses for some namespaces, where {@link
          * #read} leaves them out. It may wait for the API server.
          */

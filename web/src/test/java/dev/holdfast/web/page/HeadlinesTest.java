@@ -10,6 +10,7 @@ import dev.holdfast.eviction.EvictionResult;
 import dev.holdfast.policy.PolicyStatus.Result;
 import dev.holdfast.presets.discovery.Evidence;
 import dev.holdfast.status.DatabaseHealth;
+import dev.holdfast.view.ClusterView;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -72,7 +73,10 @@ final class HeadlinesTest {
                         List.of(),
                         List.of());
 
-        assertThat(new OverviewView(overview, "", List.of()).content().markup())
+        assertThat(
+                        new OverviewView(overview, "", List.of())
+                                .content(ClusterView.EMPTY, Optional.empty())
+                                .markup())
                 .contains("<strong>Partly assumed</strong>")
                 .contains(": db/kafka-bus. They have no policy.");
     }

@@ -65,6 +65,8 @@ final class PageIT {
     @CsvSource({
         "zones, /",
         "nodes, /nodes",
+        "pod, /pod?name=db%2Fpay-3",
+        "try, /try",
         "database, " + DATABASE + "&lose=zone%2Fa",
         "missing, /database?name=db%2Fnobody"
     })
